@@ -11342,376 +11342,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::LocalUndoController</name>
-    <message>
-        <source>and %1 more</source>
-        <translation>و%1 أخرى</translation>
-    </message>
-    <message>
-        <source>They may have both old and new files. Restore the previous files.</source>
-        <translation>قد يكون فيها ملفات قديمة وجديدة معًا. استعد الملفات السابقة.</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>استعادة(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Later</source>
-        <translation>لاحقًا(&amp;L)</translation>
-    </message>
-    <message>
-        <source>The files were not restored</source>
-        <translation>لم تُستعد الملفات</translation>
-    </message>
-    <message>
-        <source>If you restore the previous files, the edited ones are kept in the backup.</source>
-        <translation>إذا استعدت الملفات السابقة، تُحفظ الملفات المعدَّلة في النسخة الاحتياطية.</translation>
-    </message>
-    <message>
-        <source>&amp;Restore anyway</source>
-        <translation>استعادة على أي حال(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>إلغاء</translation>
-    </message>
-    <message numerus="yes">
-        <source>The deployment to %n nodes was interrupted</source>
-        <translation>
-            <numerusform>انقطع النشر</numerusform>
-            <numerusform>انقطع النشر على عقدة واحدة</numerusform>
-            <numerusform>انقطع النشر على عقدتين</numerusform>
-            <numerusform>انقطع النشر على %n عقد</numerusform>
-            <numerusform>انقطع النشر على %n عقدة</numerusform>
-            <numerusform>انقطع النشر على %n عقدة</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n files were edited after the deployment</source>
-        <translation>
-            <numerusform>لم يُعدَّل أي ملف بعد النشر</numerusform>
-            <numerusform>عُدّل ملف واحد بعد النشر</numerusform>
-            <numerusform>عُدّل ملفان بعد النشر</numerusform>
-            <numerusform>عُدّلت %n ملفات بعد النشر</numerusform>
-            <numerusform>عُدّل %n ملفًا بعد النشر</numerusform>
-            <numerusform>عُدّل %n ملف بعد النشر</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::LocalDeployTarget</name>
-    <message>
-        <source>earlier deployment interrupted</source>
-        <translation>انقطع نشر سابق</translation>
-    </message>
-    <message>
-        <source>up to date</source>
-        <translation>محدَّثة</translation>
-    </message>
-    <message>
-        <source>server is running (process %1)</source>
-        <translation>الخادم يعمل (العملية %1)</translation>
-    </message>
-    <message>
-        <source>will be changed</source>
-        <translation>ستتغير</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>العقدة</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>العقد</translation>
-    </message>
-    <message>
-        <source>Reading the installation folders</source>
-        <translation>جارٍ قراءة مجلدات التثبيت</translation>
-    </message>
-    <message>
-        <source>Restoring the files</source>
-        <translation>جارٍ استعادة الملفات</translation>
-    </message>
-    <message>
-        <source>Restore the interrupted deployment first</source>
-        <translation>استعد عملية النشر المنقطعة أولًا</translation>
-    </message>
-    <message>
-        <source>An earlier deployment was interrupted</source>
-        <translation>انقطعت عملية نشر سابقة</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>استعادة(&amp;R)</translation>
-    </message>
-    <message>
-        <source>%1 cannot be changed</source>
-        <translation>يتعذر تغيير %1</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>إعادة الفحص(&amp;K)</translation>
-    </message>
-    <message>
-        <source>A backup is kept in das-setup-backup of each installation folder.</source>
-        <translation>تُحفظ نسخة احتياطية في das-setup-backup داخل كل مجلد تثبيت.</translation>
-    </message>
-    <message>
-        <source>&amp;Deploy</source>
-        <translation>نشر(&amp;D)</translation>
-    </message>
-    <message>
-        <source>%1, process %2</source>
-        <translation>%1، العملية %2</translation>
-    </message>
-    <message>
-        <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1. أوقف الخوادم أولًا: فالخادم العامل سيستخدم القيم القديمة والجديدة في آن واحد.</translation>
-    </message>
-    <message>
-        <source>&amp;Continue anyway</source>
-        <translation>متابعة على أي حال(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Preparing node %1 of %2: %3</source>
-        <translation>جارٍ تحضير العقدة %1 من %2: %3</translation>
-    </message>
-    <message>
-        <source>The deployment failed</source>
-        <translation>فشل النشر</translation>
-    </message>
-    <message>
-        <source>&amp;Restore...</source>
-        <translation>استعادة(&amp;R)...</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes cannot be changed</source>
-        <translation>
-            <numerusform>لا عقد يتعذر تغييرها</numerusform>
-            <numerusform>يتعذر تغيير عقدة واحدة</numerusform>
-            <numerusform>يتعذر تغيير عقدتين</numerusform>
-            <numerusform>يتعذر تغيير %n عقد</numerusform>
-            <numerusform>يتعذر تغيير %n عقدة</numerusform>
-            <numerusform>يتعذر تغيير %n عقدة</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes may have both old and new files. Restore the previous files first.</source>
-        <translation>
-            <numerusform>لا عقد فيها ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
-            <numerusform>قد يكون في عقدة واحدة ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
-            <numerusform>قد يكون في عقدتين ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
-            <numerusform>قد يكون في %n عقد ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
-            <numerusform>قد يكون في %n عقدة ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
-            <numerusform>قد يكون في %n عقدة ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes will be changed</source>
-        <translation>
-            <numerusform>لن تتغير أي عقدة</numerusform>
-            <numerusform>ستتغير عقدة واحدة</numerusform>
-            <numerusform>ستتغير عقدتان</numerusform>
-            <numerusform>ستتغير %n عقد</numerusform>
-            <numerusform>ستتغير %n عقدة</numerusform>
-            <numerusform>ستتغير %n عقدة</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Deploy to %n nodes</source>
-        <translation>
-            <numerusform>نشر(&amp;D)</numerusform>
-            <numerusform>نشر على عقدة واحدة(&amp;D)</numerusform>
-            <numerusform>نشر على عقدتين(&amp;D)</numerusform>
-            <numerusform>نشر على %n عقد(&amp;D)</numerusform>
-            <numerusform>نشر على %n عقدة(&amp;D)</numerusform>
-            <numerusform>نشر على %n عقدة(&amp;D)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>لا يعمل أي خادم</numerusform>
-            <numerusform>خادم واحد قيد التشغيل</numerusform>
-            <numerusform>خادمان قيد التشغيل</numerusform>
-            <numerusform>%n خوادم قيد التشغيل</numerusform>
-            <numerusform>%n خادمًا قيد التشغيل</numerusform>
-            <numerusform>%n خادم قيد التشغيل</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes</source>
-        <translation>
-            <numerusform>لم يتم النشر على أي عقدة</numerusform>
-            <numerusform>تم النشر على عقدة واحدة</numerusform>
-            <numerusform>تم النشر على عقدتين</numerusform>
-            <numerusform>تم النشر على %n عقد</numerusform>
-            <numerusform>تم النشر على %n عقدة</numerusform>
-            <numerusform>تم النشر على %n عقدة</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>هل تريد استعادة العقد؟</numerusform>
-            <numerusform>هل تريد استعادة عقدة واحدة؟</numerusform>
-            <numerusform>هل تريد استعادة عقدتين؟</numerusform>
-            <numerusform>هل تريد استعادة %n عقد؟</numerusform>
-            <numerusform>هل تريد استعادة %n عقدة؟</numerusform>
-            <numerusform>هل تريد استعادة %n عقدة؟</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes get the files that they had before the interrupted deployment.</source>
-        <translation>تستعيد العقد الملفات التي كانت لديها قبل عملية النشر المنقطعة.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>إلغاء</translation>
-    </message>
-    <message>
-        <source>Choose a folder that contains the configuration of this node</source>
-        <translation>اختر مجلدًا يحتوي على تكوين هذه العقدة</translation>
-    </message>
-    <message>
-        <source>Choose the zip of the product pack, which is unpacked into this folder</source>
-        <translation>اختر ملف zip لحزمة المنتج، ليُفك ضغطه في هذا المجلد</translation>
-    </message>
-    <message>
-        <source>The folder has changed since the review</source>
-        <translation>تغيّر المجلد منذ المراجعة</translation>
-    </message>
-    <message>
-        <source>no folder chosen</source>
-        <translation>لم يُختر مجلد</translation>
-    </message>
-    <message>
-        <source>will be unpacked</source>
-        <translation>سيُفك الضغط</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>الملفات</translation>
-    </message>
-    <message>
-        <source>Folder on this computer</source>
-        <translation>المجلد على هذا الحاسوب</translation>
-    </message>
-    <message>
-        <source>In&amp;to DAS_HOME folders</source>
-        <translation>في مجلدات DAS_HOME(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Check the folders again</source>
-        <translation>أعد فحص المجلدات</translation>
-    </message>
-    <message>
-        <source>Choose the folders</source>
-        <translation>اختر المجلدات</translation>
-    </message>
-    <message>
-        <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
-        <translation>اختر مجلدًا أبًا لكل العقد، أو مجلدًا في كل صف. تبقى المسارات على المضيفات كما هي في الخطة.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The product pack is unpacked into %n folders first.</source>
-        <translation>
-            <numerusform>لن يُفك ضغط حزمة المنتج في أي مجلد.</numerusform>
-            <numerusform>يُفك ضغط حزمة المنتج أولًا في مجلد واحد.</numerusform>
-            <numerusform>يُفك ضغط حزمة المنتج أولًا في مجلدين.</numerusform>
-            <numerusform>يُفك ضغط حزمة المنتج أولًا في %n مجلدات.</numerusform>
-            <numerusform>يُفك ضغط حزمة المنتج أولًا في %n مجلدًا.</numerusform>
-            <numerusform>يُفك ضغط حزمة المنتج أولًا في %n مجلد.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The chosen folders match the plan.</source>
-        <translation>المجلدات المختارة مطابقة للخطة.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have no folder and are skipped.</source>
-        <translation>
-            <numerusform>لا توجد عقد بلا مجلد.</numerusform>
-            <numerusform>عقدة واحدة بلا مجلد وسيتم تخطيها.</numerusform>
-            <numerusform>عقدتان بلا مجلد وسيتم تخطيهما.</numerusform>
-            <numerusform>%n عقد بلا مجلد وسيتم تخطيها.</numerusform>
-            <numerusform>%n عقدة بلا مجلد وسيتم تخطيها.</numerusform>
-            <numerusform>%n عقدة بلا مجلد وسيتم تخطيها.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No pending changes</source>
-        <translation>لا تغييرات معلّقة</translation>
-    </message>
-    <message>
-        <source>&amp;Review changes</source>
-        <translation>مراجعة التغييرات(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Choose &amp;parent folder...</source>
-        <translation>اختيار المجلد الأب(&amp;P)...</translation>
-    </message>
-    <message>
-        <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
-        <translation>تستخدم كل عقدة المجلد الذي يحمل اسمها داخله. تُنشأ المجلدات المفقودة بفك ضغط حزمة المنتج.</translation>
-    </message>
-    <message>
-        <source>Choose...</source>
-        <translation>اختيار...</translation>
-    </message>
-    <message>
-        <source>Installation folder (DAS_HOME) of %1</source>
-        <translation>مجلد تثبيت %1 (DAS_HOME)</translation>
-    </message>
-    <message>
-        <source>change of %1</source>
-        <translation>تغيير %1</translation>
-    </message>
-    <message>
-        <source>Parent folder of the installation folders</source>
-        <translation>المجلد الأب لمجلدات التثبيت</translation>
-    </message>
-    <message>
-        <source>change of the folders</source>
-        <translation>تغيير المجلدات</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n files changed. You can undo this deployment on the Backups tab.</source>
-        <translation>
-            <numerusform>لم يتغير أي ملف. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
-            <numerusform>تغيّر ملف واحد. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
-            <numerusform>تغيّر ملفان. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
-            <numerusform>تغيّرت %n ملفات. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
-            <numerusform>تغيّر %n ملفًا. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
-            <numerusform>تغيّر %n ملف. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Stopped. No node was configured</source>
-        <translation>تم الإيقاف. لم تُكوَّن أي عقدة</translation>
-    </message>
-    <message>
-        <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
-        <translation>لا تزال كل العقد بملفاتها السابقة. تبقى المجلدات التي سبق فك ضغطها.</translation>
-    </message>
-    <message>
-        <source>Stop the server in %1 before the node moves</source>
-        <translation>أوقف الخادم في %1 قبل نقل العقدة</translation>
-    </message>
-    <message>
-        <source>moves from %1</source>
-        <translation>تنتقل من %1</translation>
-    </message>
-    <message>
-        <source>Changes installation folders on this computer.</source>
-        <translation>يغيّر مجلدات التثبيت على هذا الحاسوب.</translation>
-    </message>
-    <message>
-        <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
-        <translation>تأخذ العقدة المنقولة معها إعداداتها ومعرّف العقدة والفهرس والتطبيقات. يبقى مجلدها القديم للتراجع.</translation>
-    </message>
-</context>
-<context>
     <name>das::HostsModel</name>
     <message>
         <source>change of a host</source>
@@ -12059,6 +11689,376 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::LocalDeployTarget</name>
+    <message>
+        <source>earlier deployment interrupted</source>
+        <translation>انقطع نشر سابق</translation>
+    </message>
+    <message>
+        <source>up to date</source>
+        <translation>محدَّثة</translation>
+    </message>
+    <message>
+        <source>server is running (process %1)</source>
+        <translation>الخادم يعمل (العملية %1)</translation>
+    </message>
+    <message>
+        <source>will be changed</source>
+        <translation>ستتغير</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>العقدة</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>العقد</translation>
+    </message>
+    <message>
+        <source>Reading the installation folders</source>
+        <translation>جارٍ قراءة مجلدات التثبيت</translation>
+    </message>
+    <message>
+        <source>Restoring the files</source>
+        <translation>جارٍ استعادة الملفات</translation>
+    </message>
+    <message>
+        <source>Restore the interrupted deployment first</source>
+        <translation>استعد عملية النشر المنقطعة أولًا</translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted</source>
+        <translation>انقطعت عملية نشر سابقة</translation>
+    </message>
+    <message>
+        <source>&amp;Restore</source>
+        <translation>استعادة(&amp;R)</translation>
+    </message>
+    <message>
+        <source>%1 cannot be changed</source>
+        <translation>يتعذر تغيير %1</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation>إعادة الفحص(&amp;K)</translation>
+    </message>
+    <message>
+        <source>A backup is kept in das-setup-backup of each installation folder.</source>
+        <translation>تُحفظ نسخة احتياطية في das-setup-backup داخل كل مجلد تثبيت.</translation>
+    </message>
+    <message>
+        <source>&amp;Deploy</source>
+        <translation>نشر(&amp;D)</translation>
+    </message>
+    <message>
+        <source>%1, process %2</source>
+        <translation>%1، العملية %2</translation>
+    </message>
+    <message>
+        <source>%1. Stop them first: a running server would use old and new values at once.</source>
+        <translation>%1. أوقف الخوادم أولًا: فالخادم العامل سيستخدم القيم القديمة والجديدة في آن واحد.</translation>
+    </message>
+    <message>
+        <source>&amp;Continue anyway</source>
+        <translation>متابعة على أي حال(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Preparing node %1 of %2: %3</source>
+        <translation>جارٍ تحضير العقدة %1 من %2: %3</translation>
+    </message>
+    <message>
+        <source>The deployment failed</source>
+        <translation>فشل النشر</translation>
+    </message>
+    <message>
+        <source>&amp;Restore...</source>
+        <translation>استعادة(&amp;R)...</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes cannot be changed</source>
+        <translation>
+            <numerusform>لا عقد يتعذر تغييرها</numerusform>
+            <numerusform>يتعذر تغيير عقدة واحدة</numerusform>
+            <numerusform>يتعذر تغيير عقدتين</numerusform>
+            <numerusform>يتعذر تغيير %n عقد</numerusform>
+            <numerusform>يتعذر تغيير %n عقدة</numerusform>
+            <numerusform>يتعذر تغيير %n عقدة</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes may have both old and new files. Restore the previous files first.</source>
+        <translation>
+            <numerusform>لا عقد فيها ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
+            <numerusform>قد يكون في عقدة واحدة ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
+            <numerusform>قد يكون في عقدتين ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
+            <numerusform>قد يكون في %n عقد ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
+            <numerusform>قد يكون في %n عقدة ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
+            <numerusform>قد يكون في %n عقدة ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes will be changed</source>
+        <translation>
+            <numerusform>لن تتغير أي عقدة</numerusform>
+            <numerusform>ستتغير عقدة واحدة</numerusform>
+            <numerusform>ستتغير عقدتان</numerusform>
+            <numerusform>ستتغير %n عقد</numerusform>
+            <numerusform>ستتغير %n عقدة</numerusform>
+            <numerusform>ستتغير %n عقدة</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Deploy to %n nodes</source>
+        <translation>
+            <numerusform>نشر(&amp;D)</numerusform>
+            <numerusform>نشر على عقدة واحدة(&amp;D)</numerusform>
+            <numerusform>نشر على عقدتين(&amp;D)</numerusform>
+            <numerusform>نشر على %n عقد(&amp;D)</numerusform>
+            <numerusform>نشر على %n عقدة(&amp;D)</numerusform>
+            <numerusform>نشر على %n عقدة(&amp;D)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers are running</source>
+        <translation>
+            <numerusform>لا يعمل أي خادم</numerusform>
+            <numerusform>خادم واحد قيد التشغيل</numerusform>
+            <numerusform>خادمان قيد التشغيل</numerusform>
+            <numerusform>%n خوادم قيد التشغيل</numerusform>
+            <numerusform>%n خادمًا قيد التشغيل</numerusform>
+            <numerusform>%n خادم قيد التشغيل</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Deployed to %n nodes</source>
+        <translation>
+            <numerusform>لم يتم النشر على أي عقدة</numerusform>
+            <numerusform>تم النشر على عقدة واحدة</numerusform>
+            <numerusform>تم النشر على عقدتين</numerusform>
+            <numerusform>تم النشر على %n عقد</numerusform>
+            <numerusform>تم النشر على %n عقدة</numerusform>
+            <numerusform>تم النشر على %n عقدة</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %n nodes?</source>
+        <translation>
+            <numerusform>هل تريد استعادة العقد؟</numerusform>
+            <numerusform>هل تريد استعادة عقدة واحدة؟</numerusform>
+            <numerusform>هل تريد استعادة عقدتين؟</numerusform>
+            <numerusform>هل تريد استعادة %n عقد؟</numerusform>
+            <numerusform>هل تريد استعادة %n عقدة؟</numerusform>
+            <numerusform>هل تريد استعادة %n عقدة؟</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes get the files that they had before the interrupted deployment.</source>
+        <translation>تستعيد العقد الملفات التي كانت لديها قبل عملية النشر المنقطعة.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>إلغاء</translation>
+    </message>
+    <message>
+        <source>Choose a folder that contains the configuration of this node</source>
+        <translation>اختر مجلدًا يحتوي على تكوين هذه العقدة</translation>
+    </message>
+    <message>
+        <source>Choose the zip of the product pack, which is unpacked into this folder</source>
+        <translation>اختر ملف zip لحزمة المنتج، ليُفك ضغطه في هذا المجلد</translation>
+    </message>
+    <message>
+        <source>The folder has changed since the review</source>
+        <translation>تغيّر المجلد منذ المراجعة</translation>
+    </message>
+    <message>
+        <source>no folder chosen</source>
+        <translation>لم يُختر مجلد</translation>
+    </message>
+    <message>
+        <source>will be unpacked</source>
+        <translation>سيُفك الضغط</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>الملفات</translation>
+    </message>
+    <message>
+        <source>Folder on this computer</source>
+        <translation>المجلد على هذا الحاسوب</translation>
+    </message>
+    <message>
+        <source>In&amp;to DAS_HOME folders</source>
+        <translation>في مجلدات DAS_HOME(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Check the folders again</source>
+        <translation>أعد فحص المجلدات</translation>
+    </message>
+    <message>
+        <source>Choose the folders</source>
+        <translation>اختر المجلدات</translation>
+    </message>
+    <message>
+        <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
+        <translation>اختر مجلدًا أبًا لكل العقد، أو مجلدًا في كل صف. تبقى المسارات على المضيفات كما هي في الخطة.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The product pack is unpacked into %n folders first.</source>
+        <translation>
+            <numerusform>لن يُفك ضغط حزمة المنتج في أي مجلد.</numerusform>
+            <numerusform>يُفك ضغط حزمة المنتج أولًا في مجلد واحد.</numerusform>
+            <numerusform>يُفك ضغط حزمة المنتج أولًا في مجلدين.</numerusform>
+            <numerusform>يُفك ضغط حزمة المنتج أولًا في %n مجلدات.</numerusform>
+            <numerusform>يُفك ضغط حزمة المنتج أولًا في %n مجلدًا.</numerusform>
+            <numerusform>يُفك ضغط حزمة المنتج أولًا في %n مجلد.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The chosen folders match the plan.</source>
+        <translation>المجلدات المختارة مطابقة للخطة.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have no folder and are skipped.</source>
+        <translation>
+            <numerusform>لا توجد عقد بلا مجلد.</numerusform>
+            <numerusform>عقدة واحدة بلا مجلد وسيتم تخطيها.</numerusform>
+            <numerusform>عقدتان بلا مجلد وسيتم تخطيهما.</numerusform>
+            <numerusform>%n عقد بلا مجلد وسيتم تخطيها.</numerusform>
+            <numerusform>%n عقدة بلا مجلد وسيتم تخطيها.</numerusform>
+            <numerusform>%n عقدة بلا مجلد وسيتم تخطيها.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No pending changes</source>
+        <translation>لا تغييرات معلّقة</translation>
+    </message>
+    <message>
+        <source>&amp;Review changes</source>
+        <translation>مراجعة التغييرات(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Choose &amp;parent folder...</source>
+        <translation>اختيار المجلد الأب(&amp;P)...</translation>
+    </message>
+    <message>
+        <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
+        <translation>تستخدم كل عقدة المجلد الذي يحمل اسمها داخله. تُنشأ المجلدات المفقودة بفك ضغط حزمة المنتج.</translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation>اختيار...</translation>
+    </message>
+    <message>
+        <source>Installation folder (DAS_HOME) of %1</source>
+        <translation>مجلد تثبيت %1 (DAS_HOME)</translation>
+    </message>
+    <message>
+        <source>change of %1</source>
+        <translation>تغيير %1</translation>
+    </message>
+    <message>
+        <source>Parent folder of the installation folders</source>
+        <translation>المجلد الأب لمجلدات التثبيت</translation>
+    </message>
+    <message>
+        <source>change of the folders</source>
+        <translation>تغيير المجلدات</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files changed. You can undo this deployment on the Backups tab.</source>
+        <translation>
+            <numerusform>لم يتغير أي ملف. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
+            <numerusform>تغيّر ملف واحد. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
+            <numerusform>تغيّر ملفان. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
+            <numerusform>تغيّرت %n ملفات. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
+            <numerusform>تغيّر %n ملفًا. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
+            <numerusform>تغيّر %n ملف. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stopped. No node was configured</source>
+        <translation>تم الإيقاف. لم تُكوَّن أي عقدة</translation>
+    </message>
+    <message>
+        <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
+        <translation>لا تزال كل العقد بملفاتها السابقة. تبقى المجلدات التي سبق فك ضغطها.</translation>
+    </message>
+    <message>
+        <source>Stop the server in %1 before the node moves</source>
+        <translation>أوقف الخادم في %1 قبل نقل العقدة</translation>
+    </message>
+    <message>
+        <source>moves from %1</source>
+        <translation>تنتقل من %1</translation>
+    </message>
+    <message>
+        <source>Changes installation folders on this computer.</source>
+        <translation>يغيّر مجلدات التثبيت على هذا الحاسوب.</translation>
+    </message>
+    <message>
+        <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
+        <translation>تأخذ العقدة المنقولة معها إعداداتها ومعرّف العقدة والفهرس والتطبيقات. يبقى مجلدها القديم للتراجع.</translation>
+    </message>
+</context>
+<context>
+    <name>das::LocalUndoController</name>
+    <message>
+        <source>and %1 more</source>
+        <translation>و%1 أخرى</translation>
+    </message>
+    <message>
+        <source>They may have both old and new files. Restore the previous files.</source>
+        <translation>قد يكون فيها ملفات قديمة وجديدة معًا. استعد الملفات السابقة.</translation>
+    </message>
+    <message>
+        <source>&amp;Restore</source>
+        <translation>استعادة(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Later</source>
+        <translation>لاحقًا(&amp;L)</translation>
+    </message>
+    <message>
+        <source>The files were not restored</source>
+        <translation>لم تُستعد الملفات</translation>
+    </message>
+    <message>
+        <source>If you restore the previous files, the edited ones are kept in the backup.</source>
+        <translation>إذا استعدت الملفات السابقة، تُحفظ الملفات المعدَّلة في النسخة الاحتياطية.</translation>
+    </message>
+    <message>
+        <source>&amp;Restore anyway</source>
+        <translation>استعادة على أي حال(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>إلغاء</translation>
+    </message>
+    <message numerus="yes">
+        <source>The deployment to %n nodes was interrupted</source>
+        <translation>
+            <numerusform>انقطع النشر</numerusform>
+            <numerusform>انقطع النشر على عقدة واحدة</numerusform>
+            <numerusform>انقطع النشر على عقدتين</numerusform>
+            <numerusform>انقطع النشر على %n عقد</numerusform>
+            <numerusform>انقطع النشر على %n عقدة</numerusform>
+            <numerusform>انقطع النشر على %n عقدة</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files were edited after the deployment</source>
+        <translation>
+            <numerusform>لم يُعدَّل أي ملف بعد النشر</numerusform>
+            <numerusform>عُدّل ملف واحد بعد النشر</numerusform>
+            <numerusform>عُدّل ملفان بعد النشر</numerusform>
+            <numerusform>عُدّلت %n ملفات بعد النشر</numerusform>
+            <numerusform>عُدّل %n ملفًا بعد النشر</numerusform>
+            <numerusform>عُدّل %n ملف بعد النشر</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
@@ -12168,8 +12168,8 @@ before: %2</source>
         </translation>
     </message>
     <message>
-        <source>Clear the selected cells</source>
-        <translation>مسح الخلايا المحددة</translation>
+        <source>Remove the selected nodes, or clear the selected cells</source>
+        <translation>إزالة العقد المحددة أو مسح الخلايا المحددة</translation>
     </message>
 </context>
 <context>
@@ -12313,6 +12313,65 @@ before: %2</source>
             <numerusform>يتعذر تسجيل الدخول إلى %n عقدة</numerusform>
             <numerusform>يتعذر تسجيل الدخول إلى %n عقدة</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>das::NodeProgressModel</name>
+    <message>
+        <source>yes</source>
+        <translation>نعم</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>فشل</translation>
+    </message>
+    <message>
+        <source>in progress</source>
+        <translation>قيد التنفيذ</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>لا</translation>
+    </message>
+    <message>
+        <source>restored</source>
+        <translation>استُعيدت</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>العقدة</translation>
+    </message>
+    <message>
+        <source>Reached</source>
+        <translation>الوصول</translation>
+    </message>
+    <message>
+        <source>Configured</source>
+        <translation>التكوين</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>التشغيل</translation>
+    </message>
+    <message>
+        <source>Joined</source>
+        <translation>الانضمام</translation>
+    </message>
+    <message>
+        <source>Latest message</source>
+        <translation>أحدث رسالة</translation>
+    </message>
+    <message>
+        <source>new key: %1</source>
+        <translation>مفتاح جديد: %1</translation>
+    </message>
+    <message>
+        <source>removed from the cluster</source>
+        <translation>أُزيلت من العنقود</translation>
+    </message>
+    <message>
+        <source>waits for other nodes</source>
+        <translation>تنتظر عقدًا أخرى</translation>
     </message>
 </context>
 <context>
@@ -13171,62 +13230,260 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::NodeProgressModel</name>
+    <name>das::SandboxBanner</name>
     <message>
-        <source>yes</source>
-        <translation>نعم</translation>
+        <source>Cancel</source>
+        <translation>إلغاء</translation>
     </message>
     <message>
-        <source>failed</source>
-        <translation>فشل</translation>
+        <source>Close</source>
+        <translation>إغلاق</translation>
     </message>
     <message>
-        <source>in progress</source>
-        <translation>قيد التنفيذ</translation>
+        <source>The sandbox is ready.</source>
+        <translation>البيئة التجريبية جاهزة.</translation>
     </message>
     <message>
-        <source>no</source>
-        <translation>لا</translation>
+        <source>Open the sandbox</source>
+        <translation>فتح البيئة التجريبية</translation>
     </message>
     <message>
-        <source>restored</source>
-        <translation>استُعيدت</translation>
+        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
+        <translation>تعمل هذه البيئة التجريبية على هذا الحاسوب. انشر الخطة، ثم شغّل العقد من الصفحة الأخيرة.</translation>
     </message>
     <message>
-        <source>Node</source>
-        <translation>العقدة</translation>
+        <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
+        <translation>تشغّل هذه البيئة التجريبية MariaDB وSubversion على هذا الحاسوب. لا تحتوي حزمتها النموذجية على خادم، لذا لا تحتاج العقد إلى ملفات jar ولا يمكن تشغيلها.</translation>
     </message>
     <message>
-        <source>Reached</source>
-        <translation>الوصول</translation>
+        <source>Set up my own cluster</source>
+        <translation>إعداد عنقودي الخاص</translation>
+    </message>
+</context>
+<context>
+    <name>das::SandboxRun</name>
+    <message>
+        <source>Starting the sandbox...</source>
+        <translation>جارٍ تشغيل البيئة التجريبية...</translation>
+    </message>
+</context>
+<context>
+    <name>das::SecurityForm</name>
+    <message>
+        <source>The servers take the password at the cluster&apos;s first start. After that, change it in the management console first, and then here.</source>
+        <translation>تأخذ الخوادم كلمة المرور عند أول تشغيل للعنقود. بعد ذلك، غيّرها في وحدة تحكم الإدارة أولًا، ثم هنا.</translation>
     </message>
     <message>
-        <source>Configured</source>
-        <translation>التكوين</translation>
+        <source>&amp;Password</source>
+        <translation>كلمة المرور(&amp;P)</translation>
     </message>
     <message>
-        <source>Started</source>
-        <translation>التشغيل</translation>
+        <source>Keystore password</source>
+        <translation>كلمة مرور مخزن المفاتيح</translation>
     </message>
     <message>
-        <source>Joined</source>
-        <translation>الانضمام</translation>
+        <source>Copy</source>
+        <translation>نسخ</translation>
     </message>
     <message>
-        <source>Latest message</source>
-        <translation>أحدث رسالة</translation>
+        <source>Copies the password to the clipboard.</source>
+        <translation>ينسخ كلمة المرور إلى الحافظة.</translation>
+    </message>
+</context>
+<context>
+    <name>das::ServerRows</name>
+    <message>
+        <source>MySQL or MariaDB</source>
+        <translation>MySQL أو MariaDB</translation>
     </message>
     <message>
-        <source>new key: %1</source>
-        <translation>مفتاح جديد: %1</translation>
+        <source>{database} is replaced by each name in the table below.</source>
+        <translation>يحل كل اسم في الجدول أدناه محل {database}.</translation>
     </message>
     <message>
-        <source>removed from the cluster</source>
-        <translation>أُزيلت من العنقود</translation>
+        <source>&lt;host&gt;</source>
+        <translation>&lt;المضيف&gt;</translation>
     </message>
     <message>
-        <source>waits for other nodes</source>
-        <translation>تنتظر عقدًا أخرى</translation>
+        <source>&lt;service&gt;</source>
+        <translation>&lt;الخدمة&gt;</translation>
+    </message>
+    <message>
+        <source>&lt;database&gt;</source>
+        <translation>&lt;قاعدة البيانات&gt;</translation>
+    </message>
+    <message>
+        <source>Choose &amp;driver...</source>
+        <translation>اختيار برنامج التشغيل(&amp;D)...</translation>
+    </message>
+    <message>
+        <source>The JDBC driver (a jar file). Product packs do not include it.</source>
+        <translation>برنامج تشغيل JDBC (ملف jar). لا تتضمنه حزم المنتج.</translation>
+    </message>
+    <message>
+        <source>Use host and po&amp;rt</source>
+        <translation>استخدام المضيف والمنفذ(&amp;R)</translation>
+    </message>
+    <message>
+        <source>for all users</source>
+        <translation>لكل المستخدمين</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>Edit UR&amp;L</source>
+        <translation>تحرير URL(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Add URL parameters, or paste a JDBC URL</source>
+        <translation>أضف معاملات URL، أو الصق عنوان JDBC URL</translation>
+    </message>
+    <message>
+        <source>change to host and port</source>
+        <translation>التبديل إلى المضيف والمنفذ</translation>
+    </message>
+    <message>
+        <source>JDBC driver included in the pack</source>
+        <translation>برنامج تشغيل JDBC مضمَّن في الحزمة</translation>
+    </message>
+    <message>
+        <source>Choose the JDBC driver</source>
+        <translation>اختيار برنامج تشغيل JDBC</translation>
+    </message>
+    <message>
+        <source>Java archives (*.jar)</source>
+        <translation>أرشيفات Java (*.jar)</translation>
+    </message>
+    <message>
+        <source>change of the JDBC driver</source>
+        <translation>تغيير برنامج تشغيل JDBC</translation>
+    </message>
+    <message>
+        <source>Driver: %1</source>
+        <translation>برنامج التشغيل: %1</translation>
+    </message>
+    <message>
+        <source>No JDBC driver yet</source>
+        <translation>لا برنامج تشغيل JDBC بعد</translation>
+    </message>
+</context>
+<context>
+    <name>das::SetupWizard</name>
+    <message>
+        <source>%1[*] - DAS Setup</source>
+        <translation>%1[*] - DAS Setup</translation>
+    </message>
+    <message>
+        <source>DAS Setup %1</source>
+        <translation>DAS Setup %1</translation>
+    </message>
+    <message>
+        <source>Sets up clusters of WSO2 DAS and EI Analytics.</source>
+        <translation>يُعدّ عناقيد WSO2 DAS وEI Analytics.</translation>
+    </message>
+    <message>
+        <source>&amp;New plan</source>
+        <translation>خطة جديدة(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Open plan...</source>
+        <translation>فتح خطة(&amp;O)...</translation>
+    </message>
+    <message>
+        <source>Open &amp;recent plan</source>
+        <translation>فتح خطة حديثة(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Save plan</source>
+        <translation>حفظ الخطة(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Save plan &amp;as...</source>
+        <translation>حفظ الخطة باسم(&amp;A)...</translation>
+    </message>
+    <message>
+        <source>&amp;Help</source>
+        <translation>مساعدة(&amp;H)</translation>
+    </message>
+    <message>
+        <source>A&amp;bout DAS Setup</source>
+        <translation>حول DAS Setup(&amp;B)</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>إغلاق(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Same as &amp;system</source>
+        <translation>حسب النظام(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Language</source>
+        <translation>اللغة(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Light</source>
+        <translation>فاتح(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Da&amp;rk</source>
+        <translation>داكن(&amp;R)</translation>
+    </message>
+    <message>
+        <source>A&amp;ppearance</source>
+        <translation>المظهر(&amp;P)</translation>
+    </message>
+</context>
+<context>
+    <name>das::SidePanel</name>
+    <message>
+        <source>Undo</source>
+        <translation>تراجع</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>إعادة</translation>
+    </message>
+    <message>
+        <source>Plan %1</source>
+        <translation>الخطة %1</translation>
+    </message>
+    <message>
+        <source>All issues</source>
+        <translation>كل المشكلات</translation>
+    </message>
+    <message>
+        <source>Deployment synchronizer</source>
+        <translation>مُزامِن النشر</translation>
+    </message>
+    <message>
+        <source>errors: %1, warnings: %2, hints: %3</source>
+        <translation>الأخطاء: %1، التحذيرات: %2، التلميحات: %3</translation>
+    </message>
+</context>
+<context>
+    <name>das::SqlView</name>
+    <message>
+        <source>Cop&amp;y</source>
+        <translation>نسخ(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>SQL that creates the databases</source>
+        <translation>عبارات SQL التي تنشئ قواعد البيانات</translation>
+    </message>
+    <message>
+        <source>Choose a product to see the SQL.</source>
+        <translation>اختر منتجًا لرؤية عبارات SQL.</translation>
+    </message>
+    <message>
+        <source>Run it once, as a user who can create databases. It contains no password.</source>
+        <translation>نفّذها مرة واحدة، بصفة مستخدم يستطيع إنشاء قواعد البيانات. لا تحتوي على أي كلمة مرور.</translation>
+    </message>
+    <message>
+        <source>Copied to the clipboard.</source>
+        <translation>تم النسخ إلى الحافظة.</translation>
     </message>
 </context>
 <context>
@@ -13641,263 +13898,6 @@ before: %2</source>
     <message>
         <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
         <translation>إغلاق منافذ الأحداث بقاعدة جدار حماية أثناء إعادة تشغيل المستقبِل(&amp;P)</translation>
-    </message>
-</context>
-<context>
-    <name>das::SandboxBanner</name>
-    <message>
-        <source>Cancel</source>
-        <translation>إلغاء</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>إغلاق</translation>
-    </message>
-    <message>
-        <source>The sandbox is ready.</source>
-        <translation>البيئة التجريبية جاهزة.</translation>
-    </message>
-    <message>
-        <source>Open the sandbox</source>
-        <translation>فتح البيئة التجريبية</translation>
-    </message>
-    <message>
-        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
-        <translation>تعمل هذه البيئة التجريبية على هذا الحاسوب. انشر الخطة، ثم شغّل العقد من الصفحة الأخيرة.</translation>
-    </message>
-    <message>
-        <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
-        <translation>تشغّل هذه البيئة التجريبية MariaDB وSubversion على هذا الحاسوب. لا تحتوي حزمتها النموذجية على خادم، لذا لا تحتاج العقد إلى ملفات jar ولا يمكن تشغيلها.</translation>
-    </message>
-    <message>
-        <source>Set up my own cluster</source>
-        <translation>إعداد عنقودي الخاص</translation>
-    </message>
-</context>
-<context>
-    <name>das::SandboxRun</name>
-    <message>
-        <source>Starting the sandbox...</source>
-        <translation>جارٍ تشغيل البيئة التجريبية...</translation>
-    </message>
-</context>
-<context>
-    <name>das::SecurityForm</name>
-    <message>
-        <source>The servers take the password at the cluster&apos;s first start. After that, change it in the management console first, and then here.</source>
-        <translation>تأخذ الخوادم كلمة المرور عند أول تشغيل للعنقود. بعد ذلك، غيّرها في وحدة تحكم الإدارة أولًا، ثم هنا.</translation>
-    </message>
-    <message>
-        <source>&amp;Password</source>
-        <translation>كلمة المرور(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Keystore password</source>
-        <translation>كلمة مرور مخزن المفاتيح</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>نسخ</translation>
-    </message>
-    <message>
-        <source>Copies the password to the clipboard.</source>
-        <translation>ينسخ كلمة المرور إلى الحافظة.</translation>
-    </message>
-</context>
-<context>
-    <name>das::ServerRows</name>
-    <message>
-        <source>MySQL or MariaDB</source>
-        <translation>MySQL أو MariaDB</translation>
-    </message>
-    <message>
-        <source>{database} is replaced by each name in the table below.</source>
-        <translation>يحل كل اسم في الجدول أدناه محل {database}.</translation>
-    </message>
-    <message>
-        <source>&lt;host&gt;</source>
-        <translation>&lt;المضيف&gt;</translation>
-    </message>
-    <message>
-        <source>&lt;service&gt;</source>
-        <translation>&lt;الخدمة&gt;</translation>
-    </message>
-    <message>
-        <source>&lt;database&gt;</source>
-        <translation>&lt;قاعدة البيانات&gt;</translation>
-    </message>
-    <message>
-        <source>Choose &amp;driver...</source>
-        <translation>اختيار برنامج التشغيل(&amp;D)...</translation>
-    </message>
-    <message>
-        <source>The JDBC driver (a jar file). Product packs do not include it.</source>
-        <translation>برنامج تشغيل JDBC (ملف jar). لا تتضمنه حزم المنتج.</translation>
-    </message>
-    <message>
-        <source>Use host and po&amp;rt</source>
-        <translation>استخدام المضيف والمنفذ(&amp;R)</translation>
-    </message>
-    <message>
-        <source>for all users</source>
-        <translation>لكل المستخدمين</translation>
-    </message>
-    <message>
-        <source>URL</source>
-        <translation>URL</translation>
-    </message>
-    <message>
-        <source>Edit UR&amp;L</source>
-        <translation>تحرير URL(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Add URL parameters, or paste a JDBC URL</source>
-        <translation>أضف معاملات URL، أو الصق عنوان JDBC URL</translation>
-    </message>
-    <message>
-        <source>change to host and port</source>
-        <translation>التبديل إلى المضيف والمنفذ</translation>
-    </message>
-    <message>
-        <source>JDBC driver included in the pack</source>
-        <translation>برنامج تشغيل JDBC مضمَّن في الحزمة</translation>
-    </message>
-    <message>
-        <source>Choose the JDBC driver</source>
-        <translation>اختيار برنامج تشغيل JDBC</translation>
-    </message>
-    <message>
-        <source>Java archives (*.jar)</source>
-        <translation>أرشيفات Java (*.jar)</translation>
-    </message>
-    <message>
-        <source>change of the JDBC driver</source>
-        <translation>تغيير برنامج تشغيل JDBC</translation>
-    </message>
-    <message>
-        <source>Driver: %1</source>
-        <translation>برنامج التشغيل: %1</translation>
-    </message>
-    <message>
-        <source>No JDBC driver yet</source>
-        <translation>لا برنامج تشغيل JDBC بعد</translation>
-    </message>
-</context>
-<context>
-    <name>das::SetupWizard</name>
-    <message>
-        <source>%1[*] - DAS Setup</source>
-        <translation>%1[*] - DAS Setup</translation>
-    </message>
-    <message>
-        <source>DAS Setup %1</source>
-        <translation>DAS Setup %1</translation>
-    </message>
-    <message>
-        <source>Sets up clusters of WSO2 DAS and EI Analytics.</source>
-        <translation>يُعدّ عناقيد WSO2 DAS وEI Analytics.</translation>
-    </message>
-    <message>
-        <source>&amp;New plan</source>
-        <translation>خطة جديدة(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Open plan...</source>
-        <translation>فتح خطة(&amp;O)...</translation>
-    </message>
-    <message>
-        <source>Open &amp;recent plan</source>
-        <translation>فتح خطة حديثة(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Save plan</source>
-        <translation>حفظ الخطة(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Save plan &amp;as...</source>
-        <translation>حفظ الخطة باسم(&amp;A)...</translation>
-    </message>
-    <message>
-        <source>&amp;Help</source>
-        <translation>مساعدة(&amp;H)</translation>
-    </message>
-    <message>
-        <source>A&amp;bout DAS Setup</source>
-        <translation>حول DAS Setup(&amp;B)</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>إغلاق(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Same as &amp;system</source>
-        <translation>حسب النظام(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Language</source>
-        <translation>اللغة(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Light</source>
-        <translation>فاتح(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Da&amp;rk</source>
-        <translation>داكن(&amp;R)</translation>
-    </message>
-    <message>
-        <source>A&amp;ppearance</source>
-        <translation>المظهر(&amp;P)</translation>
-    </message>
-</context>
-<context>
-    <name>das::SidePanel</name>
-    <message>
-        <source>Undo</source>
-        <translation>تراجع</translation>
-    </message>
-    <message>
-        <source>Redo</source>
-        <translation>إعادة</translation>
-    </message>
-    <message>
-        <source>Plan %1</source>
-        <translation>الخطة %1</translation>
-    </message>
-    <message>
-        <source>All issues</source>
-        <translation>كل المشكلات</translation>
-    </message>
-    <message>
-        <source>Deployment synchronizer</source>
-        <translation>مُزامِن النشر</translation>
-    </message>
-    <message>
-        <source>errors: %1, warnings: %2, hints: %3</source>
-        <translation>الأخطاء: %1، التحذيرات: %2، التلميحات: %3</translation>
-    </message>
-</context>
-<context>
-    <name>das::SqlView</name>
-    <message>
-        <source>Cop&amp;y</source>
-        <translation>نسخ(&amp;Y)</translation>
-    </message>
-    <message>
-        <source>SQL that creates the databases</source>
-        <translation>عبارات SQL التي تنشئ قواعد البيانات</translation>
-    </message>
-    <message>
-        <source>Choose a product to see the SQL.</source>
-        <translation>اختر منتجًا لرؤية عبارات SQL.</translation>
-    </message>
-    <message>
-        <source>Run it once, as a user who can create databases. It contains no password.</source>
-        <translation>نفّذها مرة واحدة، بصفة مستخدم يستطيع إنشاء قواعد البيانات. لا تحتوي على أي كلمة مرور.</translation>
-    </message>
-    <message>
-        <source>Copied to the clipboard.</source>
-        <translation>تم النسخ إلى الحافظة.</translation>
     </message>
 </context>
 <context>

@@ -11142,328 +11142,6 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::LocalUndoController</name>
-    <message>
-        <source>and %1 more</source>
-        <translation>und %1 weitere</translation>
-    </message>
-    <message>
-        <source>They may have both old and new files. Restore the previous files.</source>
-        <translation>Dort können alte und neue Dateien gemischt vorliegen. Stellen Sie die vorherigen Dateien wieder her.</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>Wiede&amp;rherstellen</translation>
-    </message>
-    <message>
-        <source>&amp;Later</source>
-        <translation>&amp;Später</translation>
-    </message>
-    <message>
-        <source>The files were not restored</source>
-        <translation>Die Dateien wurden nicht wiederhergestellt</translation>
-    </message>
-    <message>
-        <source>If you restore the previous files, the edited ones are kept in the backup.</source>
-        <translation>Wenn Sie die vorherigen Dateien wiederherstellen, bleiben die bearbeiteten in der Sicherung erhalten.</translation>
-    </message>
-    <message>
-        <source>&amp;Restore anyway</source>
-        <translation>T&amp;rotzdem wiederherstellen</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message numerus="yes">
-        <source>The deployment to %n nodes was interrupted</source>
-        <translation>
-            <numerusform>Die Bereitstellung auf %n Knoten wurde unterbrochen</numerusform>
-            <numerusform>Die Bereitstellung auf %n Knoten wurde unterbrochen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n files were edited after the deployment</source>
-        <translation>
-            <numerusform>%n Datei wurde nach der Bereitstellung bearbeitet</numerusform>
-            <numerusform>%n Dateien wurden nach der Bereitstellung bearbeitet</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::LocalDeployTarget</name>
-    <message>
-        <source>earlier deployment interrupted</source>
-        <translation>frühere Bereitstellung unterbrochen</translation>
-    </message>
-    <message>
-        <source>up to date</source>
-        <translation>aktuell</translation>
-    </message>
-    <message>
-        <source>server is running (process %1)</source>
-        <translation>Server läuft (Prozess %1)</translation>
-    </message>
-    <message>
-        <source>will be changed</source>
-        <translation>wird geändert</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>Knoten</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Knoten</translation>
-    </message>
-    <message>
-        <source>Reading the installation folders</source>
-        <translation>Installationsordner werden gelesen</translation>
-    </message>
-    <message>
-        <source>Restoring the files</source>
-        <translation>Dateien werden wiederhergestellt</translation>
-    </message>
-    <message>
-        <source>Restore the interrupted deployment first</source>
-        <translation>Stellen Sie zuerst den Stand vor der unterbrochenen Bereitstellung wieder her</translation>
-    </message>
-    <message>
-        <source>An earlier deployment was interrupted</source>
-        <translation>Eine frühere Bereitstellung wurde unterbrochen</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>Wiede&amp;rherstellen</translation>
-    </message>
-    <message>
-        <source>%1 cannot be changed</source>
-        <translation>%1 kann nicht geändert werden</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>Erneut prü&amp;fen</translation>
-    </message>
-    <message>
-        <source>A backup is kept in das-setup-backup of each installation folder.</source>
-        <translation>In jedem Installationsordner wird unter das-setup-backup eine Sicherung aufbewahrt.</translation>
-    </message>
-    <message>
-        <source>&amp;Deploy</source>
-        <translation>Berei&amp;tstellen</translation>
-    </message>
-    <message>
-        <source>%1, process %2</source>
-        <translation>%1, Prozess %2</translation>
-    </message>
-    <message>
-        <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1. Stoppen Sie sie zuerst: Ein laufender Server würde alte und neue Werte zugleich verwenden.</translation>
-    </message>
-    <message>
-        <source>&amp;Continue anyway</source>
-        <translation>Trotzd&amp;em fortfahren</translation>
-    </message>
-    <message>
-        <source>Preparing node %1 of %2: %3</source>
-        <translation>Knoten %1 von %2 wird vorbereitet: %3</translation>
-    </message>
-    <message>
-        <source>The deployment failed</source>
-        <translation>Die Bereitstellung ist fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>&amp;Restore...</source>
-        <translation>Wiede&amp;rherstellen...</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes cannot be changed</source>
-        <translation>
-            <numerusform>%n Knoten kann nicht geändert werden</numerusform>
-            <numerusform>%n Knoten können nicht geändert werden</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes may have both old and new files. Restore the previous files first.</source>
-        <translation>
-            <numerusform>%n Knoten hat möglicherweise sowohl alte als auch neue Dateien. Stellen Sie zuerst die vorherigen Dateien wieder her.</numerusform>
-            <numerusform>%n Knoten haben möglicherweise sowohl alte als auch neue Dateien. Stellen Sie zuerst die vorherigen Dateien wieder her.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes will be changed</source>
-        <translation>
-            <numerusform>%n Knoten wird geändert</numerusform>
-            <numerusform>%n Knoten werden geändert</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Deploy to %n nodes</source>
-        <translation>
-            <numerusform>Auf %n Kno&amp;ten bereitstellen</numerusform>
-            <numerusform>Auf %n Kno&amp;ten bereitstellen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>%n Server läuft</numerusform>
-            <numerusform>%n Server laufen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes</source>
-        <translation>
-            <numerusform>Auf %n Knoten bereitgestellt</numerusform>
-            <numerusform>Auf %n Knoten bereitgestellt</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>%n Knoten wiederherstellen?</numerusform>
-            <numerusform>%n Knoten wiederherstellen?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes get the files that they had before the interrupted deployment.</source>
-        <translation>Die Knoten erhalten die Dateien, die sie vor der unterbrochenen Bereitstellung hatten.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Choose a folder that contains the configuration of this node</source>
-        <translation>Wählen Sie einen Ordner, der die Konfiguration dieses Knotens enthält</translation>
-    </message>
-    <message>
-        <source>Choose the zip of the product pack, which is unpacked into this folder</source>
-        <translation>Wählen Sie die ZIP-Datei des Produktpakets; sie wird in diesen Ordner entpackt</translation>
-    </message>
-    <message>
-        <source>The folder has changed since the review</source>
-        <translation>Der Ordner hat sich seit der Überprüfung geändert</translation>
-    </message>
-    <message>
-        <source>no folder chosen</source>
-        <translation>kein Ordner gewählt</translation>
-    </message>
-    <message>
-        <source>will be unpacked</source>
-        <translation>wird entpackt</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Dateien</translation>
-    </message>
-    <message>
-        <source>Folder on this computer</source>
-        <translation>Ordner auf diesem Computer</translation>
-    </message>
-    <message>
-        <source>In&amp;to DAS_HOME folders</source>
-        <translation>In DAS_HO&amp;ME-Ordner</translation>
-    </message>
-    <message>
-        <source>Check the folders again</source>
-        <translation>Prüfen Sie die Ordner erneut</translation>
-    </message>
-    <message>
-        <source>Choose the folders</source>
-        <translation>Wählen Sie die Ordner</translation>
-    </message>
-    <message>
-        <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
-        <translation>Wählen Sie einen übergeordneten Ordner für alle Knoten oder in jeder Zeile einen Ordner. Die Pfade auf den Hosts bleiben wie im Plan angegeben.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The product pack is unpacked into %n folders first.</source>
-        <translation>
-            <numerusform>Das Produktpaket wird zuerst in %n Ordner entpackt.</numerusform>
-            <numerusform>Das Produktpaket wird zuerst in %n Ordner entpackt.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The chosen folders match the plan.</source>
-        <translation>Die gewählten Ordner entsprechen dem Plan.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have no folder and are skipped.</source>
-        <translation>
-            <numerusform>%n Knoten hat keinen Ordner und wird übersprungen.</numerusform>
-            <numerusform>%n Knoten haben keinen Ordner und werden übersprungen.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No pending changes</source>
-        <translation>Keine offenen Änderungen</translation>
-    </message>
-    <message>
-        <source>&amp;Review changes</source>
-        <translation>Ände&amp;rungen überprüfen</translation>
-    </message>
-    <message>
-        <source>Choose &amp;parent folder...</source>
-        <translation>Ü&amp;bergeordneten Ordner wählen...</translation>
-    </message>
-    <message>
-        <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
-        <translation>Jeder Knoten verwendet darin den Ordner mit seinem Namen. Fehlende Ordner werden aus dem Produktpaket entpackt.</translation>
-    </message>
-    <message>
-        <source>Choose...</source>
-        <translation>Wählen...</translation>
-    </message>
-    <message>
-        <source>Installation folder (DAS_HOME) of %1</source>
-        <translation>Installationsordner (DAS_HOME) von %1</translation>
-    </message>
-    <message>
-        <source>change of %1</source>
-        <translation>Änderung von %1</translation>
-    </message>
-    <message>
-        <source>Parent folder of the installation folders</source>
-        <translation>Übergeordneter Ordner der Installationsordner</translation>
-    </message>
-    <message>
-        <source>change of the folders</source>
-        <translation>Änderung der Ordner</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n files changed. You can undo this deployment on the Backups tab.</source>
-        <translation>
-            <numerusform>%n Datei geändert. Sie können diese Bereitstellung auf der Registerkarte „Sicherungen“ rückgängig machen.</numerusform>
-            <numerusform>%n Dateien geändert. Sie können diese Bereitstellung auf der Registerkarte „Sicherungen“ rückgängig machen.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Stopped. No node was configured</source>
-        <translation>Angehalten. Kein Knoten wurde konfiguriert</translation>
-    </message>
-    <message>
-        <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
-        <translation>Alle Knoten haben noch ihre vorherigen Dateien. Bereits entpackte Ordner bleiben erhalten.</translation>
-    </message>
-    <message>
-        <source>Stop the server in %1 before the node moves</source>
-        <translation>Stoppen Sie den Server in %1, bevor der Knoten verschoben wird</translation>
-    </message>
-    <message>
-        <source>moves from %1</source>
-        <translation>wird von %1 verschoben</translation>
-    </message>
-    <message>
-        <source>Changes installation folders on this computer.</source>
-        <translation>Ändert Installationsordner auf diesem Computer.</translation>
-    </message>
-    <message>
-        <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
-        <translation>Ein Knoten, der verschoben wird, nimmt Einstellungen, Knoten-ID, Index und Anwendungen mit. Sein alter Ordner bleibt zum Rückgängigmachen erhalten.</translation>
-    </message>
-</context>
-<context>
     <name>das::HostsModel</name>
     <message>
         <source>change of a host</source>
@@ -11787,6 +11465,328 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::LocalDeployTarget</name>
+    <message>
+        <source>earlier deployment interrupted</source>
+        <translation>frühere Bereitstellung unterbrochen</translation>
+    </message>
+    <message>
+        <source>up to date</source>
+        <translation>aktuell</translation>
+    </message>
+    <message>
+        <source>server is running (process %1)</source>
+        <translation>Server läuft (Prozess %1)</translation>
+    </message>
+    <message>
+        <source>will be changed</source>
+        <translation>wird geändert</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Reading the installation folders</source>
+        <translation>Installationsordner werden gelesen</translation>
+    </message>
+    <message>
+        <source>Restoring the files</source>
+        <translation>Dateien werden wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>Restore the interrupted deployment first</source>
+        <translation>Stellen Sie zuerst den Stand vor der unterbrochenen Bereitstellung wieder her</translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted</source>
+        <translation>Eine frühere Bereitstellung wurde unterbrochen</translation>
+    </message>
+    <message>
+        <source>&amp;Restore</source>
+        <translation>Wiede&amp;rherstellen</translation>
+    </message>
+    <message>
+        <source>%1 cannot be changed</source>
+        <translation>%1 kann nicht geändert werden</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation>Erneut prü&amp;fen</translation>
+    </message>
+    <message>
+        <source>A backup is kept in das-setup-backup of each installation folder.</source>
+        <translation>In jedem Installationsordner wird unter das-setup-backup eine Sicherung aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>&amp;Deploy</source>
+        <translation>Berei&amp;tstellen</translation>
+    </message>
+    <message>
+        <source>%1, process %2</source>
+        <translation>%1, Prozess %2</translation>
+    </message>
+    <message>
+        <source>%1. Stop them first: a running server would use old and new values at once.</source>
+        <translation>%1. Stoppen Sie sie zuerst: Ein laufender Server würde alte und neue Werte zugleich verwenden.</translation>
+    </message>
+    <message>
+        <source>&amp;Continue anyway</source>
+        <translation>Trotzd&amp;em fortfahren</translation>
+    </message>
+    <message>
+        <source>Preparing node %1 of %2: %3</source>
+        <translation>Knoten %1 von %2 wird vorbereitet: %3</translation>
+    </message>
+    <message>
+        <source>The deployment failed</source>
+        <translation>Die Bereitstellung ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>&amp;Restore...</source>
+        <translation>Wiede&amp;rherstellen...</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes cannot be changed</source>
+        <translation>
+            <numerusform>%n Knoten kann nicht geändert werden</numerusform>
+            <numerusform>%n Knoten können nicht geändert werden</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes may have both old and new files. Restore the previous files first.</source>
+        <translation>
+            <numerusform>%n Knoten hat möglicherweise sowohl alte als auch neue Dateien. Stellen Sie zuerst die vorherigen Dateien wieder her.</numerusform>
+            <numerusform>%n Knoten haben möglicherweise sowohl alte als auch neue Dateien. Stellen Sie zuerst die vorherigen Dateien wieder her.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes will be changed</source>
+        <translation>
+            <numerusform>%n Knoten wird geändert</numerusform>
+            <numerusform>%n Knoten werden geändert</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Deploy to %n nodes</source>
+        <translation>
+            <numerusform>Auf %n Kno&amp;ten bereitstellen</numerusform>
+            <numerusform>Auf %n Kno&amp;ten bereitstellen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers are running</source>
+        <translation>
+            <numerusform>%n Server läuft</numerusform>
+            <numerusform>%n Server laufen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Deployed to %n nodes</source>
+        <translation>
+            <numerusform>Auf %n Knoten bereitgestellt</numerusform>
+            <numerusform>Auf %n Knoten bereitgestellt</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %n nodes?</source>
+        <translation>
+            <numerusform>%n Knoten wiederherstellen?</numerusform>
+            <numerusform>%n Knoten wiederherstellen?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes get the files that they had before the interrupted deployment.</source>
+        <translation>Die Knoten erhalten die Dateien, die sie vor der unterbrochenen Bereitstellung hatten.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Choose a folder that contains the configuration of this node</source>
+        <translation>Wählen Sie einen Ordner, der die Konfiguration dieses Knotens enthält</translation>
+    </message>
+    <message>
+        <source>Choose the zip of the product pack, which is unpacked into this folder</source>
+        <translation>Wählen Sie die ZIP-Datei des Produktpakets; sie wird in diesen Ordner entpackt</translation>
+    </message>
+    <message>
+        <source>The folder has changed since the review</source>
+        <translation>Der Ordner hat sich seit der Überprüfung geändert</translation>
+    </message>
+    <message>
+        <source>no folder chosen</source>
+        <translation>kein Ordner gewählt</translation>
+    </message>
+    <message>
+        <source>will be unpacked</source>
+        <translation>wird entpackt</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Dateien</translation>
+    </message>
+    <message>
+        <source>Folder on this computer</source>
+        <translation>Ordner auf diesem Computer</translation>
+    </message>
+    <message>
+        <source>In&amp;to DAS_HOME folders</source>
+        <translation>In DAS_HO&amp;ME-Ordner</translation>
+    </message>
+    <message>
+        <source>Check the folders again</source>
+        <translation>Prüfen Sie die Ordner erneut</translation>
+    </message>
+    <message>
+        <source>Choose the folders</source>
+        <translation>Wählen Sie die Ordner</translation>
+    </message>
+    <message>
+        <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
+        <translation>Wählen Sie einen übergeordneten Ordner für alle Knoten oder in jeder Zeile einen Ordner. Die Pfade auf den Hosts bleiben wie im Plan angegeben.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The product pack is unpacked into %n folders first.</source>
+        <translation>
+            <numerusform>Das Produktpaket wird zuerst in %n Ordner entpackt.</numerusform>
+            <numerusform>Das Produktpaket wird zuerst in %n Ordner entpackt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The chosen folders match the plan.</source>
+        <translation>Die gewählten Ordner entsprechen dem Plan.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have no folder and are skipped.</source>
+        <translation>
+            <numerusform>%n Knoten hat keinen Ordner und wird übersprungen.</numerusform>
+            <numerusform>%n Knoten haben keinen Ordner und werden übersprungen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No pending changes</source>
+        <translation>Keine offenen Änderungen</translation>
+    </message>
+    <message>
+        <source>&amp;Review changes</source>
+        <translation>Ände&amp;rungen überprüfen</translation>
+    </message>
+    <message>
+        <source>Choose &amp;parent folder...</source>
+        <translation>Ü&amp;bergeordneten Ordner wählen...</translation>
+    </message>
+    <message>
+        <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
+        <translation>Jeder Knoten verwendet darin den Ordner mit seinem Namen. Fehlende Ordner werden aus dem Produktpaket entpackt.</translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation>Wählen...</translation>
+    </message>
+    <message>
+        <source>Installation folder (DAS_HOME) of %1</source>
+        <translation>Installationsordner (DAS_HOME) von %1</translation>
+    </message>
+    <message>
+        <source>change of %1</source>
+        <translation>Änderung von %1</translation>
+    </message>
+    <message>
+        <source>Parent folder of the installation folders</source>
+        <translation>Übergeordneter Ordner der Installationsordner</translation>
+    </message>
+    <message>
+        <source>change of the folders</source>
+        <translation>Änderung der Ordner</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files changed. You can undo this deployment on the Backups tab.</source>
+        <translation>
+            <numerusform>%n Datei geändert. Sie können diese Bereitstellung auf der Registerkarte „Sicherungen“ rückgängig machen.</numerusform>
+            <numerusform>%n Dateien geändert. Sie können diese Bereitstellung auf der Registerkarte „Sicherungen“ rückgängig machen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stopped. No node was configured</source>
+        <translation>Angehalten. Kein Knoten wurde konfiguriert</translation>
+    </message>
+    <message>
+        <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
+        <translation>Alle Knoten haben noch ihre vorherigen Dateien. Bereits entpackte Ordner bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Stop the server in %1 before the node moves</source>
+        <translation>Stoppen Sie den Server in %1, bevor der Knoten verschoben wird</translation>
+    </message>
+    <message>
+        <source>moves from %1</source>
+        <translation>wird von %1 verschoben</translation>
+    </message>
+    <message>
+        <source>Changes installation folders on this computer.</source>
+        <translation>Ändert Installationsordner auf diesem Computer.</translation>
+    </message>
+    <message>
+        <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
+        <translation>Ein Knoten, der verschoben wird, nimmt Einstellungen, Knoten-ID, Index und Anwendungen mit. Sein alter Ordner bleibt zum Rückgängigmachen erhalten.</translation>
+    </message>
+</context>
+<context>
+    <name>das::LocalUndoController</name>
+    <message>
+        <source>and %1 more</source>
+        <translation>und %1 weitere</translation>
+    </message>
+    <message>
+        <source>They may have both old and new files. Restore the previous files.</source>
+        <translation>Dort können alte und neue Dateien gemischt vorliegen. Stellen Sie die vorherigen Dateien wieder her.</translation>
+    </message>
+    <message>
+        <source>&amp;Restore</source>
+        <translation>Wiede&amp;rherstellen</translation>
+    </message>
+    <message>
+        <source>&amp;Later</source>
+        <translation>&amp;Später</translation>
+    </message>
+    <message>
+        <source>The files were not restored</source>
+        <translation>Die Dateien wurden nicht wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>If you restore the previous files, the edited ones are kept in the backup.</source>
+        <translation>Wenn Sie die vorherigen Dateien wiederherstellen, bleiben die bearbeiteten in der Sicherung erhalten.</translation>
+    </message>
+    <message>
+        <source>&amp;Restore anyway</source>
+        <translation>T&amp;rotzdem wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message numerus="yes">
+        <source>The deployment to %n nodes was interrupted</source>
+        <translation>
+            <numerusform>Die Bereitstellung auf %n Knoten wurde unterbrochen</numerusform>
+            <numerusform>Die Bereitstellung auf %n Knoten wurde unterbrochen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files were edited after the deployment</source>
+        <translation>
+            <numerusform>%n Datei wurde nach der Bereitstellung bearbeitet</numerusform>
+            <numerusform>%n Dateien wurden nach der Bereitstellung bearbeitet</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
@@ -11876,8 +11876,8 @@ vorher: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Clear the selected cells</source>
-        <translation>Ausgewählte Zellen leeren</translation>
+        <source>Remove the selected nodes, or clear the selected cells</source>
+        <translation>Ausgewählte Knoten entfernen oder ausgewählte Zellen leeren</translation>
     </message>
 </context>
 <context>
@@ -11989,6 +11989,65 @@ vorher: %2</translation>
             <numerusform>Anmeldung bei %n Knoten nicht möglich</numerusform>
             <numerusform>Anmeldung bei %n Knoten nicht möglich</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>das::NodeProgressModel</name>
+    <message>
+        <source>yes</source>
+        <translation>ja</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>in progress</source>
+        <translation>in Arbeit</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>nein</translation>
+    </message>
+    <message>
+        <source>restored</source>
+        <translation>wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Reached</source>
+        <translation>Erreicht</translation>
+    </message>
+    <message>
+        <source>Configured</source>
+        <translation>Konfiguriert</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>Gestartet</translation>
+    </message>
+    <message>
+        <source>Joined</source>
+        <translation>Beigetreten</translation>
+    </message>
+    <message>
+        <source>Latest message</source>
+        <translation>Letzte Meldung</translation>
+    </message>
+    <message>
+        <source>new key: %1</source>
+        <translation>neuer Schlüssel: %1</translation>
+    </message>
+    <message>
+        <source>removed from the cluster</source>
+        <translation>aus dem Cluster entfernt</translation>
+    </message>
+    <message>
+        <source>waits for other nodes</source>
+        <translation>wartet auf andere Knoten</translation>
     </message>
 </context>
 <context>
@@ -12799,62 +12858,260 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::NodeProgressModel</name>
+    <name>das::SandboxBanner</name>
     <message>
-        <source>yes</source>
-        <translation>ja</translation>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>failed</source>
-        <translation>fehlgeschlagen</translation>
+        <source>Close</source>
+        <translation>Schließen</translation>
     </message>
     <message>
-        <source>in progress</source>
-        <translation>in Arbeit</translation>
+        <source>The sandbox is ready.</source>
+        <translation>Die Sandbox ist bereit.</translation>
     </message>
     <message>
-        <source>no</source>
-        <translation>nein</translation>
+        <source>Open the sandbox</source>
+        <translation>Sandbox öffnen</translation>
     </message>
     <message>
-        <source>restored</source>
-        <translation>wiederhergestellt</translation>
+        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
+        <translation>Diese Sandbox läuft auf diesem Computer. Stellen Sie den Plan bereit und starten Sie dann die Knoten auf der letzten Seite.</translation>
     </message>
     <message>
-        <source>Node</source>
-        <translation>Knoten</translation>
+        <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
+        <translation>Diese Sandbox führt MariaDB und Subversion auf diesem Computer aus. Ihr Beispielpaket enthält keinen Server, daher benötigen die Knoten keine JAR-Dateien und können nicht starten.</translation>
     </message>
     <message>
-        <source>Reached</source>
-        <translation>Erreicht</translation>
+        <source>Set up my own cluster</source>
+        <translation>Eigenen Cluster einrichten</translation>
+    </message>
+</context>
+<context>
+    <name>das::SandboxRun</name>
+    <message>
+        <source>Starting the sandbox...</source>
+        <translation>Sandbox wird gestartet...</translation>
+    </message>
+</context>
+<context>
+    <name>das::SecurityForm</name>
+    <message>
+        <source>The servers take the password at the cluster&apos;s first start. After that, change it in the management console first, and then here.</source>
+        <translation>Die Server übernehmen das Passwort beim ersten Start des Clusters. Ändern Sie es danach zuerst in der Managementkonsole und dann hier.</translation>
     </message>
     <message>
-        <source>Configured</source>
-        <translation>Konfiguriert</translation>
+        <source>&amp;Password</source>
+        <translation>&amp;Passwort</translation>
     </message>
     <message>
-        <source>Started</source>
-        <translation>Gestartet</translation>
+        <source>Keystore password</source>
+        <translation>Keystore-Passwort</translation>
     </message>
     <message>
-        <source>Joined</source>
-        <translation>Beigetreten</translation>
+        <source>Copy</source>
+        <translation>Kopieren</translation>
     </message>
     <message>
-        <source>Latest message</source>
-        <translation>Letzte Meldung</translation>
+        <source>Copies the password to the clipboard.</source>
+        <translation>Kopiert das Passwort in die Zwischenablage.</translation>
+    </message>
+</context>
+<context>
+    <name>das::ServerRows</name>
+    <message>
+        <source>MySQL or MariaDB</source>
+        <translation>MySQL oder MariaDB</translation>
     </message>
     <message>
-        <source>new key: %1</source>
-        <translation>neuer Schlüssel: %1</translation>
+        <source>{database} is replaced by each name in the table below.</source>
+        <translation>{database} wird durch den jeweiligen Namen aus der Tabelle unten ersetzt.</translation>
     </message>
     <message>
-        <source>removed from the cluster</source>
-        <translation>aus dem Cluster entfernt</translation>
+        <source>&lt;host&gt;</source>
+        <translation>&lt;Host&gt;</translation>
     </message>
     <message>
-        <source>waits for other nodes</source>
-        <translation>wartet auf andere Knoten</translation>
+        <source>&lt;service&gt;</source>
+        <translation>&lt;Dienst&gt;</translation>
+    </message>
+    <message>
+        <source>&lt;database&gt;</source>
+        <translation>&lt;Datenbank&gt;</translation>
+    </message>
+    <message>
+        <source>Choose &amp;driver...</source>
+        <translation>&amp;Treiber wählen...</translation>
+    </message>
+    <message>
+        <source>The JDBC driver (a jar file). Product packs do not include it.</source>
+        <translation>Der JDBC-Treiber (eine JAR-Datei). Produktpakete enthalten ihn nicht.</translation>
+    </message>
+    <message>
+        <source>Use host and po&amp;rt</source>
+        <translation>Host &amp;und Port verwenden</translation>
+    </message>
+    <message>
+        <source>for all users</source>
+        <translation>für alle Benutzer</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>Edit UR&amp;L</source>
+        <translation>URL bearbe&amp;iten</translation>
+    </message>
+    <message>
+        <source>Add URL parameters, or paste a JDBC URL</source>
+        <translation>URL-Parameter hinzufügen oder eine JDBC-URL einfügen</translation>
+    </message>
+    <message>
+        <source>change to host and port</source>
+        <translation>Wechsel zu Host und Port</translation>
+    </message>
+    <message>
+        <source>JDBC driver included in the pack</source>
+        <translation>JDBC-Treiber im Paket enthalten</translation>
+    </message>
+    <message>
+        <source>Choose the JDBC driver</source>
+        <translation>JDBC-Treiber wählen</translation>
+    </message>
+    <message>
+        <source>Java archives (*.jar)</source>
+        <translation>Java-Archive (*.jar)</translation>
+    </message>
+    <message>
+        <source>change of the JDBC driver</source>
+        <translation>Änderung des JDBC-Treibers</translation>
+    </message>
+    <message>
+        <source>Driver: %1</source>
+        <translation>Treiber: %1</translation>
+    </message>
+    <message>
+        <source>No JDBC driver yet</source>
+        <translation>Noch kein JDBC-Treiber</translation>
+    </message>
+</context>
+<context>
+    <name>das::SetupWizard</name>
+    <message>
+        <source>%1[*] - DAS Setup</source>
+        <translation>%1[*] - DAS Setup</translation>
+    </message>
+    <message>
+        <source>DAS Setup %1</source>
+        <translation>DAS Setup %1</translation>
+    </message>
+    <message>
+        <source>Sets up clusters of WSO2 DAS and EI Analytics.</source>
+        <translation>Richtet Cluster aus WSO2 DAS und EI Analytics ein.</translation>
+    </message>
+    <message>
+        <source>&amp;New plan</source>
+        <translation>Neuer &amp;Plan</translation>
+    </message>
+    <message>
+        <source>&amp;Open plan...</source>
+        <translation>Pla&amp;n öffnen...</translation>
+    </message>
+    <message>
+        <source>Open &amp;recent plan</source>
+        <translation>&amp;Zuletzt geöffnete Pläne</translation>
+    </message>
+    <message>
+        <source>&amp;Save plan</source>
+        <translation>Plan &amp;speichern</translation>
+    </message>
+    <message>
+        <source>Save plan &amp;as...</source>
+        <translation>Plan speichern &amp;unter...</translation>
+    </message>
+    <message>
+        <source>&amp;Help</source>
+        <translation>Hil&amp;fe</translation>
+    </message>
+    <message>
+        <source>A&amp;bout DAS Setup</source>
+        <translation>Über D&amp;AS Setup</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>Sch&amp;ließen</translation>
+    </message>
+    <message>
+        <source>Same as &amp;system</source>
+        <translation>Wie das &amp;System</translation>
+    </message>
+    <message>
+        <source>&amp;Language</source>
+        <translation>Sprac&amp;he</translation>
+    </message>
+    <message>
+        <source>&amp;Light</source>
+        <translation>&amp;Hell</translation>
+    </message>
+    <message>
+        <source>Da&amp;rk</source>
+        <translation>&amp;Dunkel</translation>
+    </message>
+    <message>
+        <source>A&amp;ppearance</source>
+        <translation>&amp;Erscheinungsbild</translation>
+    </message>
+</context>
+<context>
+    <name>das::SidePanel</name>
+    <message>
+        <source>Undo</source>
+        <translation>Rückgängig</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>Wiederholen</translation>
+    </message>
+    <message>
+        <source>Plan %1</source>
+        <translation>Plan %1</translation>
+    </message>
+    <message>
+        <source>All issues</source>
+        <translation>Alle Probleme</translation>
+    </message>
+    <message>
+        <source>Deployment synchronizer</source>
+        <translation>Deployment Synchronizer</translation>
+    </message>
+    <message>
+        <source>errors: %1, warnings: %2, hints: %3</source>
+        <translation>Fehler: %1, Warnungen: %2, Hinweise: %3</translation>
+    </message>
+</context>
+<context>
+    <name>das::SqlView</name>
+    <message>
+        <source>Cop&amp;y</source>
+        <translation>&amp;Kopieren</translation>
+    </message>
+    <message>
+        <source>SQL that creates the databases</source>
+        <translation>SQL zum Erstellen der Datenbanken</translation>
+    </message>
+    <message>
+        <source>Choose a product to see the SQL.</source>
+        <translation>Wählen Sie ein Produkt, um das SQL zu sehen.</translation>
+    </message>
+    <message>
+        <source>Run it once, as a user who can create databases. It contains no password.</source>
+        <translation>Führen Sie es einmal als Benutzer aus, der Datenbanken erstellen darf. Es enthält kein Passwort.</translation>
+    </message>
+    <message>
+        <source>Copied to the clipboard.</source>
+        <translation>In die Zwischenablage kopiert.</translation>
     </message>
 </context>
 <context>
@@ -13217,263 +13474,6 @@ vorher: %2</translation>
     <message>
         <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
         <translation>Ereignisports &amp;beim Neustart eines Receivers per Firewall-Regel schließen</translation>
-    </message>
-</context>
-<context>
-    <name>das::SandboxBanner</name>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Schließen</translation>
-    </message>
-    <message>
-        <source>The sandbox is ready.</source>
-        <translation>Die Sandbox ist bereit.</translation>
-    </message>
-    <message>
-        <source>Open the sandbox</source>
-        <translation>Sandbox öffnen</translation>
-    </message>
-    <message>
-        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
-        <translation>Diese Sandbox läuft auf diesem Computer. Stellen Sie den Plan bereit und starten Sie dann die Knoten auf der letzten Seite.</translation>
-    </message>
-    <message>
-        <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
-        <translation>Diese Sandbox führt MariaDB und Subversion auf diesem Computer aus. Ihr Beispielpaket enthält keinen Server, daher benötigen die Knoten keine JAR-Dateien und können nicht starten.</translation>
-    </message>
-    <message>
-        <source>Set up my own cluster</source>
-        <translation>Eigenen Cluster einrichten</translation>
-    </message>
-</context>
-<context>
-    <name>das::SandboxRun</name>
-    <message>
-        <source>Starting the sandbox...</source>
-        <translation>Sandbox wird gestartet...</translation>
-    </message>
-</context>
-<context>
-    <name>das::SecurityForm</name>
-    <message>
-        <source>The servers take the password at the cluster&apos;s first start. After that, change it in the management console first, and then here.</source>
-        <translation>Die Server übernehmen das Passwort beim ersten Start des Clusters. Ändern Sie es danach zuerst in der Managementkonsole und dann hier.</translation>
-    </message>
-    <message>
-        <source>&amp;Password</source>
-        <translation>&amp;Passwort</translation>
-    </message>
-    <message>
-        <source>Keystore password</source>
-        <translation>Keystore-Passwort</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>Kopieren</translation>
-    </message>
-    <message>
-        <source>Copies the password to the clipboard.</source>
-        <translation>Kopiert das Passwort in die Zwischenablage.</translation>
-    </message>
-</context>
-<context>
-    <name>das::ServerRows</name>
-    <message>
-        <source>MySQL or MariaDB</source>
-        <translation>MySQL oder MariaDB</translation>
-    </message>
-    <message>
-        <source>{database} is replaced by each name in the table below.</source>
-        <translation>{database} wird durch den jeweiligen Namen aus der Tabelle unten ersetzt.</translation>
-    </message>
-    <message>
-        <source>&lt;host&gt;</source>
-        <translation>&lt;Host&gt;</translation>
-    </message>
-    <message>
-        <source>&lt;service&gt;</source>
-        <translation>&lt;Dienst&gt;</translation>
-    </message>
-    <message>
-        <source>&lt;database&gt;</source>
-        <translation>&lt;Datenbank&gt;</translation>
-    </message>
-    <message>
-        <source>Choose &amp;driver...</source>
-        <translation>&amp;Treiber wählen...</translation>
-    </message>
-    <message>
-        <source>The JDBC driver (a jar file). Product packs do not include it.</source>
-        <translation>Der JDBC-Treiber (eine JAR-Datei). Produktpakete enthalten ihn nicht.</translation>
-    </message>
-    <message>
-        <source>Use host and po&amp;rt</source>
-        <translation>Host &amp;und Port verwenden</translation>
-    </message>
-    <message>
-        <source>for all users</source>
-        <translation>für alle Benutzer</translation>
-    </message>
-    <message>
-        <source>URL</source>
-        <translation>URL</translation>
-    </message>
-    <message>
-        <source>Edit UR&amp;L</source>
-        <translation>URL bearbe&amp;iten</translation>
-    </message>
-    <message>
-        <source>Add URL parameters, or paste a JDBC URL</source>
-        <translation>URL-Parameter hinzufügen oder eine JDBC-URL einfügen</translation>
-    </message>
-    <message>
-        <source>change to host and port</source>
-        <translation>Wechsel zu Host und Port</translation>
-    </message>
-    <message>
-        <source>JDBC driver included in the pack</source>
-        <translation>JDBC-Treiber im Paket enthalten</translation>
-    </message>
-    <message>
-        <source>Choose the JDBC driver</source>
-        <translation>JDBC-Treiber wählen</translation>
-    </message>
-    <message>
-        <source>Java archives (*.jar)</source>
-        <translation>Java-Archive (*.jar)</translation>
-    </message>
-    <message>
-        <source>change of the JDBC driver</source>
-        <translation>Änderung des JDBC-Treibers</translation>
-    </message>
-    <message>
-        <source>Driver: %1</source>
-        <translation>Treiber: %1</translation>
-    </message>
-    <message>
-        <source>No JDBC driver yet</source>
-        <translation>Noch kein JDBC-Treiber</translation>
-    </message>
-</context>
-<context>
-    <name>das::SetupWizard</name>
-    <message>
-        <source>%1[*] - DAS Setup</source>
-        <translation>%1[*] - DAS Setup</translation>
-    </message>
-    <message>
-        <source>DAS Setup %1</source>
-        <translation>DAS Setup %1</translation>
-    </message>
-    <message>
-        <source>Sets up clusters of WSO2 DAS and EI Analytics.</source>
-        <translation>Richtet Cluster aus WSO2 DAS und EI Analytics ein.</translation>
-    </message>
-    <message>
-        <source>&amp;New plan</source>
-        <translation>Neuer &amp;Plan</translation>
-    </message>
-    <message>
-        <source>&amp;Open plan...</source>
-        <translation>Pla&amp;n öffnen...</translation>
-    </message>
-    <message>
-        <source>Open &amp;recent plan</source>
-        <translation>&amp;Zuletzt geöffnete Pläne</translation>
-    </message>
-    <message>
-        <source>&amp;Save plan</source>
-        <translation>Plan &amp;speichern</translation>
-    </message>
-    <message>
-        <source>Save plan &amp;as...</source>
-        <translation>Plan speichern &amp;unter...</translation>
-    </message>
-    <message>
-        <source>&amp;Help</source>
-        <translation>Hil&amp;fe</translation>
-    </message>
-    <message>
-        <source>A&amp;bout DAS Setup</source>
-        <translation>Über D&amp;AS Setup</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>Sch&amp;ließen</translation>
-    </message>
-    <message>
-        <source>Same as &amp;system</source>
-        <translation>Wie das &amp;System</translation>
-    </message>
-    <message>
-        <source>&amp;Language</source>
-        <translation>Sprac&amp;he</translation>
-    </message>
-    <message>
-        <source>&amp;Light</source>
-        <translation>&amp;Hell</translation>
-    </message>
-    <message>
-        <source>Da&amp;rk</source>
-        <translation>&amp;Dunkel</translation>
-    </message>
-    <message>
-        <source>A&amp;ppearance</source>
-        <translation>&amp;Erscheinungsbild</translation>
-    </message>
-</context>
-<context>
-    <name>das::SidePanel</name>
-    <message>
-        <source>Undo</source>
-        <translation>Rückgängig</translation>
-    </message>
-    <message>
-        <source>Redo</source>
-        <translation>Wiederholen</translation>
-    </message>
-    <message>
-        <source>Plan %1</source>
-        <translation>Plan %1</translation>
-    </message>
-    <message>
-        <source>All issues</source>
-        <translation>Alle Probleme</translation>
-    </message>
-    <message>
-        <source>Deployment synchronizer</source>
-        <translation>Deployment Synchronizer</translation>
-    </message>
-    <message>
-        <source>errors: %1, warnings: %2, hints: %3</source>
-        <translation>Fehler: %1, Warnungen: %2, Hinweise: %3</translation>
-    </message>
-</context>
-<context>
-    <name>das::SqlView</name>
-    <message>
-        <source>Cop&amp;y</source>
-        <translation>&amp;Kopieren</translation>
-    </message>
-    <message>
-        <source>SQL that creates the databases</source>
-        <translation>SQL zum Erstellen der Datenbanken</translation>
-    </message>
-    <message>
-        <source>Choose a product to see the SQL.</source>
-        <translation>Wählen Sie ein Produkt, um das SQL zu sehen.</translation>
-    </message>
-    <message>
-        <source>Run it once, as a user who can create databases. It contains no password.</source>
-        <translation>Führen Sie es einmal als Benutzer aus, der Datenbanken erstellen darf. Es enthält kein Passwort.</translation>
-    </message>
-    <message>
-        <source>Copied to the clipboard.</source>
-        <translation>In die Zwischenablage kopiert.</translation>
     </message>
 </context>
 <context>

@@ -385,19 +385,56 @@
     </message>
 </context>
 <context>
-    <name>das::LocalUndoController</name>
+    <name>das::HostsModel</name>
     <message numerus="yes">
-        <source>The deployment to %n nodes was interrupted</source>
+        <source>%n new hosts</source>
         <translation>
-            <numerusform>The deployment to %n node was interrupted</numerusform>
-            <numerusform>The deployment to %n nodes was interrupted</numerusform>
+            <numerusform>new host</numerusform>
+            <numerusform>%n new hosts</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>das::HostsPanel</name>
+    <message numerus="yes">
+        <source>Add %n &amp;missing names</source>
+        <translation>
+            <numerusform>Add the &amp;missing name</numerusform>
+            <numerusform>Add %n &amp;missing names</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>das::ImportIssues</name>
+    <message numerus="yes">
+        <source>%n hints</source>
+        <translation>
+            <numerusform>%n hint</numerusform>
+            <numerusform>%n hints</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n files were edited after the deployment</source>
+        <source>%n nodes imported</source>
         <translation>
-            <numerusform>%n file was edited after the deployment</numerusform>
-            <numerusform>%n files were edited after the deployment</numerusform>
+            <numerusform>%n node imported</numerusform>
+            <numerusform>%n nodes imported</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>das::IssueStrip</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n more</numerusform>
+            <numerusform>%n more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n issues</source>
+        <translation>
+            <numerusform>%n issue</numerusform>
+            <numerusform>%n issues</numerusform>
         </translation>
     </message>
 </context>
@@ -475,56 +512,19 @@
     </message>
 </context>
 <context>
-    <name>das::HostsModel</name>
+    <name>das::LocalUndoController</name>
     <message numerus="yes">
-        <source>%n new hosts</source>
+        <source>The deployment to %n nodes was interrupted</source>
         <translation>
-            <numerusform>new host</numerusform>
-            <numerusform>%n new hosts</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::HostsPanel</name>
-    <message numerus="yes">
-        <source>Add %n &amp;missing names</source>
-        <translation>
-            <numerusform>Add the &amp;missing name</numerusform>
-            <numerusform>Add %n &amp;missing names</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::ImportIssues</name>
-    <message numerus="yes">
-        <source>%n hints</source>
-        <translation>
-            <numerusform>%n hint</numerusform>
-            <numerusform>%n hints</numerusform>
+            <numerusform>The deployment to %n node was interrupted</numerusform>
+            <numerusform>The deployment to %n nodes was interrupted</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n nodes imported</source>
+        <source>%n files were edited after the deployment</source>
         <translation>
-            <numerusform>%n node imported</numerusform>
-            <numerusform>%n nodes imported</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::IssueStrip</name>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>%n more</numerusform>
-            <numerusform>%n more</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n issues</source>
-        <translation>
-            <numerusform>%n issue</numerusform>
-            <numerusform>%n issues</numerusform>
+            <numerusform>%n file was edited after the deployment</numerusform>
+            <numerusform>%n files were edited after the deployment</numerusform>
         </translation>
     </message>
 </context>

@@ -11142,328 +11142,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::LocalUndoController</name>
-    <message>
-        <source>and %1 more</source>
-        <translation>y %1 más</translation>
-    </message>
-    <message>
-        <source>They may have both old and new files. Restore the previous files.</source>
-        <translation>Puede haber una mezcla de archivos antiguos y nuevos. Restaure los archivos anteriores.</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>&amp;Restaurar</translation>
-    </message>
-    <message>
-        <source>&amp;Later</source>
-        <translation>Má&amp;s tarde</translation>
-    </message>
-    <message>
-        <source>The files were not restored</source>
-        <translation>Los archivos no se restauraron</translation>
-    </message>
-    <message>
-        <source>If you restore the previous files, the edited ones are kept in the backup.</source>
-        <translation>Si restaura los archivos anteriores, los editados se guardan en la copia de seguridad.</translation>
-    </message>
-    <message>
-        <source>&amp;Restore anyway</source>
-        <translation>&amp;Restaurar de todos modos</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message numerus="yes">
-        <source>The deployment to %n nodes was interrupted</source>
-        <translation>
-            <numerusform>Se interrumpió el despliegue en %n nodo</numerusform>
-            <numerusform>Se interrumpió el despliegue en %n nodos</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n files were edited after the deployment</source>
-        <translation>
-            <numerusform>Se editó %n archivo después del despliegue</numerusform>
-            <numerusform>Se editaron %n archivos después del despliegue</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::LocalDeployTarget</name>
-    <message>
-        <source>earlier deployment interrupted</source>
-        <translation>despliegue anterior interrumpido</translation>
-    </message>
-    <message>
-        <source>up to date</source>
-        <translation>actualizado</translation>
-    </message>
-    <message>
-        <source>server is running (process %1)</source>
-        <translation>servidor en ejecución (proceso %1)</translation>
-    </message>
-    <message>
-        <source>will be changed</source>
-        <translation>se cambiará</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>Nodo</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Nodos</translation>
-    </message>
-    <message>
-        <source>Reading the installation folders</source>
-        <translation>Leyendo las carpetas de instalación</translation>
-    </message>
-    <message>
-        <source>Restoring the files</source>
-        <translation>Restaurando los archivos</translation>
-    </message>
-    <message>
-        <source>Restore the interrupted deployment first</source>
-        <translation>Restaure primero el despliegue interrumpido</translation>
-    </message>
-    <message>
-        <source>An earlier deployment was interrupted</source>
-        <translation>Se interrumpió un despliegue anterior</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>&amp;Restaurar</translation>
-    </message>
-    <message>
-        <source>%1 cannot be changed</source>
-        <translation>No se puede cambiar %1</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>&amp;Volver a comprobar</translation>
-    </message>
-    <message>
-        <source>A backup is kept in das-setup-backup of each installation folder.</source>
-        <translation>Se guarda una copia de seguridad en das-setup-backup de cada carpeta de instalación.</translation>
-    </message>
-    <message>
-        <source>&amp;Deploy</source>
-        <translation>Desp&amp;legar</translation>
-    </message>
-    <message>
-        <source>%1, process %2</source>
-        <translation>%1, proceso %2</translation>
-    </message>
-    <message>
-        <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1. Deténgalos primero: un servidor en ejecución usaría valores antiguos y nuevos a la vez.</translation>
-    </message>
-    <message>
-        <source>&amp;Continue anyway</source>
-        <translation>&amp;Continuar de todos modos</translation>
-    </message>
-    <message>
-        <source>Preparing node %1 of %2: %3</source>
-        <translation>Preparando el nodo %1 de %2: %3</translation>
-    </message>
-    <message>
-        <source>The deployment failed</source>
-        <translation>El despliegue falló</translation>
-    </message>
-    <message>
-        <source>&amp;Restore...</source>
-        <translation>&amp;Restaurar...</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes cannot be changed</source>
-        <translation>
-            <numerusform>No se puede cambiar %n nodo</numerusform>
-            <numerusform>No se pueden cambiar %n nodos</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes may have both old and new files. Restore the previous files first.</source>
-        <translation>
-            <numerusform>%n nodo puede tener archivos antiguos y nuevos. Restaure primero los archivos anteriores.</numerusform>
-            <numerusform>%n nodos pueden tener archivos antiguos y nuevos. Restaure primero los archivos anteriores.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes will be changed</source>
-        <translation>
-            <numerusform>Se cambiará %n nodo</numerusform>
-            <numerusform>Se cambiarán %n nodos</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Deploy to %n nodes</source>
-        <translation>
-            <numerusform>Desp&amp;legar en %n nodo</numerusform>
-            <numerusform>Desp&amp;legar en %n nodos</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>Hay %n servidor en ejecución</numerusform>
-            <numerusform>Hay %n servidores en ejecución</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes</source>
-        <translation>
-            <numerusform>Desplegado en %n nodo</numerusform>
-            <numerusform>Desplegado en %n nodos</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>¿Restaurar %n nodo?</numerusform>
-            <numerusform>¿Restaurar %n nodos?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes get the files that they had before the interrupted deployment.</source>
-        <translation>Los nodos recuperan los archivos que tenían antes del despliegue interrumpido.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>Choose a folder that contains the configuration of this node</source>
-        <translation>Elija una carpeta que contenga la configuración de este nodo</translation>
-    </message>
-    <message>
-        <source>Choose the zip of the product pack, which is unpacked into this folder</source>
-        <translation>Elija el zip de la distribución del producto, que se descomprimirá en esta carpeta</translation>
-    </message>
-    <message>
-        <source>The folder has changed since the review</source>
-        <translation>La carpeta cambió desde la revisión</translation>
-    </message>
-    <message>
-        <source>no folder chosen</source>
-        <translation>sin carpeta elegida</translation>
-    </message>
-    <message>
-        <source>will be unpacked</source>
-        <translation>se descomprimirá</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Archivos</translation>
-    </message>
-    <message>
-        <source>Folder on this computer</source>
-        <translation>Carpeta en este equipo</translation>
-    </message>
-    <message>
-        <source>In&amp;to DAS_HOME folders</source>
-        <translation>En carpetas &amp;DAS_HOME</translation>
-    </message>
-    <message>
-        <source>Check the folders again</source>
-        <translation>Vuelva a comprobar las carpetas</translation>
-    </message>
-    <message>
-        <source>Choose the folders</source>
-        <translation>Elija las carpetas</translation>
-    </message>
-    <message>
-        <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
-        <translation>Elija una carpeta superior para todos los nodos o una carpeta en cada fila. Las rutas en los hosts quedan como están en el plan.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The product pack is unpacked into %n folders first.</source>
-        <translation>
-            <numerusform>Primero se descomprime la distribución del producto en %n carpeta.</numerusform>
-            <numerusform>Primero se descomprime la distribución del producto en %n carpetas.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The chosen folders match the plan.</source>
-        <translation>Las carpetas elegidas coinciden con el plan.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have no folder and are skipped.</source>
-        <translation>
-            <numerusform>%n nodo no tiene carpeta y se omite.</numerusform>
-            <numerusform>%n nodos no tienen carpeta y se omiten.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No pending changes</source>
-        <translation>Sin cambios pendientes</translation>
-    </message>
-    <message>
-        <source>&amp;Review changes</source>
-        <translation>&amp;Revisar cambios</translation>
-    </message>
-    <message>
-        <source>Choose &amp;parent folder...</source>
-        <translation>Elegir carpeta s&amp;uperior...</translation>
-    </message>
-    <message>
-        <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
-        <translation>Cada nodo usa la subcarpeta que lleva su nombre. Las carpetas que faltan se descomprimen desde la distribución del producto.</translation>
-    </message>
-    <message>
-        <source>Choose...</source>
-        <translation>Elegir...</translation>
-    </message>
-    <message>
-        <source>Installation folder (DAS_HOME) of %1</source>
-        <translation>Carpeta de instalación (DAS_HOME) de %1</translation>
-    </message>
-    <message>
-        <source>change of %1</source>
-        <translation>cambio de %1</translation>
-    </message>
-    <message>
-        <source>Parent folder of the installation folders</source>
-        <translation>Carpeta superior de las carpetas de instalación</translation>
-    </message>
-    <message>
-        <source>change of the folders</source>
-        <translation>cambio de las carpetas</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n files changed. You can undo this deployment on the Backups tab.</source>
-        <translation>
-            <numerusform>Se cambió %n archivo. Puede deshacer este despliegue en la pestaña Copias de seguridad.</numerusform>
-            <numerusform>Se cambiaron %n archivos. Puede deshacer este despliegue en la pestaña Copias de seguridad.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Stopped. No node was configured</source>
-        <translation>Detenido. No se configuró ningún nodo</translation>
-    </message>
-    <message>
-        <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
-        <translation>Todos los nodos conservan sus archivos anteriores. Las carpetas ya descomprimidas permanecen.</translation>
-    </message>
-    <message>
-        <source>Stop the server in %1 before the node moves</source>
-        <translation>Detenga el servidor de %1 antes de mover el nodo</translation>
-    </message>
-    <message>
-        <source>moves from %1</source>
-        <translation>se mueve desde %1</translation>
-    </message>
-    <message>
-        <source>Changes installation folders on this computer.</source>
-        <translation>Cambia carpetas de instalación de este equipo.</translation>
-    </message>
-    <message>
-        <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
-        <translation>Un nodo que se mueve lleva consigo su configuración, ID de nodo, índice y aplicaciones. Su carpeta anterior se conserva para poder deshacer.</translation>
-    </message>
-</context>
-<context>
     <name>das::HostsModel</name>
     <message>
         <source>change of a host</source>
@@ -11787,6 +11465,328 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::LocalDeployTarget</name>
+    <message>
+        <source>earlier deployment interrupted</source>
+        <translation>despliegue anterior interrumpido</translation>
+    </message>
+    <message>
+        <source>up to date</source>
+        <translation>actualizado</translation>
+    </message>
+    <message>
+        <source>server is running (process %1)</source>
+        <translation>servidor en ejecución (proceso %1)</translation>
+    </message>
+    <message>
+        <source>will be changed</source>
+        <translation>se cambiará</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nodo</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nodos</translation>
+    </message>
+    <message>
+        <source>Reading the installation folders</source>
+        <translation>Leyendo las carpetas de instalación</translation>
+    </message>
+    <message>
+        <source>Restoring the files</source>
+        <translation>Restaurando los archivos</translation>
+    </message>
+    <message>
+        <source>Restore the interrupted deployment first</source>
+        <translation>Restaure primero el despliegue interrumpido</translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted</source>
+        <translation>Se interrumpió un despliegue anterior</translation>
+    </message>
+    <message>
+        <source>&amp;Restore</source>
+        <translation>&amp;Restaurar</translation>
+    </message>
+    <message>
+        <source>%1 cannot be changed</source>
+        <translation>No se puede cambiar %1</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation>&amp;Volver a comprobar</translation>
+    </message>
+    <message>
+        <source>A backup is kept in das-setup-backup of each installation folder.</source>
+        <translation>Se guarda una copia de seguridad en das-setup-backup de cada carpeta de instalación.</translation>
+    </message>
+    <message>
+        <source>&amp;Deploy</source>
+        <translation>Desp&amp;legar</translation>
+    </message>
+    <message>
+        <source>%1, process %2</source>
+        <translation>%1, proceso %2</translation>
+    </message>
+    <message>
+        <source>%1. Stop them first: a running server would use old and new values at once.</source>
+        <translation>%1. Deténgalos primero: un servidor en ejecución usaría valores antiguos y nuevos a la vez.</translation>
+    </message>
+    <message>
+        <source>&amp;Continue anyway</source>
+        <translation>&amp;Continuar de todos modos</translation>
+    </message>
+    <message>
+        <source>Preparing node %1 of %2: %3</source>
+        <translation>Preparando el nodo %1 de %2: %3</translation>
+    </message>
+    <message>
+        <source>The deployment failed</source>
+        <translation>El despliegue falló</translation>
+    </message>
+    <message>
+        <source>&amp;Restore...</source>
+        <translation>&amp;Restaurar...</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes cannot be changed</source>
+        <translation>
+            <numerusform>No se puede cambiar %n nodo</numerusform>
+            <numerusform>No se pueden cambiar %n nodos</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes may have both old and new files. Restore the previous files first.</source>
+        <translation>
+            <numerusform>%n nodo puede tener archivos antiguos y nuevos. Restaure primero los archivos anteriores.</numerusform>
+            <numerusform>%n nodos pueden tener archivos antiguos y nuevos. Restaure primero los archivos anteriores.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes will be changed</source>
+        <translation>
+            <numerusform>Se cambiará %n nodo</numerusform>
+            <numerusform>Se cambiarán %n nodos</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Deploy to %n nodes</source>
+        <translation>
+            <numerusform>Desp&amp;legar en %n nodo</numerusform>
+            <numerusform>Desp&amp;legar en %n nodos</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers are running</source>
+        <translation>
+            <numerusform>Hay %n servidor en ejecución</numerusform>
+            <numerusform>Hay %n servidores en ejecución</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Deployed to %n nodes</source>
+        <translation>
+            <numerusform>Desplegado en %n nodo</numerusform>
+            <numerusform>Desplegado en %n nodos</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %n nodes?</source>
+        <translation>
+            <numerusform>¿Restaurar %n nodo?</numerusform>
+            <numerusform>¿Restaurar %n nodos?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes get the files that they had before the interrupted deployment.</source>
+        <translation>Los nodos recuperan los archivos que tenían antes del despliegue interrumpido.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>Choose a folder that contains the configuration of this node</source>
+        <translation>Elija una carpeta que contenga la configuración de este nodo</translation>
+    </message>
+    <message>
+        <source>Choose the zip of the product pack, which is unpacked into this folder</source>
+        <translation>Elija el zip de la distribución del producto, que se descomprimirá en esta carpeta</translation>
+    </message>
+    <message>
+        <source>The folder has changed since the review</source>
+        <translation>La carpeta cambió desde la revisión</translation>
+    </message>
+    <message>
+        <source>no folder chosen</source>
+        <translation>sin carpeta elegida</translation>
+    </message>
+    <message>
+        <source>will be unpacked</source>
+        <translation>se descomprimirá</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Archivos</translation>
+    </message>
+    <message>
+        <source>Folder on this computer</source>
+        <translation>Carpeta en este equipo</translation>
+    </message>
+    <message>
+        <source>In&amp;to DAS_HOME folders</source>
+        <translation>En carpetas &amp;DAS_HOME</translation>
+    </message>
+    <message>
+        <source>Check the folders again</source>
+        <translation>Vuelva a comprobar las carpetas</translation>
+    </message>
+    <message>
+        <source>Choose the folders</source>
+        <translation>Elija las carpetas</translation>
+    </message>
+    <message>
+        <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
+        <translation>Elija una carpeta superior para todos los nodos o una carpeta en cada fila. Las rutas en los hosts quedan como están en el plan.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The product pack is unpacked into %n folders first.</source>
+        <translation>
+            <numerusform>Primero se descomprime la distribución del producto en %n carpeta.</numerusform>
+            <numerusform>Primero se descomprime la distribución del producto en %n carpetas.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The chosen folders match the plan.</source>
+        <translation>Las carpetas elegidas coinciden con el plan.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have no folder and are skipped.</source>
+        <translation>
+            <numerusform>%n nodo no tiene carpeta y se omite.</numerusform>
+            <numerusform>%n nodos no tienen carpeta y se omiten.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No pending changes</source>
+        <translation>Sin cambios pendientes</translation>
+    </message>
+    <message>
+        <source>&amp;Review changes</source>
+        <translation>&amp;Revisar cambios</translation>
+    </message>
+    <message>
+        <source>Choose &amp;parent folder...</source>
+        <translation>Elegir carpeta s&amp;uperior...</translation>
+    </message>
+    <message>
+        <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
+        <translation>Cada nodo usa la subcarpeta que lleva su nombre. Las carpetas que faltan se descomprimen desde la distribución del producto.</translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation>Elegir...</translation>
+    </message>
+    <message>
+        <source>Installation folder (DAS_HOME) of %1</source>
+        <translation>Carpeta de instalación (DAS_HOME) de %1</translation>
+    </message>
+    <message>
+        <source>change of %1</source>
+        <translation>cambio de %1</translation>
+    </message>
+    <message>
+        <source>Parent folder of the installation folders</source>
+        <translation>Carpeta superior de las carpetas de instalación</translation>
+    </message>
+    <message>
+        <source>change of the folders</source>
+        <translation>cambio de las carpetas</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files changed. You can undo this deployment on the Backups tab.</source>
+        <translation>
+            <numerusform>Se cambió %n archivo. Puede deshacer este despliegue en la pestaña Copias de seguridad.</numerusform>
+            <numerusform>Se cambiaron %n archivos. Puede deshacer este despliegue en la pestaña Copias de seguridad.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stopped. No node was configured</source>
+        <translation>Detenido. No se configuró ningún nodo</translation>
+    </message>
+    <message>
+        <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
+        <translation>Todos los nodos conservan sus archivos anteriores. Las carpetas ya descomprimidas permanecen.</translation>
+    </message>
+    <message>
+        <source>Stop the server in %1 before the node moves</source>
+        <translation>Detenga el servidor de %1 antes de mover el nodo</translation>
+    </message>
+    <message>
+        <source>moves from %1</source>
+        <translation>se mueve desde %1</translation>
+    </message>
+    <message>
+        <source>Changes installation folders on this computer.</source>
+        <translation>Cambia carpetas de instalación de este equipo.</translation>
+    </message>
+    <message>
+        <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
+        <translation>Un nodo que se mueve lleva consigo su configuración, ID de nodo, índice y aplicaciones. Su carpeta anterior se conserva para poder deshacer.</translation>
+    </message>
+</context>
+<context>
+    <name>das::LocalUndoController</name>
+    <message>
+        <source>and %1 more</source>
+        <translation>y %1 más</translation>
+    </message>
+    <message>
+        <source>They may have both old and new files. Restore the previous files.</source>
+        <translation>Puede haber una mezcla de archivos antiguos y nuevos. Restaure los archivos anteriores.</translation>
+    </message>
+    <message>
+        <source>&amp;Restore</source>
+        <translation>&amp;Restaurar</translation>
+    </message>
+    <message>
+        <source>&amp;Later</source>
+        <translation>Má&amp;s tarde</translation>
+    </message>
+    <message>
+        <source>The files were not restored</source>
+        <translation>Los archivos no se restauraron</translation>
+    </message>
+    <message>
+        <source>If you restore the previous files, the edited ones are kept in the backup.</source>
+        <translation>Si restaura los archivos anteriores, los editados se guardan en la copia de seguridad.</translation>
+    </message>
+    <message>
+        <source>&amp;Restore anyway</source>
+        <translation>&amp;Restaurar de todos modos</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message numerus="yes">
+        <source>The deployment to %n nodes was interrupted</source>
+        <translation>
+            <numerusform>Se interrumpió el despliegue en %n nodo</numerusform>
+            <numerusform>Se interrumpió el despliegue en %n nodos</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files were edited after the deployment</source>
+        <translation>
+            <numerusform>Se editó %n archivo después del despliegue</numerusform>
+            <numerusform>Se editaron %n archivos después del despliegue</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
@@ -11876,8 +11876,8 @@ antes: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Clear the selected cells</source>
-        <translation>Borrar las celdas seleccionadas</translation>
+        <source>Remove the selected nodes, or clear the selected cells</source>
+        <translation>Quitar los nodos seleccionados o borrar las celdas seleccionadas</translation>
     </message>
 </context>
 <context>
@@ -11989,6 +11989,65 @@ antes: %2</translation>
             <numerusform>No se puede iniciar sesión en %n nodo</numerusform>
             <numerusform>No se puede iniciar sesión en %n nodos</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>das::NodeProgressModel</name>
+    <message>
+        <source>yes</source>
+        <translation>sí</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>falló</translation>
+    </message>
+    <message>
+        <source>in progress</source>
+        <translation>en curso</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>no</translation>
+    </message>
+    <message>
+        <source>restored</source>
+        <translation>restaurado</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nodo</translation>
+    </message>
+    <message>
+        <source>Reached</source>
+        <translation>Accesible</translation>
+    </message>
+    <message>
+        <source>Configured</source>
+        <translation>Configurado</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>Iniciado</translation>
+    </message>
+    <message>
+        <source>Joined</source>
+        <translation>Unido</translation>
+    </message>
+    <message>
+        <source>Latest message</source>
+        <translation>Último mensaje</translation>
+    </message>
+    <message>
+        <source>new key: %1</source>
+        <translation>clave nueva: %1</translation>
+    </message>
+    <message>
+        <source>removed from the cluster</source>
+        <translation>quitado del clúster</translation>
+    </message>
+    <message>
+        <source>waits for other nodes</source>
+        <translation>espera a otros nodos</translation>
     </message>
 </context>
 <context>
@@ -12799,62 +12858,260 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::NodeProgressModel</name>
+    <name>das::SandboxBanner</name>
     <message>
-        <source>yes</source>
-        <translation>sí</translation>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
     </message>
     <message>
-        <source>failed</source>
-        <translation>falló</translation>
+        <source>Close</source>
+        <translation>Cerrar</translation>
     </message>
     <message>
-        <source>in progress</source>
-        <translation>en curso</translation>
+        <source>The sandbox is ready.</source>
+        <translation>El entorno de pruebas está listo.</translation>
     </message>
     <message>
-        <source>no</source>
-        <translation>no</translation>
+        <source>Open the sandbox</source>
+        <translation>Abrir el entorno de pruebas</translation>
     </message>
     <message>
-        <source>restored</source>
-        <translation>restaurado</translation>
+        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
+        <translation>Este entorno de pruebas se ejecuta en este equipo. Despliegue el plan y después inicie los nodos en la última página.</translation>
     </message>
     <message>
-        <source>Node</source>
-        <translation>Nodo</translation>
+        <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
+        <translation>Este entorno de pruebas ejecuta MariaDB y Subversion en este equipo. Su distribución de ejemplo no contiene ningún servidor, por lo que los nodos no necesitan jars y no pueden iniciarse.</translation>
     </message>
     <message>
-        <source>Reached</source>
-        <translation>Accesible</translation>
+        <source>Set up my own cluster</source>
+        <translation>Configurar mi propio clúster</translation>
+    </message>
+</context>
+<context>
+    <name>das::SandboxRun</name>
+    <message>
+        <source>Starting the sandbox...</source>
+        <translation>Iniciando el entorno de pruebas...</translation>
+    </message>
+</context>
+<context>
+    <name>das::SecurityForm</name>
+    <message>
+        <source>The servers take the password at the cluster&apos;s first start. After that, change it in the management console first, and then here.</source>
+        <translation>Los servidores toman la contraseña en el primer inicio del clúster. A partir de entonces, cámbiela primero en la consola de administración y después aquí.</translation>
     </message>
     <message>
-        <source>Configured</source>
-        <translation>Configurado</translation>
+        <source>&amp;Password</source>
+        <translation>Contra&amp;seña</translation>
     </message>
     <message>
-        <source>Started</source>
-        <translation>Iniciado</translation>
+        <source>Keystore password</source>
+        <translation>Contraseña del keystore</translation>
     </message>
     <message>
-        <source>Joined</source>
-        <translation>Unido</translation>
+        <source>Copy</source>
+        <translation>Copiar</translation>
     </message>
     <message>
-        <source>Latest message</source>
-        <translation>Último mensaje</translation>
+        <source>Copies the password to the clipboard.</source>
+        <translation>Copia la contraseña al portapapeles.</translation>
+    </message>
+</context>
+<context>
+    <name>das::ServerRows</name>
+    <message>
+        <source>MySQL or MariaDB</source>
+        <translation>MySQL o MariaDB</translation>
     </message>
     <message>
-        <source>new key: %1</source>
-        <translation>clave nueva: %1</translation>
+        <source>{database} is replaced by each name in the table below.</source>
+        <translation>{database} se reemplaza por cada nombre de la tabla siguiente.</translation>
     </message>
     <message>
-        <source>removed from the cluster</source>
-        <translation>quitado del clúster</translation>
+        <source>&lt;host&gt;</source>
+        <translation>&lt;host&gt;</translation>
     </message>
     <message>
-        <source>waits for other nodes</source>
-        <translation>espera a otros nodos</translation>
+        <source>&lt;service&gt;</source>
+        <translation>&lt;servicio&gt;</translation>
+    </message>
+    <message>
+        <source>&lt;database&gt;</source>
+        <translation>&lt;base de datos&gt;</translation>
+    </message>
+    <message>
+        <source>Choose &amp;driver...</source>
+        <translation>E&amp;legir controlador...</translation>
+    </message>
+    <message>
+        <source>The JDBC driver (a jar file). Product packs do not include it.</source>
+        <translation>El controlador JDBC (un archivo jar). Las distribuciones del producto no lo incluyen.</translation>
+    </message>
+    <message>
+        <source>Use host and po&amp;rt</source>
+        <translation>Usar host &amp;y puerto</translation>
+    </message>
+    <message>
+        <source>for all users</source>
+        <translation>para todos los usuarios</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>Edit UR&amp;L</source>
+        <translation>&amp;Editar URL</translation>
+    </message>
+    <message>
+        <source>Add URL parameters, or paste a JDBC URL</source>
+        <translation>Agregue parámetros de URL o pegue una URL JDBC</translation>
+    </message>
+    <message>
+        <source>change to host and port</source>
+        <translation>cambio a host y puerto</translation>
+    </message>
+    <message>
+        <source>JDBC driver included in the pack</source>
+        <translation>Controlador JDBC incluido en la distribución</translation>
+    </message>
+    <message>
+        <source>Choose the JDBC driver</source>
+        <translation>Elegir el controlador JDBC</translation>
+    </message>
+    <message>
+        <source>Java archives (*.jar)</source>
+        <translation>Archivos de Java (*.jar)</translation>
+    </message>
+    <message>
+        <source>change of the JDBC driver</source>
+        <translation>cambio del controlador JDBC</translation>
+    </message>
+    <message>
+        <source>Driver: %1</source>
+        <translation>Controlador: %1</translation>
+    </message>
+    <message>
+        <source>No JDBC driver yet</source>
+        <translation>Aún sin controlador JDBC</translation>
+    </message>
+</context>
+<context>
+    <name>das::SetupWizard</name>
+    <message>
+        <source>%1[*] - DAS Setup</source>
+        <translation>%1[*] - DAS Setup</translation>
+    </message>
+    <message>
+        <source>DAS Setup %1</source>
+        <translation>DAS Setup %1</translation>
+    </message>
+    <message>
+        <source>Sets up clusters of WSO2 DAS and EI Analytics.</source>
+        <translation>Configura clústeres de WSO2 DAS y EI Analytics.</translation>
+    </message>
+    <message>
+        <source>&amp;New plan</source>
+        <translation>Nue&amp;vo plan</translation>
+    </message>
+    <message>
+        <source>&amp;Open plan...</source>
+        <translation>A&amp;brir plan...</translation>
+    </message>
+    <message>
+        <source>Open &amp;recent plan</source>
+        <translation>Abrir plan &amp;reciente</translation>
+    </message>
+    <message>
+        <source>&amp;Save plan</source>
+        <translation>G&amp;uardar plan</translation>
+    </message>
+    <message>
+        <source>Save plan &amp;as...</source>
+        <translation>Guardar plan co&amp;mo...</translation>
+    </message>
+    <message>
+        <source>&amp;Help</source>
+        <translation>A&amp;yuda</translation>
+    </message>
+    <message>
+        <source>A&amp;bout DAS Setup</source>
+        <translation>&amp;Acerca de DAS Setup</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>C&amp;errar</translation>
+    </message>
+    <message>
+        <source>Same as &amp;system</source>
+        <translation>Igual &amp;que el sistema</translation>
+    </message>
+    <message>
+        <source>&amp;Language</source>
+        <translation>&amp;Idioma</translation>
+    </message>
+    <message>
+        <source>&amp;Light</source>
+        <translation>&amp;Claro</translation>
+    </message>
+    <message>
+        <source>Da&amp;rk</source>
+        <translation>&amp;Oscuro</translation>
+    </message>
+    <message>
+        <source>A&amp;ppearance</source>
+        <translation>A&amp;pariencia</translation>
+    </message>
+</context>
+<context>
+    <name>das::SidePanel</name>
+    <message>
+        <source>Undo</source>
+        <translation>Deshacer</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>Rehacer</translation>
+    </message>
+    <message>
+        <source>Plan %1</source>
+        <translation>Plan %1</translation>
+    </message>
+    <message>
+        <source>All issues</source>
+        <translation>Todos los problemas</translation>
+    </message>
+    <message>
+        <source>Deployment synchronizer</source>
+        <translation>Sincronizador de despliegues</translation>
+    </message>
+    <message>
+        <source>errors: %1, warnings: %2, hints: %3</source>
+        <translation>errores: %1, advertencias: %2, sugerencias: %3</translation>
+    </message>
+</context>
+<context>
+    <name>das::SqlView</name>
+    <message>
+        <source>Cop&amp;y</source>
+        <translation>C&amp;opiar</translation>
+    </message>
+    <message>
+        <source>SQL that creates the databases</source>
+        <translation>SQL que crea las bases de datos</translation>
+    </message>
+    <message>
+        <source>Choose a product to see the SQL.</source>
+        <translation>Elija un producto para ver el SQL.</translation>
+    </message>
+    <message>
+        <source>Run it once, as a user who can create databases. It contains no password.</source>
+        <translation>Ejecútelo una vez, con un usuario que pueda crear bases de datos. No contiene ninguna contraseña.</translation>
+    </message>
+    <message>
+        <source>Copied to the clipboard.</source>
+        <translation>Copiado al portapapeles.</translation>
     </message>
 </context>
 <context>
@@ -13217,263 +13474,6 @@ antes: %2</translation>
     <message>
         <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
         <translation>Cerrar los puertos de eventos con &amp;una regla de firewall al reiniciar un receptor</translation>
-    </message>
-</context>
-<context>
-    <name>das::SandboxBanner</name>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Cerrar</translation>
-    </message>
-    <message>
-        <source>The sandbox is ready.</source>
-        <translation>El entorno de pruebas está listo.</translation>
-    </message>
-    <message>
-        <source>Open the sandbox</source>
-        <translation>Abrir el entorno de pruebas</translation>
-    </message>
-    <message>
-        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
-        <translation>Este entorno de pruebas se ejecuta en este equipo. Despliegue el plan y después inicie los nodos en la última página.</translation>
-    </message>
-    <message>
-        <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
-        <translation>Este entorno de pruebas ejecuta MariaDB y Subversion en este equipo. Su distribución de ejemplo no contiene ningún servidor, por lo que los nodos no necesitan jars y no pueden iniciarse.</translation>
-    </message>
-    <message>
-        <source>Set up my own cluster</source>
-        <translation>Configurar mi propio clúster</translation>
-    </message>
-</context>
-<context>
-    <name>das::SandboxRun</name>
-    <message>
-        <source>Starting the sandbox...</source>
-        <translation>Iniciando el entorno de pruebas...</translation>
-    </message>
-</context>
-<context>
-    <name>das::SecurityForm</name>
-    <message>
-        <source>The servers take the password at the cluster&apos;s first start. After that, change it in the management console first, and then here.</source>
-        <translation>Los servidores toman la contraseña en el primer inicio del clúster. A partir de entonces, cámbiela primero en la consola de administración y después aquí.</translation>
-    </message>
-    <message>
-        <source>&amp;Password</source>
-        <translation>Contra&amp;seña</translation>
-    </message>
-    <message>
-        <source>Keystore password</source>
-        <translation>Contraseña del keystore</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>Copiar</translation>
-    </message>
-    <message>
-        <source>Copies the password to the clipboard.</source>
-        <translation>Copia la contraseña al portapapeles.</translation>
-    </message>
-</context>
-<context>
-    <name>das::ServerRows</name>
-    <message>
-        <source>MySQL or MariaDB</source>
-        <translation>MySQL o MariaDB</translation>
-    </message>
-    <message>
-        <source>{database} is replaced by each name in the table below.</source>
-        <translation>{database} se reemplaza por cada nombre de la tabla siguiente.</translation>
-    </message>
-    <message>
-        <source>&lt;host&gt;</source>
-        <translation>&lt;host&gt;</translation>
-    </message>
-    <message>
-        <source>&lt;service&gt;</source>
-        <translation>&lt;servicio&gt;</translation>
-    </message>
-    <message>
-        <source>&lt;database&gt;</source>
-        <translation>&lt;base de datos&gt;</translation>
-    </message>
-    <message>
-        <source>Choose &amp;driver...</source>
-        <translation>E&amp;legir controlador...</translation>
-    </message>
-    <message>
-        <source>The JDBC driver (a jar file). Product packs do not include it.</source>
-        <translation>El controlador JDBC (un archivo jar). Las distribuciones del producto no lo incluyen.</translation>
-    </message>
-    <message>
-        <source>Use host and po&amp;rt</source>
-        <translation>Usar host &amp;y puerto</translation>
-    </message>
-    <message>
-        <source>for all users</source>
-        <translation>para todos los usuarios</translation>
-    </message>
-    <message>
-        <source>URL</source>
-        <translation>URL</translation>
-    </message>
-    <message>
-        <source>Edit UR&amp;L</source>
-        <translation>&amp;Editar URL</translation>
-    </message>
-    <message>
-        <source>Add URL parameters, or paste a JDBC URL</source>
-        <translation>Agregue parámetros de URL o pegue una URL JDBC</translation>
-    </message>
-    <message>
-        <source>change to host and port</source>
-        <translation>cambio a host y puerto</translation>
-    </message>
-    <message>
-        <source>JDBC driver included in the pack</source>
-        <translation>Controlador JDBC incluido en la distribución</translation>
-    </message>
-    <message>
-        <source>Choose the JDBC driver</source>
-        <translation>Elegir el controlador JDBC</translation>
-    </message>
-    <message>
-        <source>Java archives (*.jar)</source>
-        <translation>Archivos de Java (*.jar)</translation>
-    </message>
-    <message>
-        <source>change of the JDBC driver</source>
-        <translation>cambio del controlador JDBC</translation>
-    </message>
-    <message>
-        <source>Driver: %1</source>
-        <translation>Controlador: %1</translation>
-    </message>
-    <message>
-        <source>No JDBC driver yet</source>
-        <translation>Aún sin controlador JDBC</translation>
-    </message>
-</context>
-<context>
-    <name>das::SetupWizard</name>
-    <message>
-        <source>%1[*] - DAS Setup</source>
-        <translation>%1[*] - DAS Setup</translation>
-    </message>
-    <message>
-        <source>DAS Setup %1</source>
-        <translation>DAS Setup %1</translation>
-    </message>
-    <message>
-        <source>Sets up clusters of WSO2 DAS and EI Analytics.</source>
-        <translation>Configura clústeres de WSO2 DAS y EI Analytics.</translation>
-    </message>
-    <message>
-        <source>&amp;New plan</source>
-        <translation>Nue&amp;vo plan</translation>
-    </message>
-    <message>
-        <source>&amp;Open plan...</source>
-        <translation>A&amp;brir plan...</translation>
-    </message>
-    <message>
-        <source>Open &amp;recent plan</source>
-        <translation>Abrir plan &amp;reciente</translation>
-    </message>
-    <message>
-        <source>&amp;Save plan</source>
-        <translation>G&amp;uardar plan</translation>
-    </message>
-    <message>
-        <source>Save plan &amp;as...</source>
-        <translation>Guardar plan co&amp;mo...</translation>
-    </message>
-    <message>
-        <source>&amp;Help</source>
-        <translation>A&amp;yuda</translation>
-    </message>
-    <message>
-        <source>A&amp;bout DAS Setup</source>
-        <translation>&amp;Acerca de DAS Setup</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>C&amp;errar</translation>
-    </message>
-    <message>
-        <source>Same as &amp;system</source>
-        <translation>Igual &amp;que el sistema</translation>
-    </message>
-    <message>
-        <source>&amp;Language</source>
-        <translation>&amp;Idioma</translation>
-    </message>
-    <message>
-        <source>&amp;Light</source>
-        <translation>&amp;Claro</translation>
-    </message>
-    <message>
-        <source>Da&amp;rk</source>
-        <translation>&amp;Oscuro</translation>
-    </message>
-    <message>
-        <source>A&amp;ppearance</source>
-        <translation>A&amp;pariencia</translation>
-    </message>
-</context>
-<context>
-    <name>das::SidePanel</name>
-    <message>
-        <source>Undo</source>
-        <translation>Deshacer</translation>
-    </message>
-    <message>
-        <source>Redo</source>
-        <translation>Rehacer</translation>
-    </message>
-    <message>
-        <source>Plan %1</source>
-        <translation>Plan %1</translation>
-    </message>
-    <message>
-        <source>All issues</source>
-        <translation>Todos los problemas</translation>
-    </message>
-    <message>
-        <source>Deployment synchronizer</source>
-        <translation>Sincronizador de despliegues</translation>
-    </message>
-    <message>
-        <source>errors: %1, warnings: %2, hints: %3</source>
-        <translation>errores: %1, advertencias: %2, sugerencias: %3</translation>
-    </message>
-</context>
-<context>
-    <name>das::SqlView</name>
-    <message>
-        <source>Cop&amp;y</source>
-        <translation>C&amp;opiar</translation>
-    </message>
-    <message>
-        <source>SQL that creates the databases</source>
-        <translation>SQL que crea las bases de datos</translation>
-    </message>
-    <message>
-        <source>Choose a product to see the SQL.</source>
-        <translation>Elija un producto para ver el SQL.</translation>
-    </message>
-    <message>
-        <source>Run it once, as a user who can create databases. It contains no password.</source>
-        <translation>Ejecútelo una vez, con un usuario que pueda crear bases de datos. No contiene ninguna contraseña.</translation>
-    </message>
-    <message>
-        <source>Copied to the clipboard.</source>
-        <translation>Copiado al portapapeles.</translation>
     </message>
 </context>
 <context>

@@ -11142,328 +11142,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::LocalUndoController</name>
-    <message>
-        <source>and %1 more</source>
-        <translation>e mais %1</translation>
-    </message>
-    <message>
-        <source>They may have both old and new files. Restore the previous files.</source>
-        <translation>Os nós podem ter uma mistura de arquivos antigos e novos. Restaure os arquivos anteriores.</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>Resta&amp;urar</translation>
-    </message>
-    <message>
-        <source>&amp;Later</source>
-        <translation>Mai&amp;s tarde</translation>
-    </message>
-    <message>
-        <source>The files were not restored</source>
-        <translation>Os arquivos não foram restaurados</translation>
-    </message>
-    <message>
-        <source>If you restore the previous files, the edited ones are kept in the backup.</source>
-        <translation>Se você restaurar os arquivos anteriores, os editados serão mantidos no backup.</translation>
-    </message>
-    <message>
-        <source>&amp;Restore anyway</source>
-        <translation>R&amp;estaurar mesmo assim</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message numerus="yes">
-        <source>The deployment to %n nodes was interrupted</source>
-        <translation>
-            <numerusform>A implantação em %n nó foi interrompida</numerusform>
-            <numerusform>A implantação em %n nós foi interrompida</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n files were edited after the deployment</source>
-        <translation>
-            <numerusform>%n arquivo foi editado após a implantação</numerusform>
-            <numerusform>%n arquivos foram editados após a implantação</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::LocalDeployTarget</name>
-    <message>
-        <source>earlier deployment interrupted</source>
-        <translation>implantação anterior interrompida</translation>
-    </message>
-    <message>
-        <source>up to date</source>
-        <translation>atualizado</translation>
-    </message>
-    <message>
-        <source>server is running (process %1)</source>
-        <translation>servidor em execução (processo %1)</translation>
-    </message>
-    <message>
-        <source>will be changed</source>
-        <translation>será alterado</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>Nó</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Nós</translation>
-    </message>
-    <message>
-        <source>Reading the installation folders</source>
-        <translation>Lendo as pastas de instalação</translation>
-    </message>
-    <message>
-        <source>Restoring the files</source>
-        <translation>Restaurando os arquivos</translation>
-    </message>
-    <message>
-        <source>Restore the interrupted deployment first</source>
-        <translation>Restaure primeiro a implantação interrompida</translation>
-    </message>
-    <message>
-        <source>An earlier deployment was interrupted</source>
-        <translation>Uma implantação anterior foi interrompida</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>Resta&amp;urar</translation>
-    </message>
-    <message>
-        <source>%1 cannot be changed</source>
-        <translation>Não é possível alterar %1</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>Veri&amp;ficar de novo</translation>
-    </message>
-    <message>
-        <source>A backup is kept in das-setup-backup of each installation folder.</source>
-        <translation>Um backup é mantido em das-setup-backup, em cada pasta de instalação.</translation>
-    </message>
-    <message>
-        <source>&amp;Deploy</source>
-        <translation>Impla&amp;ntar</translation>
-    </message>
-    <message>
-        <source>%1, process %2</source>
-        <translation>%1, processo %2</translation>
-    </message>
-    <message>
-        <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1. Pare-os primeiro: um servidor em execução usaria valores antigos e novos ao mesmo tempo.</translation>
-    </message>
-    <message>
-        <source>&amp;Continue anyway</source>
-        <translation>Continuar &amp;mesmo assim</translation>
-    </message>
-    <message>
-        <source>Preparing node %1 of %2: %3</source>
-        <translation>Preparando o nó %1 de %2: %3</translation>
-    </message>
-    <message>
-        <source>The deployment failed</source>
-        <translation>A implantação falhou</translation>
-    </message>
-    <message>
-        <source>&amp;Restore...</source>
-        <translation>Resta&amp;urar...</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes cannot be changed</source>
-        <translation>
-            <numerusform>Não é possível alterar %n nó</numerusform>
-            <numerusform>Não é possível alterar %n nós</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes may have both old and new files. Restore the previous files first.</source>
-        <translation>
-            <numerusform>%n nó pode ter uma mistura de arquivos antigos e novos. Restaure primeiro os arquivos anteriores.</numerusform>
-            <numerusform>%n nós podem ter uma mistura de arquivos antigos e novos. Restaure primeiro os arquivos anteriores.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes will be changed</source>
-        <translation>
-            <numerusform>%n nó será alterado</numerusform>
-            <numerusform>%n nós serão alterados</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Deploy to %n nodes</source>
-        <translation>
-            <numerusform>Implantar em %n &amp;nó</numerusform>
-            <numerusform>Implantar em %n &amp;nós</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>%n servidor está em execução</numerusform>
-            <numerusform>%n servidores estão em execução</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes</source>
-        <translation>
-            <numerusform>Implantado em %n nó</numerusform>
-            <numerusform>Implantado em %n nós</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>Restaurar %n nó?</numerusform>
-            <numerusform>Restaurar %n nós?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes get the files that they had before the interrupted deployment.</source>
-        <translation>Os nós recebem os arquivos que tinham antes da implantação interrompida.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>Choose a folder that contains the configuration of this node</source>
-        <translation>Escolha uma pasta que contenha a configuração deste nó</translation>
-    </message>
-    <message>
-        <source>Choose the zip of the product pack, which is unpacked into this folder</source>
-        <translation>Escolha o zip do pacote do produto, que será descompactado nesta pasta</translation>
-    </message>
-    <message>
-        <source>The folder has changed since the review</source>
-        <translation>A pasta mudou desde a revisão</translation>
-    </message>
-    <message>
-        <source>no folder chosen</source>
-        <translation>nenhuma pasta escolhida</translation>
-    </message>
-    <message>
-        <source>will be unpacked</source>
-        <translation>será descompactado</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Arquivos</translation>
-    </message>
-    <message>
-        <source>Folder on this computer</source>
-        <translation>Pasta neste computador</translation>
-    </message>
-    <message>
-        <source>In&amp;to DAS_HOME folders</source>
-        <translation>Em pastas &amp;DAS_HOME</translation>
-    </message>
-    <message>
-        <source>Check the folders again</source>
-        <translation>Verifique as pastas novamente</translation>
-    </message>
-    <message>
-        <source>Choose the folders</source>
-        <translation>Escolha as pastas</translation>
-    </message>
-    <message>
-        <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
-        <translation>Escolha uma pasta pai para todos os nós ou uma pasta em cada linha. Os caminhos nos hosts permanecem como estão no plano.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The product pack is unpacked into %n folders first.</source>
-        <translation>
-            <numerusform>Primeiro, o pacote do produto é descompactado em %n pasta.</numerusform>
-            <numerusform>Primeiro, o pacote do produto é descompactado em %n pastas.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The chosen folders match the plan.</source>
-        <translation>As pastas escolhidas correspondem ao plano.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have no folder and are skipped.</source>
-        <translation>
-            <numerusform>%n nó não tem pasta e é ignorado.</numerusform>
-            <numerusform>%n nós não têm pasta e são ignorados.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No pending changes</source>
-        <translation>Sem alterações pendentes</translation>
-    </message>
-    <message>
-        <source>&amp;Review changes</source>
-        <translation>R&amp;evisar alterações</translation>
-    </message>
-    <message>
-        <source>Choose &amp;parent folder...</source>
-        <translation>Escolher pas&amp;ta pai...</translation>
-    </message>
-    <message>
-        <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
-        <translation>Cada nó usa a subpasta que tem o seu nome. As pastas que faltam são descompactadas do pacote do produto.</translation>
-    </message>
-    <message>
-        <source>Choose...</source>
-        <translation>Escolher...</translation>
-    </message>
-    <message>
-        <source>Installation folder (DAS_HOME) of %1</source>
-        <translation>Pasta de instalação (DAS_HOME) de %1</translation>
-    </message>
-    <message>
-        <source>change of %1</source>
-        <translation>alteração de %1</translation>
-    </message>
-    <message>
-        <source>Parent folder of the installation folders</source>
-        <translation>Pasta pai das pastas de instalação</translation>
-    </message>
-    <message>
-        <source>change of the folders</source>
-        <translation>alteração das pastas</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n files changed. You can undo this deployment on the Backups tab.</source>
-        <translation>
-            <numerusform>%n arquivo alterado. Você pode desfazer esta implantação na aba Backups.</numerusform>
-            <numerusform>%n arquivos alterados. Você pode desfazer esta implantação na aba Backups.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Stopped. No node was configured</source>
-        <translation>Interrompido. Nenhum nó foi configurado</translation>
-    </message>
-    <message>
-        <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
-        <translation>Todos os nós ainda têm seus arquivos anteriores. As pastas já descompactadas permanecem.</translation>
-    </message>
-    <message>
-        <source>Stop the server in %1 before the node moves</source>
-        <translation>Pare o servidor em %1 antes que o nó seja movido</translation>
-    </message>
-    <message>
-        <source>moves from %1</source>
-        <translation>será movido de %1</translation>
-    </message>
-    <message>
-        <source>Changes installation folders on this computer.</source>
-        <translation>Altera pastas de instalação deste computador.</translation>
-    </message>
-    <message>
-        <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
-        <translation>Um nó que é movido leva consigo suas configurações, ID do nó, índice e aplicações. A pasta antiga é mantida para desfazer.</translation>
-    </message>
-</context>
-<context>
     <name>das::HostsModel</name>
     <message>
         <source>change of a host</source>
@@ -11787,6 +11465,328 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::LocalDeployTarget</name>
+    <message>
+        <source>earlier deployment interrupted</source>
+        <translation>implantação anterior interrompida</translation>
+    </message>
+    <message>
+        <source>up to date</source>
+        <translation>atualizado</translation>
+    </message>
+    <message>
+        <source>server is running (process %1)</source>
+        <translation>servidor em execução (processo %1)</translation>
+    </message>
+    <message>
+        <source>will be changed</source>
+        <translation>será alterado</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nó</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nós</translation>
+    </message>
+    <message>
+        <source>Reading the installation folders</source>
+        <translation>Lendo as pastas de instalação</translation>
+    </message>
+    <message>
+        <source>Restoring the files</source>
+        <translation>Restaurando os arquivos</translation>
+    </message>
+    <message>
+        <source>Restore the interrupted deployment first</source>
+        <translation>Restaure primeiro a implantação interrompida</translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted</source>
+        <translation>Uma implantação anterior foi interrompida</translation>
+    </message>
+    <message>
+        <source>&amp;Restore</source>
+        <translation>Resta&amp;urar</translation>
+    </message>
+    <message>
+        <source>%1 cannot be changed</source>
+        <translation>Não é possível alterar %1</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation>Veri&amp;ficar de novo</translation>
+    </message>
+    <message>
+        <source>A backup is kept in das-setup-backup of each installation folder.</source>
+        <translation>Um backup é mantido em das-setup-backup, em cada pasta de instalação.</translation>
+    </message>
+    <message>
+        <source>&amp;Deploy</source>
+        <translation>Impla&amp;ntar</translation>
+    </message>
+    <message>
+        <source>%1, process %2</source>
+        <translation>%1, processo %2</translation>
+    </message>
+    <message>
+        <source>%1. Stop them first: a running server would use old and new values at once.</source>
+        <translation>%1. Pare-os primeiro: um servidor em execução usaria valores antigos e novos ao mesmo tempo.</translation>
+    </message>
+    <message>
+        <source>&amp;Continue anyway</source>
+        <translation>Continuar &amp;mesmo assim</translation>
+    </message>
+    <message>
+        <source>Preparing node %1 of %2: %3</source>
+        <translation>Preparando o nó %1 de %2: %3</translation>
+    </message>
+    <message>
+        <source>The deployment failed</source>
+        <translation>A implantação falhou</translation>
+    </message>
+    <message>
+        <source>&amp;Restore...</source>
+        <translation>Resta&amp;urar...</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes cannot be changed</source>
+        <translation>
+            <numerusform>Não é possível alterar %n nó</numerusform>
+            <numerusform>Não é possível alterar %n nós</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes may have both old and new files. Restore the previous files first.</source>
+        <translation>
+            <numerusform>%n nó pode ter uma mistura de arquivos antigos e novos. Restaure primeiro os arquivos anteriores.</numerusform>
+            <numerusform>%n nós podem ter uma mistura de arquivos antigos e novos. Restaure primeiro os arquivos anteriores.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes will be changed</source>
+        <translation>
+            <numerusform>%n nó será alterado</numerusform>
+            <numerusform>%n nós serão alterados</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Deploy to %n nodes</source>
+        <translation>
+            <numerusform>Implantar em %n &amp;nó</numerusform>
+            <numerusform>Implantar em %n &amp;nós</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers are running</source>
+        <translation>
+            <numerusform>%n servidor está em execução</numerusform>
+            <numerusform>%n servidores estão em execução</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Deployed to %n nodes</source>
+        <translation>
+            <numerusform>Implantado em %n nó</numerusform>
+            <numerusform>Implantado em %n nós</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %n nodes?</source>
+        <translation>
+            <numerusform>Restaurar %n nó?</numerusform>
+            <numerusform>Restaurar %n nós?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes get the files that they had before the interrupted deployment.</source>
+        <translation>Os nós recebem os arquivos que tinham antes da implantação interrompida.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>Choose a folder that contains the configuration of this node</source>
+        <translation>Escolha uma pasta que contenha a configuração deste nó</translation>
+    </message>
+    <message>
+        <source>Choose the zip of the product pack, which is unpacked into this folder</source>
+        <translation>Escolha o zip do pacote do produto, que será descompactado nesta pasta</translation>
+    </message>
+    <message>
+        <source>The folder has changed since the review</source>
+        <translation>A pasta mudou desde a revisão</translation>
+    </message>
+    <message>
+        <source>no folder chosen</source>
+        <translation>nenhuma pasta escolhida</translation>
+    </message>
+    <message>
+        <source>will be unpacked</source>
+        <translation>será descompactado</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Arquivos</translation>
+    </message>
+    <message>
+        <source>Folder on this computer</source>
+        <translation>Pasta neste computador</translation>
+    </message>
+    <message>
+        <source>In&amp;to DAS_HOME folders</source>
+        <translation>Em pastas &amp;DAS_HOME</translation>
+    </message>
+    <message>
+        <source>Check the folders again</source>
+        <translation>Verifique as pastas novamente</translation>
+    </message>
+    <message>
+        <source>Choose the folders</source>
+        <translation>Escolha as pastas</translation>
+    </message>
+    <message>
+        <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
+        <translation>Escolha uma pasta pai para todos os nós ou uma pasta em cada linha. Os caminhos nos hosts permanecem como estão no plano.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The product pack is unpacked into %n folders first.</source>
+        <translation>
+            <numerusform>Primeiro, o pacote do produto é descompactado em %n pasta.</numerusform>
+            <numerusform>Primeiro, o pacote do produto é descompactado em %n pastas.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The chosen folders match the plan.</source>
+        <translation>As pastas escolhidas correspondem ao plano.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have no folder and are skipped.</source>
+        <translation>
+            <numerusform>%n nó não tem pasta e é ignorado.</numerusform>
+            <numerusform>%n nós não têm pasta e são ignorados.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No pending changes</source>
+        <translation>Sem alterações pendentes</translation>
+    </message>
+    <message>
+        <source>&amp;Review changes</source>
+        <translation>R&amp;evisar alterações</translation>
+    </message>
+    <message>
+        <source>Choose &amp;parent folder...</source>
+        <translation>Escolher pas&amp;ta pai...</translation>
+    </message>
+    <message>
+        <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
+        <translation>Cada nó usa a subpasta que tem o seu nome. As pastas que faltam são descompactadas do pacote do produto.</translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation>Escolher...</translation>
+    </message>
+    <message>
+        <source>Installation folder (DAS_HOME) of %1</source>
+        <translation>Pasta de instalação (DAS_HOME) de %1</translation>
+    </message>
+    <message>
+        <source>change of %1</source>
+        <translation>alteração de %1</translation>
+    </message>
+    <message>
+        <source>Parent folder of the installation folders</source>
+        <translation>Pasta pai das pastas de instalação</translation>
+    </message>
+    <message>
+        <source>change of the folders</source>
+        <translation>alteração das pastas</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files changed. You can undo this deployment on the Backups tab.</source>
+        <translation>
+            <numerusform>%n arquivo alterado. Você pode desfazer esta implantação na aba Backups.</numerusform>
+            <numerusform>%n arquivos alterados. Você pode desfazer esta implantação na aba Backups.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stopped. No node was configured</source>
+        <translation>Interrompido. Nenhum nó foi configurado</translation>
+    </message>
+    <message>
+        <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
+        <translation>Todos os nós ainda têm seus arquivos anteriores. As pastas já descompactadas permanecem.</translation>
+    </message>
+    <message>
+        <source>Stop the server in %1 before the node moves</source>
+        <translation>Pare o servidor em %1 antes que o nó seja movido</translation>
+    </message>
+    <message>
+        <source>moves from %1</source>
+        <translation>será movido de %1</translation>
+    </message>
+    <message>
+        <source>Changes installation folders on this computer.</source>
+        <translation>Altera pastas de instalação deste computador.</translation>
+    </message>
+    <message>
+        <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
+        <translation>Um nó que é movido leva consigo suas configurações, ID do nó, índice e aplicações. A pasta antiga é mantida para desfazer.</translation>
+    </message>
+</context>
+<context>
+    <name>das::LocalUndoController</name>
+    <message>
+        <source>and %1 more</source>
+        <translation>e mais %1</translation>
+    </message>
+    <message>
+        <source>They may have both old and new files. Restore the previous files.</source>
+        <translation>Os nós podem ter uma mistura de arquivos antigos e novos. Restaure os arquivos anteriores.</translation>
+    </message>
+    <message>
+        <source>&amp;Restore</source>
+        <translation>Resta&amp;urar</translation>
+    </message>
+    <message>
+        <source>&amp;Later</source>
+        <translation>Mai&amp;s tarde</translation>
+    </message>
+    <message>
+        <source>The files were not restored</source>
+        <translation>Os arquivos não foram restaurados</translation>
+    </message>
+    <message>
+        <source>If you restore the previous files, the edited ones are kept in the backup.</source>
+        <translation>Se você restaurar os arquivos anteriores, os editados serão mantidos no backup.</translation>
+    </message>
+    <message>
+        <source>&amp;Restore anyway</source>
+        <translation>R&amp;estaurar mesmo assim</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message numerus="yes">
+        <source>The deployment to %n nodes was interrupted</source>
+        <translation>
+            <numerusform>A implantação em %n nó foi interrompida</numerusform>
+            <numerusform>A implantação em %n nós foi interrompida</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files were edited after the deployment</source>
+        <translation>
+            <numerusform>%n arquivo foi editado após a implantação</numerusform>
+            <numerusform>%n arquivos foram editados após a implantação</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
@@ -11876,8 +11876,8 @@ antes: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Clear the selected cells</source>
-        <translation>Limpar as células selecionadas</translation>
+        <source>Remove the selected nodes, or clear the selected cells</source>
+        <translation>Remover os nós selecionados ou limpar as células selecionadas</translation>
     </message>
 </context>
 <context>
@@ -11989,6 +11989,65 @@ antes: %2</translation>
             <numerusform>Não é possível fazer login em %n nó</numerusform>
             <numerusform>Não é possível fazer login em %n nós</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>das::NodeProgressModel</name>
+    <message>
+        <source>yes</source>
+        <translation>sim</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>falhou</translation>
+    </message>
+    <message>
+        <source>in progress</source>
+        <translation>em andamento</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>não</translation>
+    </message>
+    <message>
+        <source>restored</source>
+        <translation>restaurado</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nó</translation>
+    </message>
+    <message>
+        <source>Reached</source>
+        <translation>Acessado</translation>
+    </message>
+    <message>
+        <source>Configured</source>
+        <translation>Configurado</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>Iniciado</translation>
+    </message>
+    <message>
+        <source>Joined</source>
+        <translation>Ingressou</translation>
+    </message>
+    <message>
+        <source>Latest message</source>
+        <translation>Última mensagem</translation>
+    </message>
+    <message>
+        <source>new key: %1</source>
+        <translation>nova chave: %1</translation>
+    </message>
+    <message>
+        <source>removed from the cluster</source>
+        <translation>removido do cluster</translation>
+    </message>
+    <message>
+        <source>waits for other nodes</source>
+        <translation>aguarda outros nós</translation>
     </message>
 </context>
 <context>
@@ -12799,62 +12858,260 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::NodeProgressModel</name>
+    <name>das::SandboxBanner</name>
     <message>
-        <source>yes</source>
-        <translation>sim</translation>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
     </message>
     <message>
-        <source>failed</source>
-        <translation>falhou</translation>
+        <source>Close</source>
+        <translation>Fechar</translation>
     </message>
     <message>
-        <source>in progress</source>
-        <translation>em andamento</translation>
+        <source>The sandbox is ready.</source>
+        <translation>A sandbox está pronta.</translation>
     </message>
     <message>
-        <source>no</source>
-        <translation>não</translation>
+        <source>Open the sandbox</source>
+        <translation>Abrir a sandbox</translation>
     </message>
     <message>
-        <source>restored</source>
-        <translation>restaurado</translation>
+        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
+        <translation>Esta sandbox é executada neste computador. Implante o plano e depois inicie os nós na última página.</translation>
     </message>
     <message>
-        <source>Node</source>
-        <translation>Nó</translation>
+        <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
+        <translation>Esta sandbox executa o MariaDB e o Subversion neste computador. O pacote de exemplo dela não contém um servidor, por isso os nós não precisam de jars e não podem ser iniciados.</translation>
     </message>
     <message>
-        <source>Reached</source>
-        <translation>Acessado</translation>
+        <source>Set up my own cluster</source>
+        <translation>Configurar meu próprio cluster</translation>
+    </message>
+</context>
+<context>
+    <name>das::SandboxRun</name>
+    <message>
+        <source>Starting the sandbox...</source>
+        <translation>Iniciando a sandbox...</translation>
+    </message>
+</context>
+<context>
+    <name>das::SecurityForm</name>
+    <message>
+        <source>The servers take the password at the cluster&apos;s first start. After that, change it in the management console first, and then here.</source>
+        <translation>Os servidores adotam a senha na primeira inicialização do cluster. Depois disso, altere-a primeiro no console de gerenciamento e só então aqui.</translation>
     </message>
     <message>
-        <source>Configured</source>
-        <translation>Configurado</translation>
+        <source>&amp;Password</source>
+        <translation>&amp;Senha</translation>
     </message>
     <message>
-        <source>Started</source>
-        <translation>Iniciado</translation>
+        <source>Keystore password</source>
+        <translation>Senha do keystore</translation>
     </message>
     <message>
-        <source>Joined</source>
-        <translation>Ingressou</translation>
+        <source>Copy</source>
+        <translation>Copiar</translation>
     </message>
     <message>
-        <source>Latest message</source>
-        <translation>Última mensagem</translation>
+        <source>Copies the password to the clipboard.</source>
+        <translation>Copia a senha para a área de transferência.</translation>
+    </message>
+</context>
+<context>
+    <name>das::ServerRows</name>
+    <message>
+        <source>MySQL or MariaDB</source>
+        <translation>MySQL ou MariaDB</translation>
     </message>
     <message>
-        <source>new key: %1</source>
-        <translation>nova chave: %1</translation>
+        <source>{database} is replaced by each name in the table below.</source>
+        <translation>{database} é substituído por cada nome da tabela abaixo.</translation>
     </message>
     <message>
-        <source>removed from the cluster</source>
-        <translation>removido do cluster</translation>
+        <source>&lt;host&gt;</source>
+        <translation>&lt;host&gt;</translation>
     </message>
     <message>
-        <source>waits for other nodes</source>
-        <translation>aguarda outros nós</translation>
+        <source>&lt;service&gt;</source>
+        <translation>&lt;serviço&gt;</translation>
+    </message>
+    <message>
+        <source>&lt;database&gt;</source>
+        <translation>&lt;banco&gt;</translation>
+    </message>
+    <message>
+        <source>Choose &amp;driver...</source>
+        <translation>Esco&amp;lher driver...</translation>
+    </message>
+    <message>
+        <source>The JDBC driver (a jar file). Product packs do not include it.</source>
+        <translation>O driver JDBC (um arquivo jar). Os pacotes do produto não o incluem.</translation>
+    </message>
+    <message>
+        <source>Use host and po&amp;rt</source>
+        <translation>Usar host e &amp;porta</translation>
+    </message>
+    <message>
+        <source>for all users</source>
+        <translation>para todos os usuários</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>Edit UR&amp;L</source>
+        <translation>&amp;Editar URL</translation>
+    </message>
+    <message>
+        <source>Add URL parameters, or paste a JDBC URL</source>
+        <translation>Adicione parâmetros de URL ou cole uma URL JDBC</translation>
+    </message>
+    <message>
+        <source>change to host and port</source>
+        <translation>mudança para host e porta</translation>
+    </message>
+    <message>
+        <source>JDBC driver included in the pack</source>
+        <translation>Driver JDBC incluído no pacote</translation>
+    </message>
+    <message>
+        <source>Choose the JDBC driver</source>
+        <translation>Escolher o driver JDBC</translation>
+    </message>
+    <message>
+        <source>Java archives (*.jar)</source>
+        <translation>Arquivos Java (*.jar)</translation>
+    </message>
+    <message>
+        <source>change of the JDBC driver</source>
+        <translation>alteração do driver JDBC</translation>
+    </message>
+    <message>
+        <source>Driver: %1</source>
+        <translation>Driver: %1</translation>
+    </message>
+    <message>
+        <source>No JDBC driver yet</source>
+        <translation>Ainda sem driver JDBC</translation>
+    </message>
+</context>
+<context>
+    <name>das::SetupWizard</name>
+    <message>
+        <source>%1[*] - DAS Setup</source>
+        <translation>%1[*] - DAS Setup</translation>
+    </message>
+    <message>
+        <source>DAS Setup %1</source>
+        <translation>DAS Setup %1</translation>
+    </message>
+    <message>
+        <source>Sets up clusters of WSO2 DAS and EI Analytics.</source>
+        <translation>Configura clusters do WSO2 DAS e do EI Analytics.</translation>
+    </message>
+    <message>
+        <source>&amp;New plan</source>
+        <translation>Novo pl&amp;ano</translation>
+    </message>
+    <message>
+        <source>&amp;Open plan...</source>
+        <translation>A&amp;brir plano...</translation>
+    </message>
+    <message>
+        <source>Open &amp;recent plan</source>
+        <translation>Abrir plano &amp;recente</translation>
+    </message>
+    <message>
+        <source>&amp;Save plan</source>
+        <translation>Salvar plan&amp;o</translation>
+    </message>
+    <message>
+        <source>Save plan &amp;as...</source>
+        <translation>&amp;Salvar plano como...</translation>
+    </message>
+    <message>
+        <source>&amp;Help</source>
+        <translation>A&amp;juda</translation>
+    </message>
+    <message>
+        <source>A&amp;bout DAS Setup</source>
+        <translation>Sobre o DAS Se&amp;tup</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>&amp;Fechar</translation>
+    </message>
+    <message>
+        <source>Same as &amp;system</source>
+        <translation>Igual a&amp;o sistema</translation>
+    </message>
+    <message>
+        <source>&amp;Language</source>
+        <translation>&amp;Idioma</translation>
+    </message>
+    <message>
+        <source>&amp;Light</source>
+        <translation>C&amp;lara</translation>
+    </message>
+    <message>
+        <source>Da&amp;rk</source>
+        <translation>Escu&amp;ra</translation>
+    </message>
+    <message>
+        <source>A&amp;ppearance</source>
+        <translation>A&amp;parência</translation>
+    </message>
+</context>
+<context>
+    <name>das::SidePanel</name>
+    <message>
+        <source>Undo</source>
+        <translation>Desfazer</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>Refazer</translation>
+    </message>
+    <message>
+        <source>Plan %1</source>
+        <translation>Plano %1</translation>
+    </message>
+    <message>
+        <source>All issues</source>
+        <translation>Todos os problemas</translation>
+    </message>
+    <message>
+        <source>Deployment synchronizer</source>
+        <translation>Sincronizador de implantação</translation>
+    </message>
+    <message>
+        <source>errors: %1, warnings: %2, hints: %3</source>
+        <translation>erros: %1, avisos: %2, dicas: %3</translation>
+    </message>
+</context>
+<context>
+    <name>das::SqlView</name>
+    <message>
+        <source>Cop&amp;y</source>
+        <translation>C&amp;opiar</translation>
+    </message>
+    <message>
+        <source>SQL that creates the databases</source>
+        <translation>SQL que cria os bancos de dados</translation>
+    </message>
+    <message>
+        <source>Choose a product to see the SQL.</source>
+        <translation>Escolha um produto para ver o SQL.</translation>
+    </message>
+    <message>
+        <source>Run it once, as a user who can create databases. It contains no password.</source>
+        <translation>Execute-o uma vez, com um usuário que possa criar bancos de dados. Ele não contém senhas.</translation>
+    </message>
+    <message>
+        <source>Copied to the clipboard.</source>
+        <translation>Copiado para a área de transferência.</translation>
     </message>
 </context>
 <context>
@@ -13217,263 +13474,6 @@ antes: %2</translation>
     <message>
         <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
         <translation>Fechar as portas de eventos no fire&amp;wall enquanto um receptor reinicia</translation>
-    </message>
-</context>
-<context>
-    <name>das::SandboxBanner</name>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Fechar</translation>
-    </message>
-    <message>
-        <source>The sandbox is ready.</source>
-        <translation>A sandbox está pronta.</translation>
-    </message>
-    <message>
-        <source>Open the sandbox</source>
-        <translation>Abrir a sandbox</translation>
-    </message>
-    <message>
-        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
-        <translation>Esta sandbox é executada neste computador. Implante o plano e depois inicie os nós na última página.</translation>
-    </message>
-    <message>
-        <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
-        <translation>Esta sandbox executa o MariaDB e o Subversion neste computador. O pacote de exemplo dela não contém um servidor, por isso os nós não precisam de jars e não podem ser iniciados.</translation>
-    </message>
-    <message>
-        <source>Set up my own cluster</source>
-        <translation>Configurar meu próprio cluster</translation>
-    </message>
-</context>
-<context>
-    <name>das::SandboxRun</name>
-    <message>
-        <source>Starting the sandbox...</source>
-        <translation>Iniciando a sandbox...</translation>
-    </message>
-</context>
-<context>
-    <name>das::SecurityForm</name>
-    <message>
-        <source>The servers take the password at the cluster&apos;s first start. After that, change it in the management console first, and then here.</source>
-        <translation>Os servidores adotam a senha na primeira inicialização do cluster. Depois disso, altere-a primeiro no console de gerenciamento e só então aqui.</translation>
-    </message>
-    <message>
-        <source>&amp;Password</source>
-        <translation>&amp;Senha</translation>
-    </message>
-    <message>
-        <source>Keystore password</source>
-        <translation>Senha do keystore</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>Copiar</translation>
-    </message>
-    <message>
-        <source>Copies the password to the clipboard.</source>
-        <translation>Copia a senha para a área de transferência.</translation>
-    </message>
-</context>
-<context>
-    <name>das::ServerRows</name>
-    <message>
-        <source>MySQL or MariaDB</source>
-        <translation>MySQL ou MariaDB</translation>
-    </message>
-    <message>
-        <source>{database} is replaced by each name in the table below.</source>
-        <translation>{database} é substituído por cada nome da tabela abaixo.</translation>
-    </message>
-    <message>
-        <source>&lt;host&gt;</source>
-        <translation>&lt;host&gt;</translation>
-    </message>
-    <message>
-        <source>&lt;service&gt;</source>
-        <translation>&lt;serviço&gt;</translation>
-    </message>
-    <message>
-        <source>&lt;database&gt;</source>
-        <translation>&lt;banco&gt;</translation>
-    </message>
-    <message>
-        <source>Choose &amp;driver...</source>
-        <translation>Esco&amp;lher driver...</translation>
-    </message>
-    <message>
-        <source>The JDBC driver (a jar file). Product packs do not include it.</source>
-        <translation>O driver JDBC (um arquivo jar). Os pacotes do produto não o incluem.</translation>
-    </message>
-    <message>
-        <source>Use host and po&amp;rt</source>
-        <translation>Usar host e &amp;porta</translation>
-    </message>
-    <message>
-        <source>for all users</source>
-        <translation>para todos os usuários</translation>
-    </message>
-    <message>
-        <source>URL</source>
-        <translation>URL</translation>
-    </message>
-    <message>
-        <source>Edit UR&amp;L</source>
-        <translation>&amp;Editar URL</translation>
-    </message>
-    <message>
-        <source>Add URL parameters, or paste a JDBC URL</source>
-        <translation>Adicione parâmetros de URL ou cole uma URL JDBC</translation>
-    </message>
-    <message>
-        <source>change to host and port</source>
-        <translation>mudança para host e porta</translation>
-    </message>
-    <message>
-        <source>JDBC driver included in the pack</source>
-        <translation>Driver JDBC incluído no pacote</translation>
-    </message>
-    <message>
-        <source>Choose the JDBC driver</source>
-        <translation>Escolher o driver JDBC</translation>
-    </message>
-    <message>
-        <source>Java archives (*.jar)</source>
-        <translation>Arquivos Java (*.jar)</translation>
-    </message>
-    <message>
-        <source>change of the JDBC driver</source>
-        <translation>alteração do driver JDBC</translation>
-    </message>
-    <message>
-        <source>Driver: %1</source>
-        <translation>Driver: %1</translation>
-    </message>
-    <message>
-        <source>No JDBC driver yet</source>
-        <translation>Ainda sem driver JDBC</translation>
-    </message>
-</context>
-<context>
-    <name>das::SetupWizard</name>
-    <message>
-        <source>%1[*] - DAS Setup</source>
-        <translation>%1[*] - DAS Setup</translation>
-    </message>
-    <message>
-        <source>DAS Setup %1</source>
-        <translation>DAS Setup %1</translation>
-    </message>
-    <message>
-        <source>Sets up clusters of WSO2 DAS and EI Analytics.</source>
-        <translation>Configura clusters do WSO2 DAS e do EI Analytics.</translation>
-    </message>
-    <message>
-        <source>&amp;New plan</source>
-        <translation>Novo pl&amp;ano</translation>
-    </message>
-    <message>
-        <source>&amp;Open plan...</source>
-        <translation>A&amp;brir plano...</translation>
-    </message>
-    <message>
-        <source>Open &amp;recent plan</source>
-        <translation>Abrir plano &amp;recente</translation>
-    </message>
-    <message>
-        <source>&amp;Save plan</source>
-        <translation>Salvar plan&amp;o</translation>
-    </message>
-    <message>
-        <source>Save plan &amp;as...</source>
-        <translation>&amp;Salvar plano como...</translation>
-    </message>
-    <message>
-        <source>&amp;Help</source>
-        <translation>A&amp;juda</translation>
-    </message>
-    <message>
-        <source>A&amp;bout DAS Setup</source>
-        <translation>Sobre o DAS Se&amp;tup</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>&amp;Fechar</translation>
-    </message>
-    <message>
-        <source>Same as &amp;system</source>
-        <translation>Igual a&amp;o sistema</translation>
-    </message>
-    <message>
-        <source>&amp;Language</source>
-        <translation>&amp;Idioma</translation>
-    </message>
-    <message>
-        <source>&amp;Light</source>
-        <translation>C&amp;lara</translation>
-    </message>
-    <message>
-        <source>Da&amp;rk</source>
-        <translation>Escu&amp;ra</translation>
-    </message>
-    <message>
-        <source>A&amp;ppearance</source>
-        <translation>A&amp;parência</translation>
-    </message>
-</context>
-<context>
-    <name>das::SidePanel</name>
-    <message>
-        <source>Undo</source>
-        <translation>Desfazer</translation>
-    </message>
-    <message>
-        <source>Redo</source>
-        <translation>Refazer</translation>
-    </message>
-    <message>
-        <source>Plan %1</source>
-        <translation>Plano %1</translation>
-    </message>
-    <message>
-        <source>All issues</source>
-        <translation>Todos os problemas</translation>
-    </message>
-    <message>
-        <source>Deployment synchronizer</source>
-        <translation>Sincronizador de implantação</translation>
-    </message>
-    <message>
-        <source>errors: %1, warnings: %2, hints: %3</source>
-        <translation>erros: %1, avisos: %2, dicas: %3</translation>
-    </message>
-</context>
-<context>
-    <name>das::SqlView</name>
-    <message>
-        <source>Cop&amp;y</source>
-        <translation>C&amp;opiar</translation>
-    </message>
-    <message>
-        <source>SQL that creates the databases</source>
-        <translation>SQL que cria os bancos de dados</translation>
-    </message>
-    <message>
-        <source>Choose a product to see the SQL.</source>
-        <translation>Escolha um produto para ver o SQL.</translation>
-    </message>
-    <message>
-        <source>Run it once, as a user who can create databases. It contains no password.</source>
-        <translation>Execute-o uma vez, com um usuário que possa criar bancos de dados. Ele não contém senhas.</translation>
-    </message>
-    <message>
-        <source>Copied to the clipboard.</source>
-        <translation>Copiado para a área de transferência.</translation>
     </message>
 </context>
 <context>

@@ -11092,316 +11092,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::LocalUndoController</name>
-    <message>
-        <source>and %1 more</source>
-        <translation>及另外 %1 个</translation>
-    </message>
-    <message>
-        <source>They may have both old and new files. Restore the previous files.</source>
-        <translation>这些节点上可能新旧文件并存。请还原之前的文件。</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>还原(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Later</source>
-        <translation>稍后(&amp;L)</translation>
-    </message>
-    <message>
-        <source>The files were not restored</source>
-        <translation>文件未还原</translation>
-    </message>
-    <message>
-        <source>If you restore the previous files, the edited ones are kept in the backup.</source>
-        <translation>如果还原之前的文件，被编辑过的文件会保留在备份中。</translation>
-    </message>
-    <message>
-        <source>&amp;Restore anyway</source>
-        <translation>仍然还原(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message numerus="yes">
-        <source>The deployment to %n nodes was interrupted</source>
-        <translation>
-            <numerusform>对 %n 个节点的部署已中断</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n files were edited after the deployment</source>
-        <translation>
-            <numerusform>有 %n 个文件在部署后被编辑过</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::LocalDeployTarget</name>
-    <message>
-        <source>earlier deployment interrupted</source>
-        <translation>之前的部署已中断</translation>
-    </message>
-    <message>
-        <source>up to date</source>
-        <translation>已是最新</translation>
-    </message>
-    <message>
-        <source>server is running (process %1)</source>
-        <translation>服务器正在运行（进程 %1）</translation>
-    </message>
-    <message>
-        <source>will be changed</source>
-        <translation>将更改</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>Reading the installation folders</source>
-        <translation>正在读取安装目录</translation>
-    </message>
-    <message>
-        <source>Restoring the files</source>
-        <translation>正在还原文件</translation>
-    </message>
-    <message>
-        <source>Restore the interrupted deployment first</source>
-        <translation>请先还原中断的部署</translation>
-    </message>
-    <message>
-        <source>An earlier deployment was interrupted</source>
-        <translation>之前的部署已中断</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>还原(&amp;R)</translation>
-    </message>
-    <message>
-        <source>%1 cannot be changed</source>
-        <translation>无法更改 %1</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>重新检查(&amp;K)</translation>
-    </message>
-    <message>
-        <source>A backup is kept in das-setup-backup of each installation folder.</source>
-        <translation>备份保留在各安装目录的 das-setup-backup 中。</translation>
-    </message>
-    <message>
-        <source>&amp;Deploy</source>
-        <translation>部署(&amp;D)</translation>
-    </message>
-    <message>
-        <source>%1, process %2</source>
-        <translation>%1，进程 %2</translation>
-    </message>
-    <message>
-        <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1。请先将其停止：运行中的服务器会混用新旧值。</translation>
-    </message>
-    <message>
-        <source>&amp;Continue anyway</source>
-        <translation>仍然继续(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Preparing node %1 of %2: %3</source>
-        <translation>正在准备节点 %1/%2：%3</translation>
-    </message>
-    <message>
-        <source>The deployment failed</source>
-        <translation>部署失败</translation>
-    </message>
-    <message>
-        <source>&amp;Restore...</source>
-        <translation>还原(&amp;R)...</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes cannot be changed</source>
-        <translation>
-            <numerusform>有 %n 个节点无法更改</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes may have both old and new files. Restore the previous files first.</source>
-        <translation>
-            <numerusform>有 %n 个节点上可能新旧文件并存。请先还原之前的文件。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes will be changed</source>
-        <translation>
-            <numerusform>将更改 %n 个节点</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Deploy to %n nodes</source>
-        <translation>
-            <numerusform>部署到 %n 个节点(&amp;D)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>有 %n 个服务器正在运行</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes</source>
-        <translation>
-            <numerusform>已部署到 %n 个节点</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>是否还原 %n 个节点？</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes get the files that they had before the interrupted deployment.</source>
-        <translation>节点将还原为中断的那次部署之前的文件。</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>Choose a folder that contains the configuration of this node</source>
-        <translation>请选择包含此节点配置的目录</translation>
-    </message>
-    <message>
-        <source>Choose the zip of the product pack, which is unpacked into this folder</source>
-        <translation>请选择产品包的 zip，它将被解压到此目录</translation>
-    </message>
-    <message>
-        <source>The folder has changed since the review</source>
-        <translation>目录在审阅后已更改</translation>
-    </message>
-    <message>
-        <source>no folder chosen</source>
-        <translation>未选择目录</translation>
-    </message>
-    <message>
-        <source>will be unpacked</source>
-        <translation>将解压</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>文件</translation>
-    </message>
-    <message>
-        <source>Folder on this computer</source>
-        <translation>本机上的目录</translation>
-    </message>
-    <message>
-        <source>In&amp;to DAS_HOME folders</source>
-        <translation>写入 DAS_HOME 目录(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Check the folders again</source>
-        <translation>重新检查目录</translation>
-    </message>
-    <message>
-        <source>Choose the folders</source>
-        <translation>请选择目录</translation>
-    </message>
-    <message>
-        <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
-        <translation>请为所有节点选择一个上级目录，或在每一行中选择目录。主机上的路径仍以方案为准。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The product pack is unpacked into %n folders first.</source>
-        <translation>
-            <numerusform>产品包将先解压到 %n 个目录。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The chosen folders match the plan.</source>
-        <translation>所选目录与方案一致。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have no folder and are skipped.</source>
-        <translation>
-            <numerusform>有 %n 个节点没有目录，将被跳过。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No pending changes</source>
-        <translation>没有待部署的更改</translation>
-    </message>
-    <message>
-        <source>&amp;Review changes</source>
-        <translation>审阅更改(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Choose &amp;parent folder...</source>
-        <translation>选择上级目录(&amp;P)...</translation>
-    </message>
-    <message>
-        <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
-        <translation>每个节点使用其中与自己同名的目录。缺少的目录将从产品包解压。</translation>
-    </message>
-    <message>
-        <source>Choose...</source>
-        <translation>选择...</translation>
-    </message>
-    <message>
-        <source>Installation folder (DAS_HOME) of %1</source>
-        <translation>%1 的安装目录（DAS_HOME）</translation>
-    </message>
-    <message>
-        <source>change of %1</source>
-        <translation>更改 %1</translation>
-    </message>
-    <message>
-        <source>Parent folder of the installation folders</source>
-        <translation>安装目录的上级目录</translation>
-    </message>
-    <message>
-        <source>change of the folders</source>
-        <translation>更改目录</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n files changed. You can undo this deployment on the Backups tab.</source>
-        <translation>
-            <numerusform>已更改 %n 个文件。可在“备份”选项卡中撤销此次部署。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Stopped. No node was configured</source>
-        <translation>已停止。未配置任何节点</translation>
-    </message>
-    <message>
-        <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
-        <translation>所有节点仍使用之前的文件。已解压的目录会保留。</translation>
-    </message>
-    <message>
-        <source>Stop the server in %1 before the node moves</source>
-        <translation>迁移节点前，请停止 %1 中的服务器</translation>
-    </message>
-    <message>
-        <source>moves from %1</source>
-        <translation>从 %1 迁移</translation>
-    </message>
-    <message>
-        <source>Changes installation folders on this computer.</source>
-        <translation>更改本机上的安装目录。</translation>
-    </message>
-    <message>
-        <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
-        <translation>迁移的节点会带上其设置、节点 ID、索引和应用。旧目录保留以供撤销。</translation>
-    </message>
-</context>
-<context>
     <name>das::HostsModel</name>
     <message>
         <source>change of a host</source>
@@ -11719,6 +11409,316 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::LocalDeployTarget</name>
+    <message>
+        <source>earlier deployment interrupted</source>
+        <translation>之前的部署已中断</translation>
+    </message>
+    <message>
+        <source>up to date</source>
+        <translation>已是最新</translation>
+    </message>
+    <message>
+        <source>server is running (process %1)</source>
+        <translation>服务器正在运行（进程 %1）</translation>
+    </message>
+    <message>
+        <source>will be changed</source>
+        <translation>将更改</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Reading the installation folders</source>
+        <translation>正在读取安装目录</translation>
+    </message>
+    <message>
+        <source>Restoring the files</source>
+        <translation>正在还原文件</translation>
+    </message>
+    <message>
+        <source>Restore the interrupted deployment first</source>
+        <translation>请先还原中断的部署</translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted</source>
+        <translation>之前的部署已中断</translation>
+    </message>
+    <message>
+        <source>&amp;Restore</source>
+        <translation>还原(&amp;R)</translation>
+    </message>
+    <message>
+        <source>%1 cannot be changed</source>
+        <translation>无法更改 %1</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation>重新检查(&amp;K)</translation>
+    </message>
+    <message>
+        <source>A backup is kept in das-setup-backup of each installation folder.</source>
+        <translation>备份保留在各安装目录的 das-setup-backup 中。</translation>
+    </message>
+    <message>
+        <source>&amp;Deploy</source>
+        <translation>部署(&amp;D)</translation>
+    </message>
+    <message>
+        <source>%1, process %2</source>
+        <translation>%1，进程 %2</translation>
+    </message>
+    <message>
+        <source>%1. Stop them first: a running server would use old and new values at once.</source>
+        <translation>%1。请先将其停止：运行中的服务器会混用新旧值。</translation>
+    </message>
+    <message>
+        <source>&amp;Continue anyway</source>
+        <translation>仍然继续(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Preparing node %1 of %2: %3</source>
+        <translation>正在准备节点 %1/%2：%3</translation>
+    </message>
+    <message>
+        <source>The deployment failed</source>
+        <translation>部署失败</translation>
+    </message>
+    <message>
+        <source>&amp;Restore...</source>
+        <translation>还原(&amp;R)...</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes cannot be changed</source>
+        <translation>
+            <numerusform>有 %n 个节点无法更改</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes may have both old and new files. Restore the previous files first.</source>
+        <translation>
+            <numerusform>有 %n 个节点上可能新旧文件并存。请先还原之前的文件。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes will be changed</source>
+        <translation>
+            <numerusform>将更改 %n 个节点</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Deploy to %n nodes</source>
+        <translation>
+            <numerusform>部署到 %n 个节点(&amp;D)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers are running</source>
+        <translation>
+            <numerusform>有 %n 个服务器正在运行</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Deployed to %n nodes</source>
+        <translation>
+            <numerusform>已部署到 %n 个节点</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %n nodes?</source>
+        <translation>
+            <numerusform>是否还原 %n 个节点？</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes get the files that they had before the interrupted deployment.</source>
+        <translation>节点将还原为中断的那次部署之前的文件。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Choose a folder that contains the configuration of this node</source>
+        <translation>请选择包含此节点配置的目录</translation>
+    </message>
+    <message>
+        <source>Choose the zip of the product pack, which is unpacked into this folder</source>
+        <translation>请选择产品包的 zip，它将被解压到此目录</translation>
+    </message>
+    <message>
+        <source>The folder has changed since the review</source>
+        <translation>目录在审阅后已更改</translation>
+    </message>
+    <message>
+        <source>no folder chosen</source>
+        <translation>未选择目录</translation>
+    </message>
+    <message>
+        <source>will be unpacked</source>
+        <translation>将解压</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>Folder on this computer</source>
+        <translation>本机上的目录</translation>
+    </message>
+    <message>
+        <source>In&amp;to DAS_HOME folders</source>
+        <translation>写入 DAS_HOME 目录(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Check the folders again</source>
+        <translation>重新检查目录</translation>
+    </message>
+    <message>
+        <source>Choose the folders</source>
+        <translation>请选择目录</translation>
+    </message>
+    <message>
+        <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
+        <translation>请为所有节点选择一个上级目录，或在每一行中选择目录。主机上的路径仍以方案为准。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The product pack is unpacked into %n folders first.</source>
+        <translation>
+            <numerusform>产品包将先解压到 %n 个目录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The chosen folders match the plan.</source>
+        <translation>所选目录与方案一致。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have no folder and are skipped.</source>
+        <translation>
+            <numerusform>有 %n 个节点没有目录，将被跳过。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No pending changes</source>
+        <translation>没有待部署的更改</translation>
+    </message>
+    <message>
+        <source>&amp;Review changes</source>
+        <translation>审阅更改(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Choose &amp;parent folder...</source>
+        <translation>选择上级目录(&amp;P)...</translation>
+    </message>
+    <message>
+        <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
+        <translation>每个节点使用其中与自己同名的目录。缺少的目录将从产品包解压。</translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation>选择...</translation>
+    </message>
+    <message>
+        <source>Installation folder (DAS_HOME) of %1</source>
+        <translation>%1 的安装目录（DAS_HOME）</translation>
+    </message>
+    <message>
+        <source>change of %1</source>
+        <translation>更改 %1</translation>
+    </message>
+    <message>
+        <source>Parent folder of the installation folders</source>
+        <translation>安装目录的上级目录</translation>
+    </message>
+    <message>
+        <source>change of the folders</source>
+        <translation>更改目录</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files changed. You can undo this deployment on the Backups tab.</source>
+        <translation>
+            <numerusform>已更改 %n 个文件。可在“备份”选项卡中撤销此次部署。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stopped. No node was configured</source>
+        <translation>已停止。未配置任何节点</translation>
+    </message>
+    <message>
+        <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
+        <translation>所有节点仍使用之前的文件。已解压的目录会保留。</translation>
+    </message>
+    <message>
+        <source>Stop the server in %1 before the node moves</source>
+        <translation>迁移节点前，请停止 %1 中的服务器</translation>
+    </message>
+    <message>
+        <source>moves from %1</source>
+        <translation>从 %1 迁移</translation>
+    </message>
+    <message>
+        <source>Changes installation folders on this computer.</source>
+        <translation>更改本机上的安装目录。</translation>
+    </message>
+    <message>
+        <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
+        <translation>迁移的节点会带上其设置、节点 ID、索引和应用。旧目录保留以供撤销。</translation>
+    </message>
+</context>
+<context>
+    <name>das::LocalUndoController</name>
+    <message>
+        <source>and %1 more</source>
+        <translation>及另外 %1 个</translation>
+    </message>
+    <message>
+        <source>They may have both old and new files. Restore the previous files.</source>
+        <translation>这些节点上可能新旧文件并存。请还原之前的文件。</translation>
+    </message>
+    <message>
+        <source>&amp;Restore</source>
+        <translation>还原(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Later</source>
+        <translation>稍后(&amp;L)</translation>
+    </message>
+    <message>
+        <source>The files were not restored</source>
+        <translation>文件未还原</translation>
+    </message>
+    <message>
+        <source>If you restore the previous files, the edited ones are kept in the backup.</source>
+        <translation>如果还原之前的文件，被编辑过的文件会保留在备份中。</translation>
+    </message>
+    <message>
+        <source>&amp;Restore anyway</source>
+        <translation>仍然还原(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message numerus="yes">
+        <source>The deployment to %n nodes was interrupted</source>
+        <translation>
+            <numerusform>对 %n 个节点的部署已中断</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files were edited after the deployment</source>
+        <translation>
+            <numerusform>有 %n 个文件在部署后被编辑过</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
@@ -11803,8 +11803,8 @@ before: %2</source>
         </translation>
     </message>
     <message>
-        <source>Clear the selected cells</source>
-        <translation>清空所选单元格</translation>
+        <source>Remove the selected nodes, or clear the selected cells</source>
+        <translation>移除所选节点，或清空所选单元格</translation>
     </message>
 </context>
 <context>
@@ -11908,6 +11908,65 @@ before: %2</source>
         <translation>
             <numerusform>无法登录 %n 个节点</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>das::NodeProgressModel</name>
+    <message>
+        <source>yes</source>
+        <translation>是</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>in progress</source>
+        <translation>进行中</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>否</translation>
+    </message>
+    <message>
+        <source>restored</source>
+        <translation>已还原</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Reached</source>
+        <translation>已连通</translation>
+    </message>
+    <message>
+        <source>Configured</source>
+        <translation>已配置</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>已启动</translation>
+    </message>
+    <message>
+        <source>Joined</source>
+        <translation>已加入</translation>
+    </message>
+    <message>
+        <source>Latest message</source>
+        <translation>最新消息</translation>
+    </message>
+    <message>
+        <source>new key: %1</source>
+        <translation>新密钥：%1</translation>
+    </message>
+    <message>
+        <source>removed from the cluster</source>
+        <translation>已从集群中移除</translation>
+    </message>
+    <message>
+        <source>waits for other nodes</source>
+        <translation>正在等待其他节点</translation>
     </message>
 </context>
 <context>
@@ -12706,62 +12765,260 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::NodeProgressModel</name>
+    <name>das::SandboxBanner</name>
     <message>
-        <source>yes</source>
-        <translation>是</translation>
+        <source>Cancel</source>
+        <translation>取消</translation>
     </message>
     <message>
-        <source>failed</source>
-        <translation>失败</translation>
+        <source>Close</source>
+        <translation>关闭</translation>
     </message>
     <message>
-        <source>in progress</source>
-        <translation>进行中</translation>
+        <source>The sandbox is ready.</source>
+        <translation>沙盒已就绪。</translation>
     </message>
     <message>
-        <source>no</source>
-        <translation>否</translation>
+        <source>Open the sandbox</source>
+        <translation>打开沙盒</translation>
     </message>
     <message>
-        <source>restored</source>
-        <translation>已还原</translation>
+        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
+        <translation>此沙盒运行在本机上。请部署方案，然后在最后一个页面启动节点。</translation>
     </message>
     <message>
-        <source>Node</source>
-        <translation>节点</translation>
+        <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
+        <translation>此沙盒在本机上运行 MariaDB 和 Subversion。其示例产品包不含服务器，因此节点不需要 jar，也无法启动。</translation>
     </message>
     <message>
-        <source>Reached</source>
-        <translation>已连通</translation>
+        <source>Set up my own cluster</source>
+        <translation>搭建我自己的集群</translation>
+    </message>
+</context>
+<context>
+    <name>das::SandboxRun</name>
+    <message>
+        <source>Starting the sandbox...</source>
+        <translation>正在启动沙盒...</translation>
+    </message>
+</context>
+<context>
+    <name>das::SecurityForm</name>
+    <message>
+        <source>The servers take the password at the cluster&apos;s first start. After that, change it in the management console first, and then here.</source>
+        <translation>服务器在集群首次启动时采用此密码。此后请先在管理控制台中更改，再在此处更改。</translation>
     </message>
     <message>
-        <source>Configured</source>
-        <translation>已配置</translation>
+        <source>&amp;Password</source>
+        <translation>密码(&amp;P)</translation>
     </message>
     <message>
-        <source>Started</source>
-        <translation>已启动</translation>
+        <source>Keystore password</source>
+        <translation>密钥库密码</translation>
     </message>
     <message>
-        <source>Joined</source>
-        <translation>已加入</translation>
+        <source>Copy</source>
+        <translation>复制</translation>
     </message>
     <message>
-        <source>Latest message</source>
-        <translation>最新消息</translation>
+        <source>Copies the password to the clipboard.</source>
+        <translation>将密码复制到剪贴板。</translation>
+    </message>
+</context>
+<context>
+    <name>das::ServerRows</name>
+    <message>
+        <source>MySQL or MariaDB</source>
+        <translation>MySQL 或 MariaDB</translation>
     </message>
     <message>
-        <source>new key: %1</source>
-        <translation>新密钥：%1</translation>
+        <source>{database} is replaced by each name in the table below.</source>
+        <translation>{database} 会被替换为下表中的各个名称。</translation>
     </message>
     <message>
-        <source>removed from the cluster</source>
-        <translation>已从集群中移除</translation>
+        <source>&lt;host&gt;</source>
+        <translation>&lt;主机&gt;</translation>
     </message>
     <message>
-        <source>waits for other nodes</source>
-        <translation>正在等待其他节点</translation>
+        <source>&lt;service&gt;</source>
+        <translation>&lt;服务&gt;</translation>
+    </message>
+    <message>
+        <source>&lt;database&gt;</source>
+        <translation>&lt;数据库&gt;</translation>
+    </message>
+    <message>
+        <source>Choose &amp;driver...</source>
+        <translation>选择驱动(&amp;D)...</translation>
+    </message>
+    <message>
+        <source>The JDBC driver (a jar file). Product packs do not include it.</source>
+        <translation>JDBC 驱动（jar 文件）。产品包不含该驱动。</translation>
+    </message>
+    <message>
+        <source>Use host and po&amp;rt</source>
+        <translation>使用主机和端口(&amp;R)</translation>
+    </message>
+    <message>
+        <source>for all users</source>
+        <translation>用于所有用户</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>Edit UR&amp;L</source>
+        <translation>编辑 URL(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Add URL parameters, or paste a JDBC URL</source>
+        <translation>添加 URL 参数，或粘贴 JDBC URL</translation>
+    </message>
+    <message>
+        <source>change to host and port</source>
+        <translation>改用主机和端口</translation>
+    </message>
+    <message>
+        <source>JDBC driver included in the pack</source>
+        <translation>产品包已含 JDBC 驱动</translation>
+    </message>
+    <message>
+        <source>Choose the JDBC driver</source>
+        <translation>选择 JDBC 驱动</translation>
+    </message>
+    <message>
+        <source>Java archives (*.jar)</source>
+        <translation>Java 归档文件 (*.jar)</translation>
+    </message>
+    <message>
+        <source>change of the JDBC driver</source>
+        <translation>更改 JDBC 驱动</translation>
+    </message>
+    <message>
+        <source>Driver: %1</source>
+        <translation>驱动：%1</translation>
+    </message>
+    <message>
+        <source>No JDBC driver yet</source>
+        <translation>尚无 JDBC 驱动</translation>
+    </message>
+</context>
+<context>
+    <name>das::SetupWizard</name>
+    <message>
+        <source>%1[*] - DAS Setup</source>
+        <translation>%1[*] - DAS Setup</translation>
+    </message>
+    <message>
+        <source>DAS Setup %1</source>
+        <translation>DAS Setup %1</translation>
+    </message>
+    <message>
+        <source>Sets up clusters of WSO2 DAS and EI Analytics.</source>
+        <translation>搭建 WSO2 DAS 和 EI Analytics 集群。</translation>
+    </message>
+    <message>
+        <source>&amp;New plan</source>
+        <translation>新建方案(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Open plan...</source>
+        <translation>打开方案(&amp;O)...</translation>
+    </message>
+    <message>
+        <source>Open &amp;recent plan</source>
+        <translation>打开最近的方案(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Save plan</source>
+        <translation>保存方案(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Save plan &amp;as...</source>
+        <translation>方案另存为(&amp;A)...</translation>
+    </message>
+    <message>
+        <source>&amp;Help</source>
+        <translation>帮助(&amp;H)</translation>
+    </message>
+    <message>
+        <source>A&amp;bout DAS Setup</source>
+        <translation>关于 DAS Setup(&amp;B)</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>关闭(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Same as &amp;system</source>
+        <translation>跟随系统(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Language</source>
+        <translation>语言(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Light</source>
+        <translation>浅色(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Da&amp;rk</source>
+        <translation>深色(&amp;R)</translation>
+    </message>
+    <message>
+        <source>A&amp;ppearance</source>
+        <translation>外观(&amp;P)</translation>
+    </message>
+</context>
+<context>
+    <name>das::SidePanel</name>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>重做</translation>
+    </message>
+    <message>
+        <source>Plan %1</source>
+        <translation>方案 %1</translation>
+    </message>
+    <message>
+        <source>All issues</source>
+        <translation>所有问题</translation>
+    </message>
+    <message>
+        <source>Deployment synchronizer</source>
+        <translation>部署同步器</translation>
+    </message>
+    <message>
+        <source>errors: %1, warnings: %2, hints: %3</source>
+        <translation>错误：%1，警告：%2，提示：%3</translation>
+    </message>
+</context>
+<context>
+    <name>das::SqlView</name>
+    <message>
+        <source>Cop&amp;y</source>
+        <translation>复制(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>SQL that creates the databases</source>
+        <translation>用于创建数据库的 SQL</translation>
+    </message>
+    <message>
+        <source>Choose a product to see the SQL.</source>
+        <translation>请选择产品以查看 SQL。</translation>
+    </message>
+    <message>
+        <source>Run it once, as a user who can create databases. It contains no password.</source>
+        <translation>请以有权创建数据库的用户运行一次。其中不含密码。</translation>
+    </message>
+    <message>
+        <source>Copied to the clipboard.</source>
+        <translation>已复制到剪贴板。</translation>
     </message>
 </context>
 <context>
@@ -13111,263 +13368,6 @@ before: %2</source>
     <message>
         <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
         <translation>接收器重启期间用防火墙规则关闭事件端口(&amp;P)</translation>
-    </message>
-</context>
-<context>
-    <name>das::SandboxBanner</name>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
-    </message>
-    <message>
-        <source>The sandbox is ready.</source>
-        <translation>沙盒已就绪。</translation>
-    </message>
-    <message>
-        <source>Open the sandbox</source>
-        <translation>打开沙盒</translation>
-    </message>
-    <message>
-        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
-        <translation>此沙盒运行在本机上。请部署方案，然后在最后一个页面启动节点。</translation>
-    </message>
-    <message>
-        <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
-        <translation>此沙盒在本机上运行 MariaDB 和 Subversion。其示例产品包不含服务器，因此节点不需要 jar，也无法启动。</translation>
-    </message>
-    <message>
-        <source>Set up my own cluster</source>
-        <translation>搭建我自己的集群</translation>
-    </message>
-</context>
-<context>
-    <name>das::SandboxRun</name>
-    <message>
-        <source>Starting the sandbox...</source>
-        <translation>正在启动沙盒...</translation>
-    </message>
-</context>
-<context>
-    <name>das::SecurityForm</name>
-    <message>
-        <source>The servers take the password at the cluster&apos;s first start. After that, change it in the management console first, and then here.</source>
-        <translation>服务器在集群首次启动时采用此密码。此后请先在管理控制台中更改，再在此处更改。</translation>
-    </message>
-    <message>
-        <source>&amp;Password</source>
-        <translation>密码(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Keystore password</source>
-        <translation>密钥库密码</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>复制</translation>
-    </message>
-    <message>
-        <source>Copies the password to the clipboard.</source>
-        <translation>将密码复制到剪贴板。</translation>
-    </message>
-</context>
-<context>
-    <name>das::ServerRows</name>
-    <message>
-        <source>MySQL or MariaDB</source>
-        <translation>MySQL 或 MariaDB</translation>
-    </message>
-    <message>
-        <source>{database} is replaced by each name in the table below.</source>
-        <translation>{database} 会被替换为下表中的各个名称。</translation>
-    </message>
-    <message>
-        <source>&lt;host&gt;</source>
-        <translation>&lt;主机&gt;</translation>
-    </message>
-    <message>
-        <source>&lt;service&gt;</source>
-        <translation>&lt;服务&gt;</translation>
-    </message>
-    <message>
-        <source>&lt;database&gt;</source>
-        <translation>&lt;数据库&gt;</translation>
-    </message>
-    <message>
-        <source>Choose &amp;driver...</source>
-        <translation>选择驱动(&amp;D)...</translation>
-    </message>
-    <message>
-        <source>The JDBC driver (a jar file). Product packs do not include it.</source>
-        <translation>JDBC 驱动（jar 文件）。产品包不含该驱动。</translation>
-    </message>
-    <message>
-        <source>Use host and po&amp;rt</source>
-        <translation>使用主机和端口(&amp;R)</translation>
-    </message>
-    <message>
-        <source>for all users</source>
-        <translation>用于所有用户</translation>
-    </message>
-    <message>
-        <source>URL</source>
-        <translation>URL</translation>
-    </message>
-    <message>
-        <source>Edit UR&amp;L</source>
-        <translation>编辑 URL(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Add URL parameters, or paste a JDBC URL</source>
-        <translation>添加 URL 参数，或粘贴 JDBC URL</translation>
-    </message>
-    <message>
-        <source>change to host and port</source>
-        <translation>改用主机和端口</translation>
-    </message>
-    <message>
-        <source>JDBC driver included in the pack</source>
-        <translation>产品包已含 JDBC 驱动</translation>
-    </message>
-    <message>
-        <source>Choose the JDBC driver</source>
-        <translation>选择 JDBC 驱动</translation>
-    </message>
-    <message>
-        <source>Java archives (*.jar)</source>
-        <translation>Java 归档文件 (*.jar)</translation>
-    </message>
-    <message>
-        <source>change of the JDBC driver</source>
-        <translation>更改 JDBC 驱动</translation>
-    </message>
-    <message>
-        <source>Driver: %1</source>
-        <translation>驱动：%1</translation>
-    </message>
-    <message>
-        <source>No JDBC driver yet</source>
-        <translation>尚无 JDBC 驱动</translation>
-    </message>
-</context>
-<context>
-    <name>das::SetupWizard</name>
-    <message>
-        <source>%1[*] - DAS Setup</source>
-        <translation>%1[*] - DAS Setup</translation>
-    </message>
-    <message>
-        <source>DAS Setup %1</source>
-        <translation>DAS Setup %1</translation>
-    </message>
-    <message>
-        <source>Sets up clusters of WSO2 DAS and EI Analytics.</source>
-        <translation>搭建 WSO2 DAS 和 EI Analytics 集群。</translation>
-    </message>
-    <message>
-        <source>&amp;New plan</source>
-        <translation>新建方案(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Open plan...</source>
-        <translation>打开方案(&amp;O)...</translation>
-    </message>
-    <message>
-        <source>Open &amp;recent plan</source>
-        <translation>打开最近的方案(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Save plan</source>
-        <translation>保存方案(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Save plan &amp;as...</source>
-        <translation>方案另存为(&amp;A)...</translation>
-    </message>
-    <message>
-        <source>&amp;Help</source>
-        <translation>帮助(&amp;H)</translation>
-    </message>
-    <message>
-        <source>A&amp;bout DAS Setup</source>
-        <translation>关于 DAS Setup(&amp;B)</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>关闭(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Same as &amp;system</source>
-        <translation>跟随系统(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Language</source>
-        <translation>语言(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Light</source>
-        <translation>浅色(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Da&amp;rk</source>
-        <translation>深色(&amp;R)</translation>
-    </message>
-    <message>
-        <source>A&amp;ppearance</source>
-        <translation>外观(&amp;P)</translation>
-    </message>
-</context>
-<context>
-    <name>das::SidePanel</name>
-    <message>
-        <source>Undo</source>
-        <translation>撤销</translation>
-    </message>
-    <message>
-        <source>Redo</source>
-        <translation>重做</translation>
-    </message>
-    <message>
-        <source>Plan %1</source>
-        <translation>方案 %1</translation>
-    </message>
-    <message>
-        <source>All issues</source>
-        <translation>所有问题</translation>
-    </message>
-    <message>
-        <source>Deployment synchronizer</source>
-        <translation>部署同步器</translation>
-    </message>
-    <message>
-        <source>errors: %1, warnings: %2, hints: %3</source>
-        <translation>错误：%1，警告：%2，提示：%3</translation>
-    </message>
-</context>
-<context>
-    <name>das::SqlView</name>
-    <message>
-        <source>Cop&amp;y</source>
-        <translation>复制(&amp;Y)</translation>
-    </message>
-    <message>
-        <source>SQL that creates the databases</source>
-        <translation>用于创建数据库的 SQL</translation>
-    </message>
-    <message>
-        <source>Choose a product to see the SQL.</source>
-        <translation>请选择产品以查看 SQL。</translation>
-    </message>
-    <message>
-        <source>Run it once, as a user who can create databases. It contains no password.</source>
-        <translation>请以有权创建数据库的用户运行一次。其中不含密码。</translation>
-    </message>
-    <message>
-        <source>Copied to the clipboard.</source>
-        <translation>已复制到剪贴板。</translation>
     </message>
 </context>
 <context>

@@ -38,8 +38,8 @@ NodeActions::NodeActions(PlanSession &session, NodeTableModel &model, NodeTable 
                  QKeyCombination(Qt::AltModifier, Qt::Key_Up), [this] { moveSelectedNodes(-1); });
     createAction(tr("Move down"), u"down"_s, u"moveNodesDown"_s,
                  QKeyCombination(Qt::AltModifier, Qt::Key_Down), [this] { moveSelectedNodes(1); });
-    createAction(tr("Clear the selected cells"), u"remove"_s, u"deleteSelection"_s, Qt::Key_Delete,
-                 [this] { deleteSelection(); });
+    createAction(tr("Remove the selected nodes, or clear the selected cells"), u"remove"_s,
+                 u"deleteSelection"_s, Qt::Key_Delete, [this] { deleteSelection(); });
     createAction(tr("Copy the selected cells"), u"copy"_s, u"copyCells"_s, QKeySequence::Copy,
                  [this] { copy(); });
     connect(table.nodeDelegate(), &NodeDelegate::textEdited, this,
