@@ -153,7 +153,8 @@ private slots:
         rusage childUsage{}; // ru_maxrss is the peak memory of the largest child process, in KiB.
         QCOMPARE(::getrusage(RUSAGE_CHILDREN, &childUsage), 0);
 #if !DAS_HAS_SANITIZER
-        QVERIFY2(childUsage.ru_maxrss < 64L * 1024,
+        // The limit is a third of the pack, and leaves room for the larger coverage build.
+        QVERIFY2(childUsage.ru_maxrss < 100L * 1024,
                  qPrintable(u"%1 KiB"_s.arg(childUsage.ru_maxrss)));
 #endif
         QVERIFY(QFileInfo(path(u"out/node2.zip"_s)).size() > 300'000'000);
