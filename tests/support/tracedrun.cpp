@@ -19,6 +19,8 @@ bool createsInsecureFile(const QByteArray &line)
 {
     if (line.contains(", \"/dev/null\", ")) // A shell's redirection passes O_CREAT for it too.
         return false;
+    if (line.contains(".gcda\", ")) // The coverage build writes its counters to these files.
+        return false;
     static const QRegularExpression fileCreationPattern(
         u"\\b(?:openat|open)\\(.*O_(?:CREAT|TMPFILE)[^,]*, 0([0-7]+)|\\bcreat\\(.*, 0([0-7]+)"_s);
     const QRegularExpressionMatch match = fileCreationPattern.match(QString::fromLatin1(line));
