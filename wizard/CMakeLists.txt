@@ -105,7 +105,6 @@ add_library(das_wizard STATIC
     widgets/celldelegate.cpp
     widgets/chevronbutton.cpp
     widgets/choicecard.cpp
-    widgets/contentarea.cpp
     widgets/controls.cpp
     widgets/elidedlabel.cpp
     widgets/emptystate.cpp

@@ -134,12 +134,6 @@ HomeLock::HomeLock(HomeLock &&other) noexcept
 {
 }
 
-HomeLock &HomeLock::operator=(HomeLock &&other) noexcept
-{
-    std::swap(m_lockedFolderPath, other.m_lockedFolderPath);
-    return *this;
-}
-
 HomeLock::~HomeLock()
 {
     if (m_lockedFolderPath.isEmpty())

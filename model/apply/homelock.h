@@ -13,7 +13,6 @@ public:
     /// symbolic link, or if this process cannot write as the owner of `home`.
     static Result<HomeLock> acquire(const QString &home);
     HomeLock(HomeLock &&other) noexcept;
-    HomeLock &operator=(HomeLock &&other) noexcept;
     ~HomeLock();
 
 private:

@@ -114,14 +114,6 @@ void Form::widenLabelColumnFor(const QLabel &label)
         row->updateMetrics();
 }
 
-QLabel *Form::addHeading(const QString &text)
-{
-    QLabel *label = newHeading(text);
-    label->setContentsMargins(0, Grid(this).lines(3.0 / 5), 0, 0);
-    addWidget(label);
-    return label;
-}
-
 void Form::addWidget(QWidget *widget, int stretch)
 {
     m_rowsLayout->insertWidget(m_rowsLayout->count() - 1, widget, stretch);

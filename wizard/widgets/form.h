@@ -33,8 +33,6 @@ public:
     QWidget *addAdvancedSection();
     /// Adds a row to the section that addAdvancedSection() has created.
     FormRow *addAdvancedRow();
-    /// Adds a semi-bold section heading with a gap above it.
-    QLabel *addHeading(const QString &text);
     /// Adds a widget that spans the full width of the form. With a positive `stretch`, the widget
     /// also takes the remaining height, which suits a table.
     void addWidget(QWidget *widget, int stretch = 0);

@@ -11,8 +11,6 @@ struct SvnTarget {
     QString host;
     int port = 0;
     QString url;
-
-    bool operator==(const SvnTarget &) const = default;
 };
 
 /// The maximum amount of data accepted on one connection to a Subversion server. It limits memory
