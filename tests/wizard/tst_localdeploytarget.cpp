@@ -1,6 +1,7 @@
 #include "deploy/deploymodel.h"
 #include "deploy/deploypage.h"
 #include "deploy/localundocontroller.h"
+#include "review/diffview.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
@@ -14,8 +15,10 @@
 #include <QAbstractItemModelTester>
 #include <QDir>
 #include <QLabel>
+#include <QListWidget>
 #include <QPushButton>
 #include <QSettings>
+#include <QSignalSpy>
 #include <QTabBar>
 #include <QTableView>
 
@@ -277,6 +280,64 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(fixture.headline().startsWith(u"6 nodes restored"_s),
                                  test::kBackgroundWorkTimeoutMs);
         QCOMPARE(readFile(carbonXmlPath).value(), editedContent);
+    }
+
+    void restore_preview_shows_every_file_without_passwords()
+    {
+        LocalDeploymentFixture fixture;
+        fixture.enterPasswords();
+        fixture.deployAndWait();
+        fixture.driver.find<QTabBar>(u"writeTabs"_s)->setCurrentIndex(1);
+        fixture.waitForRestoreButton(u"&Restore 7 nodes..."_s);
+        fixture.driver.click(u"showBackupChangesButton"_s);
+        auto *files = fixture.driver.wizard().findChild<QListWidget *>(u"restoredFilesList"_s);
+        QVERIFY(files != nullptr);
+        const auto *diff = files->window()->findChild<DiffView *>();
+        QString allDiffs;
+        for (int row = 0; row < files->count(); ++row) {
+            files->setCurrentRow(row);
+            QVERIFY2(!diff->toPlainText().isEmpty(), qPrintable(files->item(row)->text()));
+            allDiffs += diff->toPlainText();
+        }
+        QVERIFY(allDiffs.contains(u"jdbc:mysql://"_s));
+        QVERIFY(!allDiffs.contains(u"mysql-pass"_s));
+        QVERIFY(!allDiffs.contains(u"svn-pass"_s));
+    }
+
+    void check_box_excludes_a_node_from_the_restore()
+    {
+        LocalDeploymentFixture fixture;
+        fixture.enterPasswords();
+        fixture.deployAndWait();
+        fixture.driver.find<QTabBar>(u"writeTabs"_s)->setCurrentIndex(1);
+        fixture.waitForRestoreButton(u"&Restore 7 nodes..."_s);
+        QAbstractItemModel *nodes = fixture.driver.find<QTableView>(u"backupHomesTable"_s)->model();
+        QVERIFY(nodes->setData(nodes->index(1, 0), Qt::Unchecked, Qt::CheckStateRole));
+        fixture.waitForRestoreButton(u"&Restore 6 nodes..."_s);
+    }
+
+    void undo_asks_before_it_replaces_an_edited_file()
+    {
+        LocalDeploymentFixture fixture;
+        fixture.enterPasswords();
+        fixture.deployAndWait();
+        const QString home = fixture.home(u"receiver1"_s);
+        const QString carbonXmlPath = home + u"/repository/conf/carbon.xml"_s;
+        const QByteArray editedContent = readFile(carbonXmlPath).value() + "<!-- by hand -->\n";
+        QVERIFY_OK(writeFile(carbonXmlPath, editedContent, kPublicFileMode));
+        LocalUndoController undo;
+        const QSignalSpy finishedSpy(&undo, &LocalUndoController::finished);
+
+        fixture.driver.dialogs().shouldAcceptQuestions = false;
+        undo.start({home}, fixture.driver.dialogs());
+        QTRY_COMPARE_WITH_TIMEOUT(finishedSpy.size(), 1, test::kBackgroundWorkTimeoutMs);
+        QCOMPARE(readFile(carbonXmlPath).value(), editedContent);
+
+        fixture.driver.dialogs().shouldAcceptQuestions = true;
+        undo.start({home}, fixture.driver.dialogs());
+        QTRY_COMPARE_WITH_TIMEOUT(finishedSpy.size(), 2, test::kBackgroundWorkTimeoutMs);
+        QCOMPARE(finishedSpy.last().first().toStringList(), QStringList{home});
+        QVERIFY(!readFile(carbonXmlPath).value().contains("by hand"));
     }
 
     void running_server_needs_confirmation()

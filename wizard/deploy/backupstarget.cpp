@@ -46,7 +46,7 @@ QDialog *newRestorePreview(const QList<BackupRow> &homes, QWidget *parent)
     diff->setAccessibleName(Text::tr("Changes in the file"));
     const Grid grid(dialog);
     auto *files = new QListWidget;
-    files->setObjectName(u"wayBackFiles"_s);
+    files->setObjectName(u"restoredFilesList"_s);
     files->setAccessibleName(Text::tr("Files"));
     // Each file is paired with the path of its installation folder.
     QList<std::pair<QString, FileToRestore>> listedFiles;
