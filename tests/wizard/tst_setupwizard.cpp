@@ -1,5 +1,6 @@
 #include "window/setupwizard.h"
 
+#include "look/desktoplook.h"
 #include "page/planpage.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
@@ -19,6 +20,8 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
+#include <QMenu>
+#include <QMessageBox>
 #include <QMimeData>
 #include <QSet>
 #include <QSignalSpy>
@@ -397,6 +400,50 @@ private slots:
         delete fileDialog();
         dialogs.openFile(u"x"_s, u"*.jar"_s, u"jars"_s, [](const QString &) {});
         QCOMPARE(fileDialog()->directory().path(), folder);
+    }
+
+    void each_button_of_the_save_question_gives_its_answer_data()
+    {
+        QTest::addColumn<QString>("buttonText");
+        QTest::addColumn<SaveAnswer>("answer");
+        QTest::newRow("save") << u"&Save"_s << SaveAnswer::Save;
+        QTest::newRow("close") << u"&Close without saving"_s << SaveAnswer::CloseWithoutSaving;
+        QTest::newRow("keep editing") << u"&Keep editing"_s << SaveAnswer::KeepEditing;
+    }
+    void each_button_of_the_save_question_gives_its_answer()
+    {
+        QFETCH(const QString, buttonText);
+        QFETCH(const SaveAnswer, answer);
+        QWidget window;
+        Dialogs dialogs(&window);
+        QList<SaveAnswer> answers;
+        dialogs.askToSave(u"plan"_s, [&answers](SaveAnswer given) { answers.append(given); });
+        const QList<QAbstractButton *> buttons = window.findChild<QMessageBox *>()->buttons();
+        const auto button = std::ranges::find(buttons, buttonText, &QAbstractButton::text);
+        QVERIFY(button != buttons.end());
+        (*button)->click();
+        QCOMPARE(answers, QList{answer});
+    }
+
+    void appearance_menu_changes_and_remembers_the_colours()
+    {
+        FivePageWizardDriver driver;
+        const QList<QAction *> actions = driver.wizard().findChildren<QAction *>();
+        const auto appearance = std::ranges::find(actions, u"A&ppearance"_s, &QAction::text);
+        QVERIFY(appearance != actions.end());
+        // The menu lists "Same as system", "Light" and "Dark".
+        const QList<QAction *> schemes = (*appearance)->menu()->actions();
+        const auto windowLightness = [&driver] {
+            return driver.wizard().palette().color(QPalette::Window).lightness();
+        };
+        schemes[2]->trigger();
+        QTRY_VERIFY(windowLightness() < 128);
+        QCOMPARE(savedColourScheme(), u"dark"_s);
+        schemes[1]->trigger();
+        QTRY_VERIFY(windowLightness() > 128);
+        QCOMPARE(savedColourScheme(), u"light"_s);
+        schemes[0]->trigger();
+        QCOMPARE(savedColourScheme(), QString());
     }
 
     void closing_with_unsaved_changes_asks_for_confirmation_data()
