@@ -172,6 +172,16 @@ private slots:
         QCOMPARE(fixture.buttonText(), u"Test all"_s);
     }
 
+    void details_panel_shows_the_failed_test_of_the_selected_card()
+    {
+        ReviewPageFixture fixture(sampleConnectionTests());
+        fixture.runAllTests();
+        fixture.view->selectCard(kSubversionCardId);
+        QCOMPARE(fixture.labelText(u"topologySelectionFinding"_s),
+                 u"svn.example.com:80 refuses the connection"_s);
+        QVERIFY(fixture.labelText(u"topologySelectionPorts"_s).startsWith(u"Start the server"_s));
+    }
+
     void diagram_shows_the_test_results()
     {
         ReviewPageFixture fixture(sampleConnectionTests());
