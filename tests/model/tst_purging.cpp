@@ -1,3 +1,4 @@
+#include "export/runbook.h"
 #include "profile/purging.h"
 #include "support/editedhomes.h"
 #include "support/guideplan.h"
@@ -139,6 +140,19 @@ private slots:
         QCOMPARE(issues.last().place.file, homes.edited[1]->describe(kAnalyticsConfig));
         QVERIFY(issues.last().place.line > 0);
         QCOMPARE(importHomes(homes.opened)->plan.eventStore.eventRetentionDays, 0);
+    }
+
+    void runbook_says_which_events_are_deleted()
+    {
+        const auto runbookOf = [](const QString &product) {
+            ClusterPlan plan = twoNodePlan(product);
+            plan.eventStore.eventRetentionDays = 30;
+            return runbook(*std::ranges::find(builtInProfiles(), product, &ProductProfile::id),
+                           plan, {});
+        };
+        QVERIFY(runbookOf(kDasProductId).contains(u"older than 30 days"_s));
+        QVERIFY(runbookOf(kDasProductId).contains(u"applies to all tables"_s));
+        QVERIFY(runbookOf(kApiManagerProductId).contains(u"applies to these tables:\n\n- `"_s));
     }
 };
 
