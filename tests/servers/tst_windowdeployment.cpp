@@ -276,7 +276,7 @@ private slots:
 
     void second_deployment_writes_only_the_reviewed_files()
     {
-        driver().click(u"sshDeployTargetRadio"_s);
+        driver().click(u"rolloutTargetRadio"_s);
         driver().session().update({},
                                   [](ClusterPlan &plan) { plan.nodes[2].heapSize = u"512m"_s; });
         driver().click(u"writeRemedyButton"_s);
@@ -313,7 +313,7 @@ private slots:
         QVERIFY2(pathsShownOnReviewPage.contains(u"indexer2/bin/wso2server.sh"_s),
                  qPrintable(pathsShownOnReviewPage.join(u' ')));
         QVERIFY(driver().wizard().goToStep(u"write"_s));
-        driver().click(u"sshDeployTargetRadio"_s);
+        driver().click(u"rolloutTargetRadio"_s);
         driver().click(u"writeRemedyButton"_s);
         deployAll(); // The first click only shows a warning that nodes will restart.
         QCOMPARE(filesWrittenSince(snapshotBeforeImport), QStringList());

@@ -40,7 +40,7 @@ public:
         QVERIFY_OK(driver.session().open(path(u"sample.dasplan"_s)));
         driver.wizard().resize(1180, 800);
         QVERIFY(driver.wizard().goToStep(u"write"_s));
-        driver.click(u"sshDeployTargetRadio"_s);
+        driver.click(u"rolloutTargetRadio"_s);
         // Clear the check box that creates the databases, because the test has no database server.
         driver.click(u"sshDeployDatabasesCheck"_s);
         if (checksNodes)
@@ -476,7 +476,7 @@ private slots:
         WizardWithFakeNodes fixture;
         fixture.waitUntilNodesAreReady();
         qputenv("PATH", fixture.path(u"nothing"_s).toUtf8());
-        fixture.driver.click(u"sshDeployTargetRadio"_s);
+        fixture.driver.click(u"rolloutTargetRadio"_s);
         QCOMPARE(fixture.headline(), u"Ansible is not installed on this computer"_s);
         QVERIFY(fixture.detail().contains(u"program ansible-playbook"_s));
         QVERIFY(!fixture.driver.isNextEnabled());
