@@ -30,6 +30,8 @@ class TestApplyJournal : public QObject {
     Q_OBJECT
 
 private slots:
+    void initTestCase() { BundleScriptFixture::skipUnlessRoot(); }
+
     void initTestCase_data()
     {
         QTest::addColumn<QStringList>("shell");

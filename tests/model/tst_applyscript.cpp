@@ -93,6 +93,8 @@ class TestApplyScript : public QObject {
     }
 
 private slots:
+    void initTestCase() { BundleScriptFixture::skipUnlessRoot(); }
+
     void init() { m_fixture = std::make_unique<BundleScriptFixture>(); }
 
     void files_are_installed_with_their_modes_and_owner_data() { addShellRows(); }

@@ -125,6 +125,8 @@ class TestBothWriters : public QObject {
     }
 
 private slots:
+    void initTestCase() { BundleScriptFixture::skipUnlessRoot(); }
+
     void initTestCase_data()
     {
         QTest::addColumn<bool>("scriptWrites");

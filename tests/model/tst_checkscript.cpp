@@ -66,6 +66,8 @@ class TestCheckScript : public QObject {
     }
 
 private slots:
+    void initTestCase() { BundleScriptFixture::skipUnlessRoot(); }
+
     void init()
     {
         m_fixture = std::make_unique<BundleScriptFixture>();

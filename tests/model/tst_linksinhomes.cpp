@@ -17,6 +17,8 @@ class TestLinksInHomes : public QObject {
     Q_OBJECT
 
 private slots:
+    void initTestCase() { BundleScriptFixture::skipUnlessRoot(); }
+
     void initTestCase_data()
     {
         QTest::addColumn<QString>("link");

@@ -56,6 +56,8 @@ class TestNodeScript : public QObject {
     }
 
 private slots:
+    void initTestCase() { BundleScriptFixture::skipUnlessRoot(); }
+
     void initTestCase_data()
     {
         QTest::addColumn<QStringList>("shell");

@@ -36,6 +36,8 @@ class TestServerAccount : public QObject {
     }
 
 private slots:
+    void initTestCase() { BundleScriptFixture::skipUnlessRoot(); }
+
     void init()
     {
         m_node = std::make_unique<BundleScriptFixture>();

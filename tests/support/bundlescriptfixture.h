@@ -9,6 +9,7 @@
 #include <QProcess>
 #include <QRegularExpression>
 #include <QTemporaryDir>
+#include <QTest>
 
 #include <sys/stat.h>
 #include <unistd.h>
@@ -24,9 +25,17 @@ struct ScriptRun {
 /// A fixture for testing node.sh, which installs a node's configuration. It provides a small
 /// installation folder and an unpacked node bundle (the script and the files that it installs).
 ///
-/// The paths contain quotes, spaces and dollar signs to expose quoting errors.
+/// The paths contain quotes, spaces and dollar signs to expose quoting errors. The fixture needs
+/// root; see skipUnlessRoot().
 struct BundleScriptFixture {
     static constexpr unsigned kInstallationOwnerUid = 1234;
+
+    /// Skips the test unless it runs as root. Call this function from initTestCase().
+    static void skipUnlessRoot()
+    {
+        if (::geteuid() != 0)
+            QSKIP("only root can give a folder to another user");
+    }
 
     explicit BundleScriptFixture(const QString &parentFolder = QDir::tempPath(),
                                  unsigned ownerUid = kInstallationOwnerUid)
