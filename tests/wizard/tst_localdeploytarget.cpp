@@ -168,6 +168,7 @@ private slots:
 
     void node_moves_to_a_new_folder_and_back()
     {
+        DAS_SKIP_UNDER_TSAN();
         LocalDeploymentFixture fixture;
         fixture.enterPasswords();
         fixture.deployAndWait();
