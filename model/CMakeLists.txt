@@ -93,6 +93,7 @@ set(sources
     work/keptsnapshots.cpp
     work/keypair.cpp
     work/nodepasswords.cpp
+    work/planpaths.cpp
     validate/clusterrules.cpp
     validate/connectionrules.cpp
     validate/databaserules.cpp

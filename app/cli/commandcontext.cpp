@@ -9,9 +9,8 @@
 #include "support/shellquote.h"
 #include "support/text.h"
 #include "validate/validate.h"
-#include "work/keypair.h"
+#include "work/planpaths.h"
 
-#include <QDir>
 #include <QFileInfo>
 #include <QJsonDocument>
 
@@ -123,24 +122,9 @@ std::optional<DeploymentInput> loadPlan(const QString &file, CommandContext &con
         context.reportError(ExitUsage, plan.error());
         return std::nullopt;
     }
-    const QDir folder = QFileInfo(file).absoluteDir();
-    const auto toAbsolutePath = [&folder](const QString &path) {
-        return path.isEmpty() ? path : QDir::cleanPath(folder.absoluteFilePath(path));
-    };
-    for (DatabaseConnection &connection : plan->connections)
-        connection.driverJar = toAbsolutePath(connection.driverJar);
-    for (QString &jar : plan->deploymentSync.clientJars)
-        jar = toAbsolutePath(jar);
-    for (NodePlan &node : plan->nodes) {
-        node.snapshot = toAbsolutePath(node.snapshot);
-        node.localFolder = toAbsolutePath(node.localFolder);
-    }
-    resolveKeystorePath(*plan, folder);
-    QString &keyFile = plan->ssh.keyFile;
-    keyFile = toAbsolutePath(keyFile.startsWith("~/"_L1) ? QDir::homePath() + keyFile.sliced(1)
-                                                         : keyFile);
+    resolvePlanPaths(*plan, file);
     return DeploymentInput{
-        *plan, {}, toAbsolutePath(plan->source), profileById(plan->product), file};
+        *plan, {}, resolvePlanPath(plan->source, file), profileById(plan->product), file};
 }
 
 std::optional<DeploymentInput> loadSupportedPlan(const QString &file, CommandContext &context)

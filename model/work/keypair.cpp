@@ -74,14 +74,6 @@ Result<KeyPair> saveKeyPair(const QString &path, const QByteArray &keystore)
 
 } // namespace
 
-void resolveKeystorePath(ClusterPlan &plan, const QDir &planFolder)
-{
-    QString &path = plan.security.keystore;
-    if (hasKeystoreFile(plan))
-        path = QDir::cleanPath(path.startsWith("~/"_L1) ? QDir::homePath() + path.sliced(1)
-                                                        : planFolder.absoluteFilePath(path));
-}
-
 void relativizeKeystorePath(ClusterPlan &plan, const QDir &planFolder)
 {
     const QFileInfo keystore(plan.security.keystore);

@@ -11,8 +11,6 @@ class QDir;
 
 namespace das {
 
-/// Makes the path of the plan's keystore absolute. `planFolder` contains the plan file.
-void resolveKeystorePath(ClusterPlan &plan, const QDir &planFolder);
 /// Makes the absolute path of the plan's keystore relative if the keystore is in `planFolder`, so
 /// that the folder can be moved.
 void relativizeKeystorePath(ClusterPlan &plan, const QDir &planFolder);

@@ -12,6 +12,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QProcess>
+#include <QScopeGuard>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -415,6 +416,22 @@ private slots:
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         plan.source = u"wso2das-3.0.0-sample.zip"_s;
         plan.connection().driverJar = u"mysql-connector-java-5.1.49.jar"_s;
+        const CliRun run = runCliCommand({u"bundle"_s, savePlan(plan), u"--out"_s, path(u"out"_s)});
+        QVERIFY2(run.exitCode == ExitDone, run.err.constData());
+        QCOMPARE(readZipEntry(path(u"out/receiver1.zip"_s),
+                              u"repository/components/lib/mysql-connector-java-5.1.49.jar"_s),
+                 QByteArray("jar"));
+    }
+
+    void tilde_in_pack_and_jar_paths_is_the_home_folder()
+    {
+        QVERIFY(!writeSample().isEmpty());
+        QVERIFY_OK(writeFile(path(u"mysql-connector-java-5.1.49.jar"_s), "jar", kPublicFileMode));
+        const auto restoreHome = qScopeGuard([home = qgetenv("HOME")] { qputenv("HOME", home); });
+        qputenv("HOME", m_folder->path().toLocal8Bit());
+        ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
+        plan.source = u"~/wso2das-3.0.0-sample.zip"_s;
+        plan.connection().driverJar = u"~/mysql-connector-java-5.1.49.jar"_s;
         const CliRun run = runCliCommand({u"bundle"_s, savePlan(plan), u"--out"_s, path(u"out"_s)});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QCOMPARE(readZipEntry(path(u"out/receiver1.zip"_s),

@@ -2,6 +2,7 @@
 
 #include "document/secretvalues.h"
 #include "session/plansession.h"
+#include "work/planpaths.h"
 
 #include <QFileInfo>
 #include <QtConcurrentRun>
@@ -67,14 +68,7 @@ DeploymentInput deploymentInputFromSession(const PlanSession &session)
                                     session.resolvePath(session.plan().source), session.profile(),
                                     session.filePath()};
     deploymentInput.unsavedPlanId = session.currentPlanId();
-    for (DatabaseConnection &connection : deploymentInput.plan.connections)
-        connection.driverJar = session.resolvePath(connection.driverJar);
-    for (QString &jar : deploymentInput.plan.deploymentSync.clientJars)
-        jar = session.resolvePath(jar);
-    deploymentInput.plan.ssh.keyFile = session.resolvePath(deploymentInput.plan.ssh.keyFile);
-    if (hasKeystoreFile(deploymentInput.plan))
-        deploymentInput.plan.security.keystore =
-            session.resolvePath(deploymentInput.plan.security.keystore);
+    resolvePlanPaths(deploymentInput.plan, session.filePath());
     return deploymentInput;
 }
 

@@ -1,5 +1,6 @@
 #include "session/plansession.h"
 
+#include "pack/keystoreinspection.h"
 #include "pack/keytool.h"
 #include "pack/snapshot.h"
 #include "plan/databases.h"
@@ -12,6 +13,7 @@
 #include "validate/validate.h"
 #include "work/keptsnapshots.h"
 #include "work/keypair.h"
+#include "work/planpaths.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -355,11 +357,7 @@ QString PlanSession::saveStatusText() const
 
 QString PlanSession::resolvePath(const QString &path) const
 {
-    if (path == "~"_L1 || path.startsWith("~/"_L1))
-        return QDir::cleanPath(QDir::homePath() + path.sliced(1));
-    if (path.isEmpty() || QDir::isAbsolutePath(path) || m_filePath.isEmpty())
-        return path;
-    return QDir::cleanPath(QFileInfo(m_filePath).dir().absoluteFilePath(path));
+    return resolvePlanPath(path, m_filePath);
 }
 
 void PlanSession::start(const ClusterPlan &plan, bool hasUnsavedChanges, const QString &filePath)
@@ -396,15 +394,14 @@ Result<> PlanSession::open(const QString &path)
     Result<ClusterPlan> plan = planFromJson(*bytes, path);
     if (!plan)
         return tl::unexpected(plan.error());
-    // Make each node's paths on this computer absolute, because the plan file may store them
-    // relative to its own folder.
+    // Make the paths of the keystore and the nodes absolute, because the plan file may store them
+    // relative to its own folder. The other paths stay as the user wrote them.
+    if (hasKeystoreFile(*plan))
+        plan->security.keystore = resolvePlanPath(plan->security.keystore, path);
     for (NodePlan &node : plan->nodes) {
-        for (QString *nodePath : {&node.snapshot, &node.localFolder}) {
-            if (!nodePath->isEmpty())
-                *nodePath = QDir::cleanPath(QFileInfo(path).dir().absoluteFilePath(*nodePath));
-        }
+        node.snapshot = resolvePlanPath(node.snapshot, path);
+        node.localFolder = resolvePlanPath(node.localFolder, path);
     }
-    resolveKeystorePath(*plan, QFileInfo(path).absoluteDir());
     start(*plan, false, QFileInfo(path).absoluteFilePath());
     m_savedFileContent = *bytes;
     return {};
