@@ -12912,10 +12912,6 @@ before: %2</source>
         <translation>إلغاء</translation>
     </message>
     <message>
-        <source>full path of the product pack</source>
-        <translation>المسار الكامل لحزمة المنتج</translation>
-    </message>
-    <message>
         <source>Saving overwrites these changes. To keep both versions, use &quot;Save plan as&quot;.</source>
         <translation>سيكتب الحفظ فوق هذه التغييرات. للاحتفاظ بالنسختين، استخدم &quot;حفظ الخطة باسم&quot;.</translation>
     </message>
@@ -12965,6 +12961,10 @@ before: %2</source>
     <message>
         <source>Give the cluster its own key pair</source>
         <translation>امنح العنقود زوج مفاتيح خاصًا به</translation>
+    </message>
+    <message>
+        <source>change to full paths</source>
+        <translation>التغيير إلى المسارات الكاملة</translation>
     </message>
 </context>
 <context>

@@ -12560,10 +12560,6 @@ vorher: %2</translation>
         <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>full path of the product pack</source>
-        <translation>vollständiger Pfad des Produktpakets</translation>
-    </message>
-    <message>
         <source>Saving overwrites these changes. To keep both versions, use &quot;Save plan as&quot;.</source>
         <translation>Beim Speichern werden diese Änderungen überschrieben. Um beide Versionen zu behalten, verwenden Sie „Plan speichern unter“.</translation>
     </message>
@@ -12613,6 +12609,10 @@ vorher: %2</translation>
     <message>
         <source>Give the cluster its own key pair</source>
         <translation>Eigenes Schlüsselpaar für den Cluster verwenden</translation>
+    </message>
+    <message>
+        <source>change to full paths</source>
+        <translation>Umstellung auf vollständige Pfade</translation>
     </message>
 </context>
 <context>

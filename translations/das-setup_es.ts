@@ -12560,10 +12560,6 @@ antes: %2</translation>
         <translation>Cancelar</translation>
     </message>
     <message>
-        <source>full path of the product pack</source>
-        <translation>ruta completa de la distribución del producto</translation>
-    </message>
-    <message>
         <source>Saving overwrites these changes. To keep both versions, use &quot;Save plan as&quot;.</source>
         <translation>Al guardar se sobrescriben esos cambios. Para conservar ambas versiones, use &quot;Guardar plan como&quot;.</translation>
     </message>
@@ -12613,6 +12609,10 @@ antes: %2</translation>
     <message>
         <source>Give the cluster its own key pair</source>
         <translation>Dar al clúster su propio par de claves</translation>
+    </message>
+    <message>
+        <source>change to full paths</source>
+        <translation>cambio a rutas completas</translation>
     </message>
 </context>
 <context>

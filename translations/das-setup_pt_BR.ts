@@ -12560,10 +12560,6 @@ antes: %2</translation>
         <translation>Cancelar</translation>
     </message>
     <message>
-        <source>full path of the product pack</source>
-        <translation>caminho completo do pacote do produto</translation>
-    </message>
-    <message>
         <source>Saving overwrites these changes. To keep both versions, use &quot;Save plan as&quot;.</source>
         <translation>Salvar sobrescreve essas alterações. Para manter as duas versões, use &quot;Salvar plano como&quot;.</translation>
     </message>
@@ -12613,6 +12609,10 @@ antes: %2</translation>
     <message>
         <source>Give the cluster its own key pair</source>
         <translation>Usar um par de chaves próprio do cluster</translation>
+    </message>
+    <message>
+        <source>change to full paths</source>
+        <translation>mudança para caminhos completos</translation>
     </message>
 </context>
 <context>

@@ -12472,10 +12472,6 @@ before: %2</source>
         <translation>取消</translation>
     </message>
     <message>
-        <source>full path of the product pack</source>
-        <translation>产品包的完整路径</translation>
-    </message>
-    <message>
         <source>Saving overwrites these changes. To keep both versions, use &quot;Save plan as&quot;.</source>
         <translation>保存会覆盖这些更改。若要保留两个版本，请使用“方案另存为”。</translation>
     </message>
@@ -12525,6 +12521,10 @@ before: %2</source>
     <message>
         <source>Give the cluster its own key pair</source>
         <translation>为集群配置专用密钥对</translation>
+    </message>
+    <message>
+        <source>change to full paths</source>
+        <translation>改为完整路径</translation>
     </message>
 </context>
 <context>

@@ -5,6 +5,8 @@
 #include <QDir>
 #include <QFileInfo>
 
+#include <utility>
+
 using namespace Qt::StringLiterals;
 
 namespace das {
@@ -41,6 +43,18 @@ void resolvePlanPaths(ClusterPlan &plan, const QString &planFile)
 {
     for (QString *path : localPathsExceptPack(plan))
         *path = resolvePlanPath(*path, planFile);
+}
+
+void keepPathTargets(ClusterPlan &plan, const QString &oldPlanFile, const QString &newPlanFile)
+{
+    QList<QString *> paths = localPathsExceptPack(plan);
+    paths.append(&plan.source);
+    for (QString *path : std::as_const(paths)) {
+        const QFileInfo oldTarget(resolvePlanPath(*path, oldPlanFile));
+        if (oldTarget.exists() &&
+            oldTarget.absoluteFilePath() != resolvePlanPath(*path, newPlanFile))
+            *path = oldTarget.absoluteFilePath();
+    }
 }
 
 } // namespace das

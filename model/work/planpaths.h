@@ -17,4 +17,9 @@ QString resolvePlanPath(const QString &path, const QString &planFile);
 /// resolved path separately.
 void resolvePlanPaths(ClusterPlan &plan, const QString &planFile);
 
+/// Prepares `plan` for being saved as `newPlanFile` instead of `oldPlanFile`, which is empty for an
+/// unsaved plan. If the folder changes, each relative path that refers to an existing file or
+/// folder becomes absolute, so that it keeps its target.
+void keepPathTargets(ClusterPlan &plan, const QString &oldPlanFile, const QString &newPlanFile);
+
 } // namespace das

@@ -380,6 +380,34 @@ private slots:
         QCOMPARE(session.resolvePath(u"packs/a.zip"_s), u"/plans/packs/a.zip"_s);
         QCOMPARE(session.resolvePath(u"/a.zip"_s), u"/a.zip"_s);
     }
+
+    void saving_in_another_folder_keeps_the_targets_of_relative_paths()
+    {
+        const QTemporaryDir oldFolder;
+        const QTemporaryDir newFolder;
+        for (const QString &name : {u"pack.zip"_s, u"driver.jar"_s, u"svn.jar"_s, u"key"_s})
+            QVERIFY_OK(writeFile(oldFolder.filePath(name), "content", kPublicFileMode));
+        ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
+        plan.source = u"pack.zip"_s;
+        plan.connection().driverJar = u"driver.jar"_s;
+        plan.deploymentSync.clientJars = {u"svn.jar"_s, u"missing.jar"_s, u"~"_s};
+        plan.ssh.keyFile = u"key"_s;
+        PlanSession session;
+        session.start(plan, false, oldFolder.filePath(u"a.dasplan"_s));
+
+        QVERIFY_OK(session.save(oldFolder.filePath(u"b.dasplan"_s)));
+        QCOMPARE(session.plan().source, u"pack.zip"_s);
+
+        QVERIFY_OK(session.save(newFolder.filePath(u"c.dasplan"_s)));
+        QVERIFY(!session.isModified());
+        QVERIFY_OK(session.open(newFolder.filePath(u"c.dasplan"_s)));
+        const ClusterPlan &saved = session.plan();
+        QCOMPARE(saved.source, oldFolder.filePath(u"pack.zip"_s));
+        QCOMPARE(saved.connection().driverJar, oldFolder.filePath(u"driver.jar"_s));
+        QCOMPARE(saved.deploymentSync.clientJars,
+                 QStringList({oldFolder.filePath(u"svn.jar"_s), u"missing.jar"_s, u"~"_s}));
+        QCOMPARE(saved.ssh.keyFile, oldFolder.filePath(u"key"_s));
+    }
 };
 
 } // namespace das

@@ -414,6 +414,8 @@ Result<> PlanSession::save(const QString &path)
         update(tr("domain named after the plan"), [&path](ClusterPlan &plan) {
             plan.cluster.domain = clusteringDomainForName(QFileInfo(path).completeBaseName());
         });
+    update(tr("change to full paths"),
+           [&](ClusterPlan &plan) { keepPathTargets(plan, m_filePath, absolutePath); });
     Result<ClusterPlan> savedPlan = withSnapshotsCopiedNextToPlan(absolutePath, m_plan);
     if (!savedPlan)
         return tl::unexpected(savedPlan.error());

@@ -135,7 +135,8 @@ public:
     /// Loads a plan file. Fails, and keeps the current plan, if the file cannot be read or parsed.
     Result<> open(const QString &path);
     /// Saves the plan to `path`. Configuration files that were imported from the nodes are copied
-    /// next to the plan file. Fails if a file cannot be written.
+    /// next to the plan file, and relative paths become absolute if the plan's folder changes.
+    /// Fails if a file cannot be written.
     Result<> save(const QString &path);
 
     /// Returns whether the user has seen this wizard step. Always returns true for a plan that was

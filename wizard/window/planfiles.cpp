@@ -86,14 +86,6 @@ void PlanFiles::saveAutomatically()
     if (hasPlanFile &&
         (folder != m_session.defaultPlanFolder() || m_session.hasFileChangedOnDisk()))
         return;
-    if (!hasPlanFile && !m_session.plan().source.isEmpty()) {
-        // Make the product zip's path absolute before the first save. A relative path is resolved
-        // against the working folder now, but against the plan file's folder after saving.
-        const QString pack =
-            QFileInfo(m_session.resolvePath(m_session.plan().source)).absoluteFilePath();
-        m_session.update(tr("full path of the product pack"),
-                         [&pack](ClusterPlan &plan) { plan.source = pack; });
-    }
     if (QDir().mkpath(folder) && m_session.save(path))
         addToRecentPlans();
 }
