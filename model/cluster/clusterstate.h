@@ -56,10 +56,10 @@ struct NodeState {
     /// True if the product zip must still be unpacked into the installation folder that the plan
     /// names.
     bool needsProductUnpacked = false;
-    /// An ID of the running server process, or empty if the server is stopped.
-    QString server = {};
     /// True if the hosts file, the symbolic links and the service are as the plan needs them.
     bool isHostPrepared = false;
+    /// An ID of the running server process, or empty if the server is stopped.
+    QString server = {};
     std::optional<DeploymentLock> lock = {};
     QString newestBackup = u"-"_s; ///< The name of the last backup, even if it was restored.
     NodeHistory history = {};
