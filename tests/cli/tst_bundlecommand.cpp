@@ -409,29 +409,24 @@ private slots:
                  int(ExitUsage));
     }
 
-    void relative_jar_path_is_resolved_against_the_plan_file()
+    void pack_and_jar_paths_are_resolved_data()
     {
-        QVERIFY(!writeSample().isEmpty());
-        QVERIFY_OK(writeFile(path(u"mysql-connector-java-5.1.49.jar"_s), "jar", kPublicFileMode));
-        ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
-        plan.source = u"wso2das-3.0.0-sample.zip"_s;
-        plan.connection().driverJar = u"mysql-connector-java-5.1.49.jar"_s;
-        const CliRun run = runCliCommand({u"bundle"_s, savePlan(plan), u"--out"_s, path(u"out"_s)});
-        QVERIFY2(run.exitCode == ExitDone, run.err.constData());
-        QCOMPARE(readZipEntry(path(u"out/receiver1.zip"_s),
-                              u"repository/components/lib/mysql-connector-java-5.1.49.jar"_s),
-                 QByteArray("jar"));
+        QTest::addColumn<QString>("prefix");
+        QTest::addColumn<QString>("homeFolder");
+        QTest::newRow("relative to the plan file") << QString() << u"another-folder"_s;
+        QTest::newRow("in the home folder") << u"~/"_s << u"."_s;
     }
-
-    void tilde_in_pack_and_jar_paths_is_the_home_folder()
+    void pack_and_jar_paths_are_resolved()
     {
+        QFETCH(const QString, prefix);
+        QFETCH(const QString, homeFolder);
         QVERIFY(!writeSample().isEmpty());
         QVERIFY_OK(writeFile(path(u"mysql-connector-java-5.1.49.jar"_s), "jar", kPublicFileMode));
         const auto restoreHome = qScopeGuard([home = qgetenv("HOME")] { qputenv("HOME", home); });
-        qputenv("HOME", m_folder->path().toLocal8Bit());
+        qputenv("HOME", path(homeFolder).toLocal8Bit());
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
-        plan.source = u"~/wso2das-3.0.0-sample.zip"_s;
-        plan.connection().driverJar = u"~/mysql-connector-java-5.1.49.jar"_s;
+        plan.source = prefix + u"wso2das-3.0.0-sample.zip"_s;
+        plan.connection().driverJar = prefix + u"mysql-connector-java-5.1.49.jar"_s;
         const CliRun run = runCliCommand({u"bundle"_s, savePlan(plan), u"--out"_s, path(u"out"_s)});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QCOMPARE(readZipEntry(path(u"out/receiver1.zip"_s),
