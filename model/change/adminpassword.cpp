@@ -15,6 +15,17 @@ namespace {
 
 const QString kAdminPasswordRuleId = u"admin.password"_s;
 
+/// Returns true if a client in the server signs in to localhost as the administrator, with a
+/// password that is not in Secure Vault. The arguments are the IDs of the client's settings.
+bool signsInAsAdministrator(PackFiles &files, const QString &urlId, const QString &userId,
+                            const QString &passwordId)
+{
+    const ConfigValue password = files.value(passwordId);
+    return password.exists && password.alias.isEmpty() &&
+           files.value(userId).text == files.value(u"admin.name"_s).text &&
+           QUrl(files.value(urlId).text.trimmed()).host() == "localhost"_L1;
+}
+
 } // namespace
 
 AdministratorInfo readAdministrator(PackFiles &files, const ProductProfile &profile,
@@ -27,13 +38,12 @@ AdministratorInfo readAdministrator(PackFiles &files, const ProductProfile &prof
     const bool isPartOfExistingCluster =
         plan.source.isEmpty() ? !editedFiles.isEmpty()
                               : editedFiles.contains(profile.configuration + u"/user-mgt.xml"_s);
-    const ConfigValue dataApiPassword = files.value(u"dataApi.password"_s);
     return {.belongsToExistingCluster = isPartOfExistingCluster,
             .isInVault = !files.value(kAdminPasswordRuleId).alias.isEmpty(),
-            .isUsedByDataApi =
-                dataApiPassword.exists && dataApiPassword.alias.isEmpty() &&
-                files.value(u"dataApiUser"_s).text == files.value(u"admin.name"_s).text &&
-                QUrl(files.value(u"dataApiUrl"_s).text.trimmed()).host() == "localhost"_L1};
+            .isUsedByDataApi = signsInAsAdministrator(files, u"dataApiUrl"_s, u"dataApiUser"_s,
+                                                      u"dataApi.password"_s),
+            .isUsedByBpmnDashboards =
+                signsInAsAdministrator(files, u"bpmn.url"_s, u"bpmn.user"_s, u"bpmn.password"_s)};
 }
 
 std::optional<QString> customAdminPassword(PackFiles &files)

@@ -335,6 +335,11 @@ Home readHome(PackFiles &files, const ProductProfile &profile)
         home.names.embeddedSparkMasterValue = u"local"_s;
     const QString offset = files.value(u"launcher.offset"_s).text;
     home.names.launcherSetsPortOffset = offset == QString::number(offset.toInt());
+    const int portOffset = home.names.launcherSetsPortOffset
+                               ? offset.toInt()
+                               : files.value(u"server.offset"_s).text.toInt();
+    home.names.servesOwnBpmnDashboards =
+        files.value(u"bpmn.url"_s).text == u"https://localhost:%1"_s.arg(9443 + portOffset);
     home.names.hostName = files.value(u"server.hostName"_s).text;
     home.names.proxyPort = files.value(u"balancer.port"_s).text;
     home.names.hasSvnVaultAlias = files.value(u"vault.sync"_s).exists;

@@ -44,6 +44,9 @@ struct AdministratorInfo {
     /// True if analytics-data-config.xml contains the administrator's password, with which the node
     /// signs in to its own data API.
     bool isUsedByDataApi = false;
+    /// True if bps-analytics.xml contains the administrator's password, with which the BPMN
+    /// dashboards sign in to a server on the same host.
+    bool isUsedByBpmnDashboards = false;
 };
 
 /// The datasource names and other settings that already exist in an installation folder. A
@@ -83,6 +86,9 @@ struct InstalledSettings {
     bool areVaultPasswordsEncrypted = false;
     bool hasSvnVaultAlias = false;
     AdministratorInfo administrator;
+    /// True if the URL in bps-analytics.xml is the node's own HTTPS port on localhost. A deployment
+    /// changes the URL only in that case, so that the URL of another server is preserved.
+    bool servesOwnBpmnDashboards = false;
     /// The taskServerCount in tasks-config.xml, or -1 if it is not set.
     int taskServerCount = -1;
     /// The HostName in carbon.xml, or an empty string if it is not set.

@@ -84,6 +84,7 @@ void addInstallationVariables(TemplateVariables &variables,
         {u"node.isPresenter"_s, installedSettings.isPresenter},
         {u"node.usesStorm"_s, installedSettings.usesStorm},
         {u"node.hasOffsetOption"_s, installedSettings.launcherSetsPortOffset},
+        {u"node.servesOwnBpmnDashboards"_s, installedSettings.servesOwnBpmnDashboards},
         {u"node.isInHa"_s, installedSettings.isHighAvailabilityWorker},
         {u"vault.isEncrypted"_s, installedSettings.areVaultPasswordsEncrypted},
         {u"eventsWo.isOpen"_s,
@@ -162,6 +163,7 @@ void addAdministratorVariables(TemplateVariables &variables, const ClusterPlan &
         (plan.security.hasCustomAdminPassword || !administrator.belongsToExistingCluster);
     variables.flags[u"admin.isInVault"_s] = administrator.isInVault;
     variables.flags[u"admin.isUsedByDataApi"_s] = administrator.isUsedByDataApi;
+    variables.flags[u"admin.isUsedByBpmnDashboards"_s] = administrator.isUsedByBpmnDashboards;
 }
 
 /// Returns true if the node's files already match the plan's load balancer, as in an imported

@@ -13,6 +13,7 @@
             user-data-source="WSO2UM_DB" registry-data-source="WSO2REG_DB"/>
     <use part="platform"/>
     <use part="portal"/>
+    <use part="bpmn-dashboards"/>
     <use part="purged-tables-esb"/>
     <use part="tasks"/>
     <use part="spark-link-options"/>

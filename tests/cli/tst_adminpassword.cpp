@@ -15,6 +15,7 @@ namespace {
 const QByteArray kPassword = "Own-Passw0rd";
 const QByteArray kPasswordElement = "<Password>" + kPassword + "</Password>";
 const QString kUserManagementXml = u"user-mgt.xml"_s;
+const QString kBpmnXml = u"bps-analytics.xml"_s;
 
 } // namespace
 
@@ -55,7 +56,46 @@ private slots:
         const QByteArray vaultProperties = pair.file(u"security/cipher-text.properties"_s);
         QCOMPARE(vaultProperties.contains("AdminUser.Password=[" + kPassword),
                  pair.plan.cluster.usesSecureVault);
+        const bool hasBpmnDashboards = !pair.file(kBpmnXml).isEmpty();
+        QCOMPARE(pair.file(kBpmnXml).contains(kPasswordElement), hasBpmnDashboards);
+        QCOMPARE(vaultProperties.contains("PC.Analytics.Password=[" + kPassword),
+                 hasBpmnDashboards);
         QVERIFY(!QFileInfo::exists(pair.path(u"pair.secrets.json"_s)));
+    }
+
+    void bpmn_dashboards_follow_the_port_offset()
+    {
+        LocalPair pair(u"wso2ei-6.1.1"_s);
+        for (const int offset : {3, 5}) {
+            pair.plan.nodes[0].portOffset = offset;
+            QCOMPARE(pair.deploy().exitCode, int(ExitDone));
+            QVERIFY(pair.file(kBpmnXml).contains(
+                ">https://localhost:" + QByteArray::number(9443 + offset) + '<'));
+        }
+        pair.import();
+        const CliRun diff = pair.run(u"diff"_s);
+        QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
+    }
+
+    void bpmn_dashboards_keep_another_server_and_its_password()
+    {
+        LocalPair pair(u"wso2ei-6.1.1"_s);
+        pair.edit(kBpmnXml, u"localhost"_s, u"analytics.example.com"_s);
+        const QByteArray original = pair.file(kBpmnXml);
+        pair.plan.nodes[0].portOffset = 3;
+        qputenv(kAdminPasswordVariable, kPassword);
+        QCOMPARE(pair.deploy().exitCode, int(ExitDone));
+        QVERIFY(pair.file(kUserManagementXml).contains(kPasswordElement));
+        QCOMPARE(pair.file(kBpmnXml), original);
+    }
+
+    void bpmn_dashboards_keep_the_password_of_another_user()
+    {
+        const LocalPair pair(u"wso2ei-6.1.1"_s);
+        pair.edit(kBpmnXml, u"<Username>admin"_s, u"<Username>reader"_s);
+        qputenv(kAdminPasswordVariable, kPassword);
+        QCOMPARE(pair.deploy().exitCode, int(ExitDone));
+        QVERIFY(!pair.file(kBpmnXml).contains(kPassword));
     }
 
     void first_deployment_generates_and_saves_the_password()

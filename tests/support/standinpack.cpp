@@ -290,13 +290,25 @@ void StandInPack::addStartScript()
 }
 
 /// Adds the files that only Enterprise Integrator has: a second set of configuration files, such as
-/// carbon.xml, in the top-level conf folder, and the analytics server's own version.txt.
+/// carbon.xml, in the top-level conf folder, the analytics server's own version.txt, and from 6.1.0
+/// the settings of the BPMN dashboards.
 void StandInPack::addEnterpriseIntegratorFiles()
 {
     for (const QString &name : {u"carbon.xml"_s, u"registry.xml"_s, u"user-mgt.xml"_s,
                                 u"axis2/axis2.xml"_s, u"datasources/master-datasources.xml"_s})
         add(u"conf/"_s + name, file(name));
     add(u"wso2/analytics/bin/version.txt"_s, m_files[u"bin/version.txt"_s].bytes);
+    if (m_productId == u"wso2ei-6.0.0"_s)
+        return;
+    add(configurationFolder() + u"/bps-analytics.xml"_s,
+        "<!-- Stand-in, not a product file. -->\n"
+        "<BPSAnalytics xmlns=\"http://wso2.org/bps/analytics/config\">\n"
+        "    <AnalyticServer>\n"
+        "        <DASServerUrl>https://localhost:9444</DASServerUrl>\n"
+        "        <Username>admin</Username>\n"
+        "        <Password>admin</Password>\n"
+        "    </AnalyticServer>\n"
+        "</BPSAnalytics>\n");
 }
 
 } // namespace das::test
