@@ -289,6 +289,34 @@ note_patches() {
     done
 }
 
+# Prints "CHECKSUM SIZE ./PATH" for each file in FOLDER that a move does not handle, and "link 0 ./PATH" for each such symbolic
+# link. It leaves out the pack's OSGi bundles, and what a server writes for itself (facts: files, updated pack).
+list_other_files() ( # FOLDER
+    cd -- "$1" || exit
+    server=${analytics_folder:+$analytics_folder/}
+    set -f -- -path './das-setup*' -o -path "./${server}repository/data*" -o -name '*.pid'
+    IFS=$newline
+    for path in $setting_paths $addition_paths "$patch_folder" "${server}cep_persistence" "${server}work" \
+        tmp 'wso2/*tmp' solr 'wso2/*/solr' '*repository/logs' '*lib/tomcat/work*' '*/components/plugins' '*/components/features' \
+        '*/components/p2' '*/components/artifacts.xml' '*/components/*/configuration' '*/components/*/null.ini'; do
+        set -- "$@" -o -path "./$path"
+    done
+    find . \( "$@" \) -prune -o -type f -exec cksum {} + -o -type l -exec printf 'link 0 %s\n' {} +
+)
+
+# Notes each file that stays in the old folder and that the new folder lacks or has in another version. In Enterprise Integrator,
+# these include the settings and applications of the integrator. Its server may run as another user, so an unreadable file does
+# not prevent the move.
+note_files_left_behind() {
+    list_other_files "$next_home" >"$backups/new/theirs" 2>/dev/null
+    list_other_files "$home" >"$backups/new/ours" 2>/dev/null ||
+        add_update_note "$home" "Some files could not be read, so this list may be incomplete. Compare the folders before you delete this one." || return 1
+    awk 'FILENAME == ARGV[1] { known[$0]; next } !($0 in known)' "$backups/new/theirs" "$backups/new/ours" | sort -k 3 |
+        while read -r _ _ path; do
+            add_update_note "${path#./}" "This file is not copied, and the new folder lacks it or has another version. Copy it from $home if you still need it." || exit
+        done
+}
+
 # Copies the server's data to the new installation folder: the search index, the indexing queue, the embedded databases and the
 # event processor's state. A target folder that is a mount point is emptied and reused. Data that a symbolic link keeps outside the
 # installation folder stays there, and the new folder gets an absolute link to it.
@@ -356,7 +384,7 @@ fill_next_home() { # install|undo
     was_used_by_node "$next_home" || list_pack_files || return 1
     copy_modes_of_folders && each_different_file copy_setting "$setting_paths" &&
         drop_deleted_additions && each_different_file copy_addition "$addition_paths" && note_patches && copy_data && copy_backups || return 1
-    [ "$1" = undo ] || add_backup_of_move || return 1
+    [ "$1" = undo ] || { note_files_left_behind && add_backup_of_move; } || return 1
     (home=$next_home && flush_to_disk)
     [ "$1" = undo ] || [ ! -s "$next_backups/update-notes.txt" ] || if [ -n "$porcelain" ]; then
         report update_notes "$next_backups/update-notes.txt"

@@ -2,6 +2,7 @@
 #include "plan/planjson.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
+#include "support/localpair.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/standinserver.h"
@@ -40,6 +41,18 @@ void createFile(const QString &path, const QByteArray &bytes)
 QByteArray fileContent(const QString &path)
 {
     return readFile(path).value_or("missing");
+}
+
+/// Returns the sorted paths that the update notes in the installation folder `home` are about.
+QStringList pathsInUpdateNotes(const QString &home)
+{
+    const QString notes =
+        QString::fromUtf8(fileContent(home + u"/das-setup-backup/update-notes.txt"_s));
+    QStringList paths;
+    for (const QString &line : notes.split(u'\n', Qt::SkipEmptyParts))
+        paths.append(line.section(u':', 0, 0));
+    paths.sort();
+    return paths;
 }
 
 CliRun runProgram(const QString &program, const QStringList &arguments)
@@ -177,6 +190,8 @@ private slots:
         createFile(m_oldHome + kArtifactsFolder + u"webapps/analytics/index.jsp"_s, "vulnerable");
         createFile(m_oldHome + u"/repository/components/lib/common-1.0.jar"_s, "vulnerable");
         createFile(m_oldHome + u"/repository/components/patches/patch0007/core.jar"_s, "outdated");
+        createFile(m_oldHome + u"/repository/components/plugins/core.jar"_s, "vulnerable");
+        createFile(m_oldHome + u"/bin/own.sh"_s, "own");
         createFile(m_oldHome + u"/repository/conf/own.xml"_s, m_oldHome.toUtf8() + "/own.jks");
         QVERIFY(QFile::setPermissions(m_oldHome,
                                       QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
@@ -192,14 +207,39 @@ private slots:
         QCOMPARE(fileContent(m_newHome + u"/das-setup-backup/replaced"_s + kCustomizedFile),
                  "of the new pack");
         QStringList filesInUpdateNotes;
-        for (const QByteArray &line :
-             fileContent(m_newHome + u"/das-setup-backup/update-notes.txt"_s).trimmed().split('\n'))
-            filesInUpdateNotes.append(QString::fromUtf8(line)
-                                          .section(u':', 0, 0)
-                                          .section(u'/', -1, -1, QString::SectionSkipEmpty));
+        for (const QString &file : pathsInUpdateNotes(m_newHome))
+            filesInUpdateNotes.append(file.section(u'/', -1, -1, QString::SectionSkipEmpty));
         filesInUpdateNotes.sort();
-        QCOMPARE(filesInUpdateNotes.join(u' '),
-                 u"analytics.war common-1.0.jar index.jag log4j.properties own.xml patch0007"_s);
+        QCOMPARE(
+            filesInUpdateNotes.join(u' '),
+            u"analytics.war common-1.0.jar index.jag log4j.properties own.sh own.xml patch0007"_s);
+    }
+
+    void files_of_the_integrator_are_listed_and_stay_in_the_old_folder()
+    {
+        test::LocalPair pair(u"wso2ei-6.1.1"_s);
+        pair.plan.spark.symbolicLink = pair.path(u"link"_s);
+        VERIFY_RUN(pair.deploy(), ExitDone);
+        QString &home = pair.plan.nodes[0].home;
+        const QString oldHome = home;
+        const QStringList ownFiles{u"conf/carbon.xml"_s, kCarbonAppFile.mid(1),
+                                   u"wso2/broker/conf/broker.xml"_s};
+        const QStringList filesOfServers{u"repository/logs/wso2carbon.log"_s,
+                                         u"wso2carbon.pid"_s,
+                                         u"wso2/tmp/upload"_s,
+                                         u"wso2/analytics/repository/logs/wso2carbon.log"_s,
+                                         u"wso2/analytics/solr/data/index/segments"_s,
+                                         u"wso2/components/default/configuration/cache"_s};
+        for (const QString &file : ownFiles + filesOfServers)
+            createFile(oldHome + u'/' + file, "own");
+        home = pair.unpack(u"updated"_s);
+        VERIFY_RUN(pair.deploy(), ExitDone);
+        VERIFY_OUTPUT("update-notes.txt");
+        QCOMPARE(pathsInUpdateNotes(home), ownFiles);
+        for (const QString &file : ownFiles) {
+            QCOMPARE(fileContent(oldHome + u'/' + file), "own");
+            QCOMPARE_NE(fileContent(home + u'/' + file), "own");
+        }
     }
 
     void undo_copies_the_current_index_and_applications_to_the_old_folder()
