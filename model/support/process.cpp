@@ -23,6 +23,9 @@ qint64 readServerPid(const QString &pidFile)
         return 0;
     const QString home = QFileInfo(QFileInfo(pidFile).absolutePath()).canonicalFilePath();
     const QList<QByteArray> arguments = commandLineFile.readAll().split('\0');
+    // Spark's executors have the option -Dcarbon.home too (facts: spark, executors).
+    if (arguments.contains("org.apache.spark.executor.CoarseGrainedExecutorBackend"))
+        return 0;
     const bool runsFromInstallationFolder =
         std::ranges::any_of(arguments, [&](const QByteArray &argument) {
             return argument.startsWith(carbonHomeOptionPrefix) &&

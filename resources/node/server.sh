@@ -1,10 +1,11 @@
 # Finds the server's process and its Java, and tests connections.
 
 # Prints the process ID of the server, if it runs. The file wso2carbon.pid outlives the server, and another process can get its
-# number (facts: launcher, process id).
+# number (facts: launcher, process id). That process can be a Spark executor of the same folder (facts: spark, executors).
 server_process() {
     process=$(as_owner head -n 1 -- "$server_home/wso2carbon.pid" 2>/dev/null | tr -c -d 0-9)
     [ -n "$process" ] && [ -d "/proc/$process" ] || return 0
+    ! grep -q -s CoarseGrainedExecutorBackend "/proc/$process/cmdline" || return 0
     runs_from=$({ tr '\0' '\n' <"/proc/$process/cmdline"; } 2>/dev/null | sed -n 's/^-Dcarbon\.home=//p')
     # shellcheck disable=SC3013 # Every current shell has -ef.
     if [ -n "$runs_from" ] && [ "$runs_from" -ef "$server_home" ]; then

@@ -1,8 +1,10 @@
 # Prints a snapshot, which is a copy of the configuration of a node for DAS Setup. The entry point is run_snapshot.
 
-# Prints "PROCESS FOLDER" for each running Carbon server.
+# Prints "PROCESS FOLDER" for each running Carbon server. Spark's executors have the option -Dcarbon.home too, so a server is
+# recognized by its main class (facts: spark, executors).
 snapshot_servers() {
     grep -l -s -e '-Dcarbon\.home=' /proc/[0-9]*/cmdline | while read -r file; do
+        { tr '\0' '\n' <"$file"; } 2>/dev/null | grep -q -x -F org.wso2.carbon.bootstrap.Bootstrap || continue
         folder=$({ tr '\0' '\n' <"$file"; } 2>/dev/null | sed -n 's/^-Dcarbon\.home=\(\/.*\)/\1/p' | tail -n 1)
         file=${file%/cmdline}
         [ -z "$folder" ] || printf '%s %s\n' "${file##*/}" "${folder%/wso2/analytics}"

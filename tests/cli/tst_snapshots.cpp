@@ -13,6 +13,7 @@
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/standinpack.h"
+#include "support/standinserver.h"
 #include "support/stock.h"
 #include "support/treesnapshot.h"
 
@@ -436,6 +437,25 @@ private slots:
         for (NodePlan &node : m_plan.nodes)
             QCOMPARE(std::exchange(node.snapshot, {}), node.id + kSnapshotSuffix);
         QCOMPARE(planToJson(m_plan), planToJson(planImportedFromFolders));
+    }
+
+    void spark_executor_is_not_taken_for_the_server()
+    {
+        simulateManualSetup();
+        const QString node = u"receiver1"_s;
+        const auto takeAndReadSnapshot = [&] {
+            takeSnapshot(node);
+            return readFile(path(node + kSnapshotSuffix)).value_or(QByteArray());
+        };
+        const test::StandInServer executor(home(node), -1, {u"-DdisableEventSink=true"_s},
+                                           test::StandInServer::kExecutorClass);
+        QVERIFY(!takeAndReadSnapshot().contains("\nrunning yes\n"));
+
+        const test::StandInServer server(home(node), -1, {u"-DdisableIndexing=true"_s});
+        const QByteArray snapshot = takeAndReadSnapshot();
+        QCOMPARE(snapshot.count("\nrunning yes\n"), 1);
+        QVERIFY(snapshot.contains("\noption -DdisableIndexing=true\n"));
+        QVERIFY(!snapshot.contains("\noption -DdisableEventSink=true\n"));
     }
 
     void bundle_from_a_snapshot_sets_the_public_host_name_of_the_portal()

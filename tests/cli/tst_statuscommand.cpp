@@ -6,6 +6,7 @@
 #include "support/clirun.h"
 #include "support/fileio.h"
 #include "support/logcluster.h"
+#include "support/standinserver.h"
 
 #include <QDir>
 #include <QJsonArray>
@@ -138,6 +139,15 @@ private slots:
         QCOMPARE(errorRuleIds(node), QStringList{u"start.stopped"_s});
         QVERIFY(QDateTime::fromString(node[u"observedAt"_s].toString(), Qt::ISODate).isValid());
         QCOMPARE(test::runCliCommand({u"verify"_s, planFile()}).exitCode, int(ExitIssuesFound));
+    }
+
+    void spark_executor_with_the_old_process_id_is_not_the_server()
+    {
+        killServer();
+        const test::StandInServer executor(m_plan.nodes[0].home, -1, {},
+                                           test::StandInServer::kExecutorClass);
+        const test::CliRun run = test::runCliCommand({u"status"_s, planFile()});
+        QVERIFY2(run.out.startsWith("stopped "), (run.out + run.err).constData());
     }
 
     void copied_log_gives_an_unknown_state_and_exits_with_0()

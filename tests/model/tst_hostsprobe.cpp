@@ -148,6 +148,10 @@ private slots:
         nodeServer.reset(); // The stopped server leaves its PID file behind.
         reports = test::runProbeTask(makePortProbeTask(node));
         QCOMPARE(reports.first().status, ProbeStatus::Failed);
+        const test::StandInServer executor(home.path(), -1, {},
+                                           test::StandInServer::kExecutorClass);
+        reports = test::runProbeTask(makePortProbeTask(node));
+        QCOMPARE(reports.first().status, ProbeStatus::Failed);
     }
 
     void ports_are_tested_only_for_nodes_on_this_computer()

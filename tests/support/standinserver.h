@@ -9,14 +9,20 @@
 namespace das::test {
 
 /// A dummy process that looks like a running WSO2 server. The destructor kills the process. Like a
-/// real server, it has -Dcarbon.home in its command line and a 100-byte PID file named
-/// wso2carbon.pid (facts: launcher, process id).
+/// real server, it has -Dcarbon.home and the main class in its command line, and a 100-byte PID
+/// file named wso2carbon.pid (facts: launcher, process id).
 class StandInServer {
 public:
+    static constexpr const char *kServerClass = "org.wso2.carbon.bootstrap.Bootstrap";
+    /// With this main class, the process looks like a Spark executor that has got the process ID of
+    /// an earlier server.
+    static constexpr const char *kExecutorClass =
+        "org.apache.spark.executor.CoarseGrainedExecutorBackend";
+
     /// Starts the dummy process for the installation folder `home`. If the descriptor `socket` is
     /// given, the process inherits it, and so appears to be listening on that socket's port.
     explicit StandInServer(const QString &home, qintptr socket = -1,
-                           const QStringList &options = {})
+                           const QStringList &options = {}, const char *mainClass = kServerClass)
     {
         m_process.setChildProcessModifier([socket] { ::fcntl(int(socket), F_SETFD, 0); });
         constexpr int kPidFileSizeBytes = 100;
@@ -24,7 +30,7 @@ public:
                         QStringList{QStringLiteral("-c"), QStringLiteral("echo; read line"),
                                     QStringLiteral("java"),
                                     QStringLiteral("-Dcarbon.home=") + home} +
-                            options);
+                            options + QStringList(QString::fromLatin1(mainClass)));
         const QByteArray pidLine = QByteArray::number(m_process.processId()) + '\n';
         // Wait for the first output, because the new command line may not be visible in /proc yet
         // when QProcess reports that the process has started.
