@@ -22,6 +22,7 @@ set(sources
     plan/sampleplan.cpp
     plan/settings.cpp
     plan/sparklinks.cpp
+    plan/sshvalues.cpp
     plan/secrets.cpp
     plan/secretsfile.cpp
     document/ciphertext.cpp

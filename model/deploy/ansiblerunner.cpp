@@ -93,13 +93,15 @@ Result<> writeBatchFiles(const QList<AnsibleStep> &steps, const SshSession &ssh,
          << "hosts" << YAML::Value << YAML::BeginMap;
     InMemoryZip previousBundleZip;
     for (qsizetype i = 0; i < steps.size(); ++i) {
-        const SshConnection connection = ssh.connectionTo(steps[i].host);
+        const Result<SshConnection> connection = ssh.connectionTo(steps[i].host);
+        if (!connection)
+            return tl::unexpected(connection.error());
         const Result<QString> stepFile = writeStepFiles(
-            steps[i], folder + u'/' + inventoryHostNameForStep(i), connection, previousBundleZip);
+            steps[i], folder + u'/' + inventoryHostNameForStep(i), *connection, previousBundleZip);
         if (!stepFile)
             return tl::unexpected(stepFile.error());
         yaml << YAML::Key << inventoryHostNameForStep(i).toStdString();
-        addInventoryHost(yaml, connection, ssh.access(), *stepFile);
+        addInventoryHost(yaml, *connection, ssh.access(), *stepFile);
     }
     yaml << YAML::EndMap << YAML::EndMap << YAML::EndMap;
     return writeFile(folder + u"/inventory.yml"_s, yaml.c_str(), kPrivateFileMode);

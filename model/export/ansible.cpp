@@ -7,6 +7,7 @@
 #include "export/stagedfolder.h"
 #include "export/zipwriter.h"
 #include "plan/databases.h"
+#include "plan/sshvalues.h"
 #include "support/fileio.h"
 #include "support/sha256.h"
 #include "support/text.h"
@@ -259,6 +260,13 @@ Result<ExportResult> writeAnsible(const DeploymentInput &work, const QString &fo
 {
     if (const Result<> supported = checkAnsibleSupport(work.plan); !supported)
         return tl::unexpected(supported.error());
+    QStringList hosts;
+    for (const NodePlan &node : work.plan.nodes)
+        hosts.append(node.ip);
+    // The playbooks start ssh without DAS Setup, so the check of SshSession does not cover them.
+    if (const QList<InvalidSshValue> invalidValues = findInvalidSshValues(work.plan.ssh, hosts);
+        !invalidValues.isEmpty())
+        return fail(invalidValues.first().message + u". "_s + invalidValues.first().remedy);
     AnsibleExport ansibleExport(work, folder, foreignExportPolicy);
     return ansibleExport.stageBundles(work, progress).and_then([&] {
         return ansibleExport.place();

@@ -20,9 +20,9 @@ Result<> checkAnsibleSupport(const ClusterPlan &plan);
 /// No passwords are written; the playbook reads them from the Ansible vault file. Existing settings
 /// and vault files of the same plan are kept. A failed or cancelled export leaves nothing behind.
 ///
-/// Fails if checkAnsibleSupport() fails, if a node's changes cannot be computed, if `folder` cannot
-/// be written, or if `progress` cancels the export. By default, it also fails if `folder` contains
-/// the export of another plan.
+/// Fails if checkAnsibleSupport() fails, if a value is not valid for ssh, if a node's changes
+/// cannot be computed, if `folder` cannot be written, or if `progress` cancels the export. By
+/// default, it also fails if `folder` contains the export of another plan.
 Result<ExportResult>
 writeAnsible(const DeploymentInput &work, const QString &folder,
              const ProgressCallback &progress = {},

@@ -1,5 +1,6 @@
 #include "remote/sshsession.h"
 
+#include "plan/sshvalues.h"
 #include "remote/remoteshell.h"
 #include "remote/sshconfig.h"
 #include "support/fileio.h"
@@ -132,6 +133,23 @@ RemoteResult toRemoteResult(const RemoteShellReply &reply, const QString &user)
     return tl::unexpected(refusal);
 }
 
+/// Returns the reason why ssh must not be started for `user` on `host`, or std::nullopt if all
+/// values are valid. SshAccess::extraArguments never come from a plan, and are not checked.
+std::optional<SshRefusal> refusalOfInvalidValue(const SshAccess &access, const QString &host,
+                                                const QString &user)
+{
+    SshPlan settings;
+    settings.user = user;
+    settings.keyFile = access.keyFile;
+    settings.jumpHost = access.jumpHost;
+    settings.owner = access.owner;
+    const QList<InvalidSshValue> invalidValues = findInvalidSshValues(settings, {host});
+    if (invalidValues.isEmpty())
+        return std::nullopt;
+    return SshRefusal{.cause = invalidValues.first().message,
+                      .remedy = invalidValues.first().remedy};
+}
+
 } // namespace
 
 /// A remote command with its result and its sign-in state. The command is retried after the user
@@ -177,8 +195,12 @@ QList<RemoteResult> SshSession::run(const QList<RemoteCommand> &commands,
     QList<Job> jobs;
     for (const RemoteCommand &command : commands) {
         jobs.append({command, m_folder.filePath(u"unknown-key-%1"_s.arg(jobs.size()))});
-        if (const std::optional<SshRefusal> &signInRefusal = loginFor(command).signInRefusal) {
-            jobs.last().result = tl::unexpected(*signInRefusal);
+        std::optional<SshRefusal> refusal =
+            refusalOfInvalidValue(m_sshAccess, command.host, userFor(command));
+        if (!refusal)
+            refusal = loginFor(command).signInRefusal;
+        if (refusal) {
+            jobs.last().result = tl::unexpected(*refusal);
             jobs.last().isPending = false;
             jobs.last().wasSshPasswordAvailable = true;
         }
@@ -202,9 +224,11 @@ QList<RemoteResult> SshSession::run(const QList<RemoteCommand> &commands,
     return results;
 }
 
-SshConnection SshSession::connectionTo(const QString &host) const
+Result<SshConnection> SshSession::connectionTo(const QString &host) const
 {
     const QString user = m_lastUserByHost.value(host, m_sshAccess.user);
+    if (const std::optional<SshRefusal> refusal = refusalOfInvalidValue(m_sshAccess, host, user))
+        return fail(refusal->text());
     return connectionFor(host, user, true);
 }
 

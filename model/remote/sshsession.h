@@ -90,14 +90,15 @@ public:
 
     /// Runs the commands in parallel, and returns their results in the same order. Asks the user to
     /// confirm host keys and enter passwords as needed. A command fails if its host stops
-    /// responding for about 30 seconds.
+    /// responding for about 30 seconds. It fails without starting ssh if findInvalidSshValues()
+    /// rejects its host, its user or the access settings.
     QList<RemoteResult> run(const QList<RemoteCommand> &commands, const CancelCheck &isCancelled);
 
     /// Returns the access settings, including the passwords that the user has entered.
     const SshAccess &access() const { return m_sshAccess; }
     /// Returns the ssh settings with which another program can connect to `host`. Call this only
-    /// after run() has run a command on that host.
-    SshConnection connectionTo(const QString &host) const;
+    /// after run() has run a command on that host. Fails for the values that run() rejects.
+    Result<SshConnection> connectionTo(const QString &host) const;
     /// Returns the environment that ssh needs with the arguments of connectionTo().
     QProcessEnvironment environment() const;
     /// Returns the session's private folder, which may hold files with passwords.

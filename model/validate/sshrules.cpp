@@ -1,9 +1,7 @@
-#include "support/oneline.h"
+#include "plan/sshvalues.h"
 #include "support/text.h"
 #include "validate/rules.h"
 #include "validate/ruletools.h"
-
-#include <algorithm>
 
 namespace das {
 
@@ -19,32 +17,19 @@ void checkSshPort(const RuleInput &input, Issues &issues)
                     [](ClusterPlan &plan) { plan.ssh.port = 0; }});
 }
 
-/// Returns true if `name` is safe to pass to ssh, sudo and Ansible. An unsafe name could be read as
-/// a command-line option, as several arguments, or as an Ansible template expression.
-bool isSafeSshArgument(const QString &name)
+/// Reports the settings that SshSession would refuse. The rules for the nodes' addresses are
+/// stricter than SshSession, so the addresses are not checked again here.
+void checkSshValues(const RuleInput &input, Issues &issues)
 {
-    return !name.startsWith(u'-') && std::ranges::none_of(name, [](QChar c) {
-        return c.isSpace() || isControlOrBidiCharacter(c) || c == u'{' || c == u'}';
-    });
-}
-
-void checkSshUserAndHostNames(const RuleInput &input, Issues &issues)
-{
-    const auto reportIfUnsafe = [&issues](const QString &planKey, const QString &name) {
-        if (!isSafeSshArgument(name))
-            issues.add(
-                planKey, Text::tr("\"%1\" is not a valid name for SSH").arg(oneLine(name)),
-                Text::tr("It could be mistaken for an option or an Ansible template."),
-                manualFix(Text::tr("Enter a name without spaces, braces or a leading hyphen")));
-    };
-    reportIfUnsafe(u"ssh/user"_s, input.plan.ssh.user);
-    reportIfUnsafe(u"ssh/jumpHost"_s, input.plan.ssh.jumpHost);
-    reportIfUnsafe(u"ssh/owner"_s, input.plan.ssh.owner);
+    for (const InvalidSshValue &value : findInvalidSshValues(input.plan.ssh))
+        issues.add(value.planKey, value.message,
+                   Text::tr("DAS Setup passes only known characters to ssh, sudo and Ansible."),
+                   manualFix(value.remedy));
 }
 
 constexpr Rule kSshRules[] = {
     {"ssh.port.range", Severity::Error, checkSshPort, "launcher, ssh settings"},
-    {"ssh.name.invalid", Severity::Error, checkSshUserAndHostNames, "launcher, ssh settings"},
+    {"ssh.name.invalid", Severity::Error, checkSshValues, "launcher, ssh settings"},
 };
 
 } // namespace

@@ -136,6 +136,12 @@ private slots:
         QCOMPARE(yamlString(loadYaml(u"group_vars/all/plan.yml"_s)["das_owner"]), u"wso2"_s);
     }
 
+    void value_that_is_invalid_for_ssh_is_not_exported()
+    {
+        m_plan.ssh.jumpHost = u"gate+way"_s;
+        QVERIFY_ERROR(writeExport(), u"\"gate+way\" is not a valid name for SSH"_s);
+    }
+
     void files_for_running_deployment_steps_with_ansible_are_written()
     {
         QVERIFY_OK(writeAnsibleStepRunnerFiles(outputFolder()));

@@ -570,7 +570,7 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
     addRow("error ssh.name.invalid ssh/user",
            [](ClusterPlan &plan) { plan.ssh.user = u"-oProxyCommand=x"_s; });
     addRow("error ssh.name.invalid ssh/jumpHost",
-           [](ClusterPlan &plan) { plan.ssh.jumpHost = u"a b"_s; });
+           [](ClusterPlan &plan) { plan.ssh.jumpHost = u"gate+way"_s; });
     addRow("error ssh.name.invalid ssh/owner",
            [](ClusterPlan &plan) { plan.ssh.owner = u"{{x}}"_s; });
     addRow("hint sync.client-jars.missing deploymentSync/clientJars",

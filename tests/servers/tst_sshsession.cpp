@@ -3,6 +3,7 @@
 #include "support/sshserver.h"
 
 #include <QDeadlineTimer>
+#include <QScopeGuard>
 #include <QTest>
 
 namespace das {
@@ -66,6 +67,52 @@ private slots:
         QCOMPARE(m_promptedHostKeys.size(), 1);
         QCOMPARE(m_promptedHostKeys.first().fingerprint.size(), 50);
         QCOMPARE(signInCount(), 0);
+    }
+
+    void only_known_characters_reach_ssh_data()
+    {
+        QTest::addColumn<QString>("setting");
+        QTest::addColumn<QString>("value");
+        QTest::addColumn<bool>("isValid");
+        const auto addRows = [](const char *setting, bool isValid, const QStringList &values) {
+            for (const QString &value : values)
+                QTest::addRow("%s %s", setting, value.toUtf8().toPercentEncoding().constData())
+                    << QString::fromLatin1(setting) << value << isValid;
+        };
+        addRows("user", true, {u"first.last-2"_s, u"admin@example.com"_s, uR"(CORP\admin)"_s});
+        addRows("user", false, {u"two words"_s, u"-admin"_s, u"admin\n"_s});
+        addRows("command user", false, {u"a+b"_s});
+        addRows("owner", false, {u"a+b"_s});
+        addRows("host", true, {u"localhost"_s, u"::1"_s});
+        addRows("host", false, {u"a+b"_s, u"admin@localhost"_s});
+        addRows("jump host", true, {u"admin@localhost:1,[::1]:1"_s});
+        addRows("jump host", false, {u"gate+way"_s, u"localhost,-b"_s, u"localhost:port"_s});
+        addRows("key file", true, {u"/R&D (2)/Schlüssel"_s});
+        addRows("key file", false, {u"/my\tkey"_s});
+    }
+    void only_known_characters_reach_ssh()
+    {
+        QFETCH(const QString, setting);
+        QFETCH(const QString, value);
+        QFETCH(const bool, isValid);
+        SshAccess access = sshAccess();
+        RemoteCommand command = remoteCommand("true");
+        const QHash<QString, QString *> settings{
+            {u"user"_s, &access.user},          {u"command user"_s, &command.user},
+            {u"owner"_s, &access.owner},        {u"host"_s, &command.host},
+            {u"jump host"_s, &access.jumpHost}, {u"key file"_s, &access.keyFile}};
+        *settings[setting] = value;
+        // Without a PATH, each attempt to start ssh fails with a message of its own.
+        const auto restorePath = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
+        qputenv("PATH", m_folder.path().toUtf8());
+        SshSession session(access, {});
+        const RemoteResult result = session.run({command}, {}).first();
+        QVERIFY(!result);
+        QVERIFY2(result.error().cause.contains(isValid ? "ssh is not installed"_L1
+                                                       : "is not a valid name for SSH"_L1),
+                 qPrintable(result.error().text()));
+        if (command.user.isEmpty())
+            QCOMPARE(session.connectionTo(command.host).has_value(), isValid);
     }
 
     void denied_sign_in_is_not_repeated()
