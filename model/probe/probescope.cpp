@@ -38,8 +38,14 @@ ProbeScope databaseTestScope(const ProbeInput &input)
         strippedNode.databaseUrl = node.databaseUrl;
         scope.plan.nodes.append(strippedNode);
     }
+    QStringList passwordNames{databasePasswordName(kLocalRegistryJsonKey)};
+    for (const DatabaseConnection &connection : input.plan.connections)
+        passwordNames.append(passwordName(input.plan, connection));
+    for (const SharedDatabase &database : sharedDatabases())
+        passwordNames.append(databasePasswordName(database.key));
     scope.secrets = input.secrets;
-    scope.secrets.remove(kSvnPasswordName);
+    scope.secrets.removeIf(
+        [&passwordNames](auto entry) { return !passwordNames.contains(entry.key()); });
     const ClusterPlan planWithUrlConnections = withConnectionsAddedFromJdbcUrls(input.plan);
     for (const DatabaseConnection &connection : planWithUrlConnections.connections)
         scope.addresses.insert(plannedAddressesOfHosts({connection.host}, input.plan));
@@ -52,7 +58,12 @@ ProbeScope hadoopTestScope(const ProbeInput &input)
 {
     const EventStorePlan &store = input.plan.eventStore;
     ProbeScope scope;
-    scope.plan.eventStore = store;
+    scope.plan.eventStore.kind = store.kind;
+    scope.plan.eventStore.zookeeperQuorum = store.zookeeperQuorum;
+    scope.plan.eventStore.zookeeperPort = store.zookeeperPort;
+    scope.plan.eventStore.znodeParent = store.znodeParent;
+    scope.plan.eventStore.hbaseMaster = store.hbaseMaster;
+    scope.plan.eventStore.hdfs = store.hdfs;
     scope.plan.hosts = input.plan.hosts;
     scope.addresses = plannedAddressesOfHosts(
         store.zookeeperQuorum + QStringList{store.hbaseMaster, store.hdfs}, input.plan);
@@ -78,13 +89,15 @@ ProbeScope svnTestScope(const ProbeInput &input)
 ProbeScope hostsTestScope(const ProbeInput &input)
 {
     ProbeScope scope;
-    scope.plan.spark = input.plan.spark;
-    for (NodePlan node : input.plan.nodes) {
-        node.database.clear();
-        node.databaseUser.clear();
-        node.databaseSchema.clear();
-        node.databaseUrl.clear();
-        scope.plan.nodes.append(node);
+    for (const NodePlan &node : input.plan.nodes) {
+        NodePlan strippedNode;
+        strippedNode.id = node.id;
+        strippedNode.roles = node.roles;
+        strippedNode.ip = node.ip;
+        strippedNode.port = node.port;
+        strippedNode.portOffset = node.portOffset;
+        strippedNode.home = node.home;
+        scope.plan.nodes.append(strippedNode);
     }
     return scope;
 }

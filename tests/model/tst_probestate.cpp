@@ -205,6 +205,12 @@ private slots:
                [](ClusterPlan &plan) { plan.nodes[0].home = u"/x"_s; });
         addRow("hosts: database of a node", u"hosts"_s, false,
                [](ClusterPlan &plan) { plan.nodes[0].database = u"x"_s; });
+        addRow("hosts: heap size of a node", u"hosts"_s, false,
+               [](ClusterPlan &plan) { plan.nodes[0].heapSize = u"3g"_s; });
+        addRow("hosts: Spark's link", u"hosts"_s, false,
+               [](ClusterPlan &plan) { plan.spark.symbolicLink = u"/x"_s; });
+        addRow("hbase: days to keep events", u"hbase"_s, false,
+               [](ClusterPlan &plan) { plan.eventStore.eventRetentionDays = 31; });
         addRow("unknown: anything", u"other"_s, true,
                [](ClusterPlan &plan) { plan.source = u"x"_s; });
     }

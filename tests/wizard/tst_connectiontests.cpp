@@ -158,6 +158,16 @@ private slots:
         QTest::newRow("database password") << Change([](PlanSession &editedSession) {
             editedSession.setSecrets({{kDatabasePasswordName, u"other"_s}});
         }) << true << false;
+        const auto addPassword = [](const QString &name) {
+            return Change([name](PlanSession &session) {
+                session.setSecrets({{kDatabasePasswordName, u"s3cret"_s}, {name, u"other"_s}});
+            });
+        };
+        QTest::newRow("password of one database")
+            << addPassword(u"databases.users.password"_s) << true << false;
+        for (const QLatin1StringView name :
+             {kKeystorePasswordName, kAdminPasswordName, kSshPasswordName})
+            QTest::addRow("%s affects no test", name.data()) << addPassword(name) << false << false;
         QTest::newRow("ZooKeeper port") << changePlan([](ClusterPlan &editedPlan) {
             editedPlan.eventStore.zookeeperPort = 2182;
         }) << false << true;
