@@ -352,8 +352,9 @@ private slots:
 
         fixture.driver.session().update(
             {}, [](ClusterPlan &plan) { plan.eventStore.zookeeperPort = 2182; });
-        QTRY_COMPARE(fixture.sidePanelStepSummary(u"event-store"_s), u"Test outdated"_s);
+        QTRY_COMPARE(fixture.sidePanelStepSummary(u"event-store"_s), u"Test outdated, 1 warning"_s);
         QTRY_VERIFY(issuesButton->accessibleDescription().startsWith(u"errors: 0,"_s));
+        fixture.driver.saveScreenshot(u"review-outdated-test"_s);
     }
 
     void enter_in_the_password_field_repeats_the_connection_test()

@@ -99,7 +99,7 @@ private slots:
         test.isStale = true;
         for (const ConnectionResultRow &row :
              resultRowPerTestStep({test}) + rowsGroupedByServer({test}, 5)) {
-            QCOMPARE(row.icon, u"todo"_s);
+            QCOMPARE(row.icon, row.title == "A"_L1 ? u"todo"_s : u"warning"_s);
             QCOMPARE(row.statusText, u"test outdated"_s);
             QVERIFY(row.isOutdated);
             QVERIFY(row.fixButtonText.isEmpty());

@@ -191,6 +191,39 @@ private slots:
         QCOMPARE(fixture.counts().untestedOrFailedCount, expectedNotPassedCount);
     }
 
+    void outdated_problem_remains_a_warning_until_a_new_test_clears_it_data()
+    {
+        QTest::addColumn<ProbeStatus>("status");
+        QTest::newRow("warning") << ProbeStatus::Warned;
+        QTest::newRow("failure") << ProbeStatus::Failed;
+    }
+    void outdated_problem_remains_a_warning_until_a_new_test_clears_it()
+    {
+        QFETCH(const ProbeStatus, status);
+        ConnectionTestsFixture fixture;
+        const auto outdatedWarningCount = [&fixture] {
+            return std::ranges::count_if(fixture.session.allIssues(), [](const Issue &issue) {
+                return issue.severity == Severity::Warning &&
+                       issue.message.startsWith("Outdated test result"_L1);
+            });
+        };
+        fixture.signInStatus = status;
+        fixture.resultSemaphore = std::make_shared<QSemaphore>(2);
+        fixture.runTests();
+        fixture.signInStatus = ProbeStatus::Passed;
+        fixture.session.setSecrets({{kDatabasePasswordName, u"other"_s}});
+        QCOMPARE(outdatedWarningCount(), 1);
+
+        fixture.tests().start();
+        QCOMPARE(outdatedWarningCount(), 1);
+        fixture.tests().stop();
+        QCOMPARE(outdatedWarningCount(), 1);
+
+        fixture.resultSemaphore = nullptr;
+        fixture.runTests();
+        QTRY_COMPARE(outdatedWarningCount(), 0);
+    }
+
     void undo_makes_a_stale_test_valid_again()
     {
         ConnectionTestsFixture fixture;

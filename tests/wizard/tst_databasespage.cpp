@@ -519,7 +519,7 @@ void TestDatabasesPage::failed_test_leaves_the_databases_untested()
     QTRY_COMPARE(columnTexts(fixture, Column::StateColumn).first(), u"not tested"_s);
 
     // Choosing another JDBC driver makes the failed connection test outdated, so its error
-    // disappears. The page must still count as incomplete until a new test passes.
+    // becomes a warning. The page must still count as incomplete until a new test passes.
     fixture.dialogs.path = u"/srv/mysql-connector-java-5.1.49-bin.jar"_s;
     fixture.click("mysqlDriverJarButton");
     QVERIFY(tests.counts().isStale);

@@ -225,13 +225,14 @@ private slots:
         QCOMPARE(QApplication::focusWidget(), fixture.driver.find(u"svnUrlEdit"_s));
     }
 
-    void plan_change_clears_the_test_results_of_affected_servers()
+    void plan_change_outdates_the_test_results_of_affected_servers()
     {
         ReviewPageFixture fixture(sampleConnectionTests());
         fixture.runAllTests();
         fixture.driver.session().update(
             u"host"_s, [](ClusterPlan &plan) { plan.connection().host = u"db2"_s; });
-        QVERIFY(fixture.cardLabel(kDatabaseCardId).contains("Not tested"_L1));
+        // The outdated test had found a problem, which remains as a warning.
+        QVERIFY(fixture.cardLabel(kDatabaseCardId).contains("Warning"_L1));
         QVERIFY(fixture.cardLabel(kSubversionCardId).contains("No response"_L1));
         QVERIFY(fixture.statusText().startsWith("Changed since the test at"_L1));
     }

@@ -14,10 +14,13 @@ namespace das {
 namespace {
 
 /// Sets the icon and status text of a row in the test results. An outdated row, whose settings were
-/// edited after the test, always gets the status "test outdated".
+/// edited after the test, always gets the status "test outdated". If it was a failure or a warning,
+/// it gets the icon of a warning.
 void setStatusIcon(ConnectionResultRow &row, const QString &icon, const QString &statusText)
 {
-    row.icon = row.isOutdated ? u"todo"_s : icon;
+    const bool isProblem = icon == "error"_L1 || icon == "warning"_L1;
+    const QString outdatedIcon = isProblem ? u"warning"_s : u"todo"_s;
+    row.icon = row.isOutdated ? outdatedIcon : icon;
     row.statusText = row.isOutdated ? Text::tr("test outdated") : statusText;
 }
 

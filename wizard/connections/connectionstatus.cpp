@@ -32,8 +32,10 @@ StepStatus statusWithPendingTests(const StepStatus &pageStatus, const Connection
         return pageStatus;
     if (counts.runningCount > 0)
         return {.summary = Text::tr("Testing"), .state = StepState::Running};
-    return {.summary = counts.isStale ? Text::tr("Test outdated") : Text::tr("Not tested"),
-            .state = StepState::NotVisited};
+    if (!counts.isStale)
+        return {.summary = Text::tr("Not tested"), .state = StepState::NotVisited};
+    const QString text = Text::tr("Test outdated");
+    return {.summary = text, .state = StepState::NotVisited, .subject = text};
 }
 
 QString connectionTestStatusLine(const ConnectionTestCounts &counts, qsizetype finishedCount,

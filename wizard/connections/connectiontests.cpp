@@ -20,6 +20,11 @@ constexpr auto kChangedSignalThrottleInterval = 100ms;
 /// because rebuilding is slow for a thousand nodes.
 constexpr auto kTestListRebuildDelay = 300ms;
 
+bool isFailureOrWarning(const ProbeReport &report)
+{
+    return report.status == ProbeStatus::Failed || report.status == ProbeStatus::Warned;
+}
+
 void addTestToCounts(ConnectionTestCounts &counts, const ConnectionTest &test, bool isStale)
 {
     ++counts.targetCount;
@@ -55,6 +60,30 @@ bool ConnectionTests::ConnectionTestRun::isRunning() const
     return std::ranges::any_of(tests, [](const ConnectionTest &test) {
         return test.state == ConnectionTestState::Running;
     });
+}
+
+QList<ProbeReport> ConnectionTests::ConnectionTestRun::remainingEarlierProblems() const
+{
+    if (std::ranges::count(tests, ConnectionTestState::Done, &ConnectionTest::state) ==
+        tests.size())
+        return {};
+    QList<ProbeReport> problems = earlierProblems;
+    for (const ConnectionTest &test : tests) {
+        for (const ProbeReport &report : test.reports)
+            problems.removeIf([&report](const ProbeReport &problem) {
+                return problem.target == report.target && problem.where == report.where &&
+                       problem.check == report.check;
+            });
+    }
+    return problems;
+}
+
+QList<ProbeReport> ConnectionTests::ConnectionTestRun::allProblems() const
+{
+    QList<ProbeReport> problems = remainingEarlierProblems();
+    for (const ConnectionTest &test : tests)
+        std::ranges::copy_if(test.reports, std::back_inserter(problems), isFailureOrWarning);
+    return problems;
 }
 
 void ConnectionTests::ConnectionTestRun::cancel()
@@ -139,13 +168,32 @@ QList<ProbeReport> ConnectionTests::reports(const QStringList &probeNames) const
         if (test.isStale)
             continue;
         for (const ProbeReport &report : test.reports) {
-            const bool isWarningOrFailure =
-                report.status == ProbeStatus::Failed || report.status == ProbeStatus::Warned;
-            if (isWarningOrFailure || test.state == ConnectionTestState::Done)
+            if (isFailureOrWarning(report) || test.state == ConnectionTestState::Done)
                 reports.append(report);
         }
     }
     return reports;
+}
+
+QList<ProbeReport> ConnectionTests::reportsWithOutdatedWarnings() const
+{
+    QList<ProbeReport> allReports = reports();
+    for (const QString &probeName : testKindsWithServersToTest({})) {
+        const auto run = m_latestRunByTestKind.find(probeName);
+        if (run == m_latestRunByTestKind.end())
+            continue;
+        for (ProbeReport problem : areResultsStale(probeName)
+                                       ? run->second.allProblems()
+                                       : run->second.remainingEarlierProblems()) {
+            // The change may have solved the problem, so it is no error, and its fix may be wrong.
+            problem.status = ProbeStatus::Warned;
+            problem.summary = tr("Outdated test result: %1").arg(problem.summary);
+            problem.hint = tr("Test the connection again");
+            problem.facts = {};
+            allReports.append(problem);
+        }
+    }
+    return allReports;
 }
 
 QStringList ConnectionTests::missingPasswordNames(const QStringList &probeNames) const
@@ -188,13 +236,13 @@ void ConnectionTests::stop(const QStringList &probeNames)
     emit changed();
 }
 
-/// Passes the current failures and warnings to the session, which counts them with all other
+/// Passes the failures and warnings to the session, which counts them with all other
 /// issues.
 void ConnectionTests::reportIssuesToSession()
 {
     QList<Issue> issues;
-    for (const ProbeReport &report : reports()) {
-        if (report.status != ProbeStatus::Failed && report.status != ProbeStatus::Warned)
+    for (const ProbeReport &report : reportsWithOutdatedWarnings()) {
+        if (!isFailureOrWarning(report))
             continue;
         const Fix suggestedPlanFix = fixSuggestedByDatabaseTest(
             report.facts.value(kSuggestedFixJsonKey).toString(), report.target);
@@ -274,7 +322,9 @@ void ConnectionTests::startTestsOfKind(const QString &probeName)
 {
     ConnectionTestRun &run = m_latestRunByTestKind[probeName];
     run.cancel();
+    const QList<ProbeReport> earlierProblems = run.allProblems();
     run = {};
+    run.earlierProblems = earlierProblems;
     run.scope = probeScope(probeName, input());
     run.tests = cachedTestsByKind().value(probeName);
     for (ConnectionTest &test : run.tests)

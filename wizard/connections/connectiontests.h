@@ -81,6 +81,9 @@ public:
     /// Returns the test results that are still valid for the current settings. For an unfinished
     /// test, the successful steps are left out, so that the test does not look as if it had passed.
     QList<ProbeReport> reports(const QStringList &probeNames = {}) const;
+    /// Returns reports(), and a warning for each failure or warning of an outdated test. Such a
+    /// warning remains until a new test has repeated the check or has finished.
+    QList<ProbeReport> reportsWithOutdatedWarnings() const;
     /// Returns the names of the passwords (see plan/secrets.h) that the user must still enter.
     /// start() skips the connection tests that need them.
     QStringList missingPasswordNames(const QStringList &probeNames = {}) const;
@@ -103,7 +106,13 @@ private:
         QList<ConnectionTest> tests;
         std::vector<std::unique_ptr<QFutureWatcher<ProbeReport>>> watchers;
         QDateTime endedAt;
+        /// The failures and warnings of the runs before this one.
+        QList<ProbeReport> earlierProblems;
 
+        /// Returns the earlier failures and warnings that this run has not yet replaced.
+        QList<ProbeReport> remainingEarlierProblems() const;
+        /// Returns remainingEarlierProblems(), and the failures and warnings of this run.
+        QList<ProbeReport> allProblems() const;
         bool isRunning() const;
         void cancel();
     };

@@ -56,7 +56,7 @@ void PlanDrawing::reload()
 {
     const ClusterPlan &plan = m_session.plan();
     m_state = applyProbeReports(topologyState(plan, m_session.issues() + m_session.importIssues()),
-                                plan, m_connectionTests.reports());
+                                plan, m_connectionTests.reportsWithOutdatedWarnings());
     m_topologyServices = topologyServices(plan, m_session.profile(), m_state);
     m_view->setDiagram(layoutTopology(plan, m_session.profile(), m_state));
     showSelection();
@@ -172,7 +172,7 @@ std::optional<Issue> PlanDrawing::worstIssueOfSelectedCard() const
 std::optional<Issue> PlanDrawing::connectionIssueOfSelectedCard() const
 {
     const QString id = m_view->selectedCard().id;
-    QList<ProbeReport> reports = m_connectionTests.reports();
+    QList<ProbeReport> reports = m_connectionTests.reportsWithOutdatedWarnings();
     reports.removeIf([this, &id](const ProbeReport &report) {
         const QString element = diagramElementId(report, m_session.plan());
         return (element.startsWith(zooKeeperServerKey({})) ? QString(kHBaseCardId) : element) != id;
