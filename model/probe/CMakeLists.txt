@@ -17,6 +17,7 @@ add_library(das_probe STATIC
     databases/databasefixes.cpp
     databases/databasehosts.cpp
     databases/databaseprobe.cpp
+    databases/databasetls.cpp
     databases/preparation.cpp
     hadoop/hadooprpc.cpp
     hadoop/hbaseprobe.cpp

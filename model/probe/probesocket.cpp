@@ -6,6 +6,7 @@
 #include <QEventLoop>
 #include <QNetworkProxy>
 #include <QSslCipher>
+#include <QSslConfiguration>
 #include <QSslSocket>
 #include <QTimer>
 
@@ -89,14 +90,41 @@ bool ProbeSocket::connectToHost()
     return false;
 }
 
-bool ProbeSocket::startTls()
+bool ProbeSocket::startTls(const std::optional<CertificateRequirements> &requirements)
 {
     auto &socket = static_cast<QSslSocket &>(*m_socket);
-    socket.setPeerVerifyMode(QSslSocket::VerifyNone);
+    if (requirements && !requirements->trustedCertificates.isEmpty()) {
+        QList<QSslCertificate> certificates;
+        for (const QByteArray &der : requirements->trustedCertificates)
+            certificates.append(QSslCertificate(der, QSsl::Der));
+        QSslConfiguration configuration = socket.sslConfiguration();
+        configuration.setCaCertificates(certificates);
+        socket.setSslConfiguration(configuration);
+    }
+    socket.setPeerVerifyMode(requirements ? QSslSocket::VerifyPeer : QSslSocket::VerifyNone);
+    if (requirements) {
+        socket.setPeerVerifyName(m_host);
+        const auto handleErrors = [this, &socket, checksHostName = requirements->checksHostName](
+                                      const QList<QSslError> &errors) {
+            const auto problem = std::ranges::find_if(errors, [&](const QSslError &error) {
+                return checksHostName || error.error() != QSslError::HostNameMismatch;
+            });
+            if (problem == errors.end())
+                socket.ignoreSslErrors();
+            else
+                m_certificateProblem = problem->errorString();
+        };
+        QObject::connect(&socket, &QSslSocket::sslErrors, &socket, handleErrors);
+    }
     socket.startClientEncryption();
     return waitUntil([&socket] { return socket.isEncrypted(); },
                      [&socket](int timeoutMs) { return socket.waitForEncrypted(timeoutMs); },
                      SocketFailure::Slow);
+}
+
+QByteArray ProbeSocket::peerCertificate() const
+{
+    return static_cast<const QSslSocket &>(*m_socket).peerCertificate().toDer();
 }
 
 QString ProbeSocket::tlsVersion() const

@@ -8,6 +8,7 @@
 #include "support/result.h"
 
 #include <memory>
+#include <optional>
 
 class QTcpSocket;
 
@@ -27,6 +28,15 @@ enum class SocketFailure : quint8 {
     Other,
 };
 
+/// The conditions under which a TLS client accepts the certificate of a server.
+struct CertificateRequirements {
+    /// The trusted certificates in DER encoding. If the list is empty, the certificate authorities
+    /// of this computer are trusted.
+    QList<QByteArray> trustedCertificates;
+    /// True if the certificate must have been issued for the host name of the server.
+    bool checksHostName = true;
+};
+
 /// A blocking TCP client. All calls give up when the connection test times out. After a failed
 /// call, failure() returns the error code and fault() returns the error message.
 class ProbeSocket {
@@ -38,9 +48,13 @@ public:
 
     /// Resolves the host and connects to it. Returns false on failure.
     bool connectToHost();
-    /// Performs a TLS handshake without verifying the server's certificate. Returns false on
-    /// failure.
-    bool startTls();
+    /// Performs a TLS handshake. The server's certificate is verified only if `requirements` are
+    /// given. Returns false on failure.
+    bool startTls(const std::optional<CertificateRequirements> &requirements);
+    /// Returns why startTls() rejected the server's certificate, or an empty string if it did not.
+    QString certificateProblem() const { return m_certificateProblem; }
+    /// Returns the server's certificate in DER encoding. Call it after startTls() has succeeded.
+    QByteArray peerCertificate() const;
     /// Returns the TLS version, such as "TLSv1.3", or an empty string if TLS is not used.
     QString tlsVersion() const;
     /// Sends `bytes` and waits until they are written. Returns false on failure.
@@ -77,6 +91,7 @@ private:
     int m_port = 0;
     QString m_address;
     QString m_errorText;
+    QString m_certificateProblem;
     bool m_hasReceivedData = false;
     SocketFailure m_failure = SocketFailure::None;
     std::unique_ptr<QTcpSocket> m_socket;

@@ -135,11 +135,12 @@ bool hasWideEventTables(const ProductProfile &profile)
 
 QString urlOption(const QString &urlOptions, const QString &name)
 {
+    QString value; // If a parameter is repeated, the drivers use its last value.
     for (const QString &option : urlOptions.split(u'&')) {
         if (option.section(u'=', 0, 0).trimmed().compare(name, Qt::CaseInsensitive) == 0)
-            return option.section(u'=', 1).trimmed();
+            value = option.section(u'=', 1).trimmed();
     }
-    return {};
+    return value;
 }
 
 QString withoutUrlOption(const QString &urlOptions, const QString &name)

@@ -204,6 +204,10 @@ private slots:
         QTest::newRow("on, certificate not verified")
             << u"usessl=TRUE&verifyServerCertificate=false"_s << encryptIfOffered << false;
         QTest::newRow("required") << u"useSSL=true&requireSSL=true"_s << alwaysEncrypt << true;
+        QTest::newRow("verification alone")
+            << u"verifyServerCertificate=true"_s << alwaysEncrypt << true;
+        QTest::newRow("last value applies")
+            << u"useSSL=false&useSSL=true"_s << encryptIfOffered << true;
         QTest::newRow("mode off") << u"sslMode=DISABLED&useSSL=true"_s << neverEncrypt << false;
         QTest::newRow("mode preferred") << u"sslMode=preferred"_s << encryptIfOffered << false;
         QTest::newRow("mode required") << u"sslMode=REQUIRED"_s << alwaysEncrypt << false;

@@ -1,11 +1,14 @@
 #include "export/databasesql.h"
+#include "pack/keystore.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "probe/databases/preparation.h"
+#include "probe/mysql/mysqlsession.h"
 #include "probe/probecatalog.h"
 #include "profile/profilecatalog.h"
 #include "support/clirun.h"
 #include "support/faultserver.h"
+#include "support/fileio.h"
 #include "support/mariadbserver.h"
 #include "support/proberun.h"
 #include "support/resultmacros.h"
@@ -14,6 +17,7 @@
 #include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QSslCertificate>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -295,8 +299,6 @@ private slots:
         QTest::newRow("off") << u"useSSL=false"_s << ProbeStatus::Passed << false;
         QTest::newRow("on, certificate not verified")
             << u"useSSL=true&verifyServerCertificate=false"_s << ProbeStatus::Passed << true;
-        QTest::newRow("on, certificate verified")
-            << u"useSSL=true"_s << ProbeStatus::Warned << true;
         QTest::newRow("required") << u"sslMode=REQUIRED"_s << ProbeStatus::Passed << true;
     }
     void url_parameters_control_encryption()
@@ -316,6 +318,91 @@ private slots:
         QCOMPARE(tls.facts.value(u"used"_s).toBool(), isUsed);
         QCOMPARE(tls.facts.value(u"version"_s).toString().startsWith("TLSv1."_L1), isUsed);
         QCOMPARE(reportForCheck(reports, u"sign-in"_s).status, ProbeStatus::Passed);
+    }
+
+    /// In the URL parameters, RIGHT and OTHER stand for the certificates of two authorities.
+    void password_is_sent_only_to_a_verified_server_data()
+    {
+        QTest::addColumn<QString>("options");
+        QTest::addColumn<bool>("usesHostName");
+        QTest::addColumn<bool>("isAccepted");
+        QTest::newRow("unknown authority") << u"sslMode=VERIFY_IDENTITY"_s << true << false;
+        QTest::newRow("Connector/J 5.1") << u"useSSL=true"_s << true << false;
+        QTest::newRow("other authority")
+            << u"sslMode=VERIFY_CA&trustCertificateKeyStoreUrl=file:OTHER"_s << true << false;
+        QTest::newRow("missing file")
+            << u"sslMode=VERIFY_CA&trustCertificateKeyStoreUrl=file:RIGHT.missing"_s << true
+            << false;
+        QTest::newRow("other name")
+            << u"sslMode=VERIFY_IDENTITY&trustCertificateKeyStoreUrl=file:RIGHT"_s << false
+            << false;
+        QTest::newRow("name is not demanded")
+            << u"sslMode=VERIFY_CA&trustCertificateKeyStoreUrl=file:RIGHT"_s << false << true;
+        QTest::newRow("right name")
+            << u"sslMode=VERIFY_IDENTITY&trustCertificateKeyStoreUrl=file:RIGHT"_s << true << true;
+        QTest::newRow("MariaDB's driver")
+            << u"sslMode=verify-full&serverSslCert=RIGHT"_s << true << true;
+    }
+    void password_is_sent_only_to_a_verified_server()
+    {
+        QFETCH(QString, options);
+        QFETCH(const bool, usesHostName);
+        QFETCH(const bool, isAccepted);
+        static const test::TestAuthority otherAuthority;
+        m_plan.connection().urlOptions = options.replace("RIGHT"_L1, m_server.authorityFile())
+                                             .replace("OTHER"_L1, otherAuthority.certificate());
+        if (usesHostName) {
+            m_plan.connection().host = test::TestAuthority::kServerName;
+            m_plan.hosts.append({m_plan.connection().host, u"127.0.0.1"_s});
+        }
+        const QList<ProbeReport> reports = runProbe();
+        QVERIFY2(reportForCheck(reports, u"tls"_s)
+                     .summary.contains(isAccepted ? "has verified the certificate"_L1
+                                                  : "password was not sent"_L1),
+                 qPrintable(test::formatReports(reports)));
+        QCOMPARE(reportForCheck(reports, u"sign-in"_s).status,
+                 isAccepted ? ProbeStatus::Passed : ProbeStatus::Skipped);
+        if (isAccepted) {
+            QVERIFY_OK(createMissingDatabases(probeInput()));
+            return;
+        }
+        QVERIFY_ERROR(createMissingDatabases(probeInput()), u"password was not sent"_s);
+        QVERIFY_ERROR(createMissingTables(probeInput(), {}, {}), u"password was not sent"_s);
+    }
+
+    void url_of_one_database_can_demand_verification_with_an_authority_from_the_environment()
+    {
+        m_plan.databases.users.url =
+            u"jdbc:mysql://127.0.0.1:%1/userdb?sslMode=VERIFY_CA&trustCertificateKeyStoreUrl=file:/only/on/nodes.jks"_s
+                .arg(m_server.port());
+        QCOMPARE(checksWithStatus(runProbe(), ProbeStatus::Failed), QStringList{u"tls"_s});
+        qputenv("DAS_SETUP_DATABASE_CA", m_server.authorityFile().toUtf8());
+        const QList<ProbeReport> reports = runProbe();
+        qunsetenv("DAS_SETUP_DATABASE_CA");
+        QVERIFY2(reportForCheck(reports, u"sign-in"_s).status == ProbeStatus::Passed,
+                 qPrintable(test::formatReports(reports)));
+    }
+
+    void truststore_of_java_can_verify_the_server()
+    {
+        const QByteArray pem = readFile(m_server.authorityFile()).value();
+        ServerCertificate authority;
+        authority.der = QSslCertificate(pem).toDer();
+        const QString truststore = m_folder.filePath(u"trust.jks"_s);
+        QVERIFY_OK(writeFile(truststore, truststoreWithCertificate({}, authority, u"changeit"_s),
+                             kPublicFileMode));
+        m_plan.connection().urlOptions =
+            u"useSSL=true&trustCertificateKeyStoreUrl=file://"_s + truststore;
+        QCOMPARE(reportForCheck(runProbe(), u"sign-in"_s).status, ProbeStatus::Passed);
+    }
+
+    void session_accepts_only_the_verified_certificate()
+    {
+        const ProbeRun run({}, 30s, {});
+        MySqlSession session(run);
+        QVERIFY(!session.open(
+            {u"127.0.0.1"_s, m_server.port(), u"das"_s, kPassword, true, "another certificate"}));
+        QCOMPARE(session.errorCode(), MySqlSession::kTlsError);
     }
 
     void names_with_special_characters_are_quoted()
@@ -442,6 +529,7 @@ private slots:
         QCOMPARE(checksWithStatus(reports, ProbeStatus::Failed), QStringList{u"tls"_s});
         QCOMPARE(reportForCheck(reports, u"sign-in"_s).status, ProbeStatus::Skipped);
         QVERIFY_ERROR(createMissingDatabases(probeInput()), u"require encryption"_s);
+        QVERIFY_ERROR(createMissingTables(probeInput(), {}, {}), u"require encryption"_s);
         m_plan.connection().urlOptions = u"useSSL=true"_s;
         QCOMPARE(reportForCheck(runProbe(), u"tls"_s).status, ProbeStatus::Warned);
         m_plan.connection().urlOptions.clear();

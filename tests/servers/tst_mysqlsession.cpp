@@ -58,7 +58,7 @@ QList<ProbeReport> runProbe(int port, std::chrono::milliseconds timeout = 3s)
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
     plan.connection().host = u"127.0.0.1"_s;
     plan.connection().port = port;
-    plan.connection().urlOptions = u"useSSL=true"_s;
+    plan.connection().urlOptions = u"useSSL=true&verifyServerCertificate=false"_s;
     const ProbeInput input{plan, profileById(plan.product), {{kDatabasePasswordName, kPassword}}};
     return test::runProbeTask(databaseProbe().tasks(input).first(), timeout);
 }

@@ -2,6 +2,7 @@
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "probe/databases/preparation.h"
+#include "probe/postgresql/postgresreader.h"
 #include "probe/postgresql/postgresserver.h"
 #include "probe/probecatalog.h"
 #include "probe/sql/sqlclient.h"
@@ -115,6 +116,82 @@ private slots:
         QVERIFY(!reportForCheck(reports, u"sign-in"_s).facts[u"version"_s].toString().isEmpty());
         QCOMPARE(reportForCheck(reports, u"databases"_s).facts[u"present"_s].toArray().size(), 11);
         QVERIFY(!test::formatReports(reports).contains(kPassword));
+    }
+
+    /// In the URL parameters, RIGHT and OTHER stand for the certificates of two authorities.
+    void password_is_sent_only_to_a_verified_server_data()
+    {
+        QTest::addColumn<QString>("options");
+        QTest::addColumn<bool>("usesHostName");
+        QTest::addColumn<bool>("isAccepted");
+        QTest::newRow("unknown authority") << u"sslmode=verify-full"_s << true << false;
+        QTest::newRow("parameter of older drivers") << u"ssl=true"_s << true << false;
+        QTest::newRow("other authority")
+            << u"sslmode=verify-ca&sslrootcert=OTHER"_s << true << false;
+        QTest::newRow("missing file")
+            << u"sslmode=verify-ca&sslrootcert=RIGHT.missing"_s << true << false;
+        QTest::newRow("other name") << u"sslmode=verify-full&sslrootcert=RIGHT"_s << false << false;
+        QTest::newRow("name is not demanded")
+            << u"sslmode=verify-ca&sslrootcert=RIGHT"_s << false << true;
+        QTest::newRow("right name") << u"sslmode=verify-full&sslrootcert=RIGHT"_s << true << true;
+    }
+    void password_is_sent_only_to_a_verified_server()
+    {
+        QFETCH(QString, options);
+        QFETCH(const bool, usesHostName);
+        QFETCH(const bool, isAccepted);
+        static const test::TestAuthority otherAuthority;
+        m_plan.connection().urlOptions = options.replace("RIGHT"_L1, m_server.authorityFile())
+                                             .replace("OTHER"_L1, otherAuthority.certificate());
+        if (usesHostName) {
+            m_plan.connection().host = test::TestAuthority::kServerName;
+            m_plan.hosts.append({m_plan.connection().host, u"127.0.0.1"_s});
+        }
+        const QList<ProbeReport> reports = runProbe();
+        QVERIFY2(reportForCheck(reports, u"tls"_s)
+                     .summary.contains(isAccepted ? "has verified the certificate"_L1
+                                                  : "password was not sent"_L1),
+                 qPrintable(test::formatReports(reports)));
+        QCOMPARE(reportForCheck(reports, u"sign-in"_s).status,
+                 isAccepted ? ProbeStatus::Passed : ProbeStatus::Skipped);
+        if (isAccepted) {
+            QVERIFY_OK(createMissingDatabases(probeInput()));
+            return;
+        }
+        QVERIFY_ERROR(createMissingDatabases(probeInput()), u"password was not sent"_s);
+        QVERIFY_ERROR(createMissingTables(probeInput(), {}, {}), u"password was not sent"_s);
+    }
+
+    void url_of_one_database_can_demand_verification_with_an_authority_from_the_environment()
+    {
+        m_plan.databases.users.url =
+            u"jdbc:postgresql://127.0.0.1:%1/userdb?sslmode=verify-ca&sslrootcert=/only/on/nodes.crt"_s
+                .arg(m_server.port());
+        QCOMPARE(checksWithStatus(runProbe(), ProbeStatus::Failed), QStringList{u"tls"_s});
+        qputenv("DAS_SETUP_DATABASE_CA", m_server.authorityFile().toUtf8());
+        const QList<ProbeReport> reports = runProbe();
+        qunsetenv("DAS_SETUP_DATABASE_CA");
+        QVERIFY2(reportForCheck(reports, u"sign-in"_s).status == ProbeStatus::Passed,
+                 qPrintable(test::formatReports(reports)));
+    }
+
+    void relay_accepts_only_the_verified_certificate()
+    {
+        DatabaseConnection &server = m_plan.connection();
+        server.urlOptions = u"sslmode=verify-ca&sslrootcert="_s + m_server.authorityFile();
+        ProbeRun run({}, 30s, {});
+        PostgresHandshakeResult handshake = performPostgresHandshake(run, server, {}, server.user);
+        QVERIFY(handshake.has_value());
+        handshake->verifiedCertificate = "another certificate";
+        const SqlSession session{u"postgres"_s, server.user, kPassword, {u"SELECT 1"_s}};
+        const Result<SqlReply> reply = runPostgresSessions(run, server, *handshake, {session});
+        QVERIFY_OK(reply);
+        const QString summary =
+            findPostgresSessionError(run, server, session, reply->sessionResults.first())
+                .value_or(ProbeError())
+                .summary;
+        QVERIFY2(summary.contains("another certificate than the verified one"_L1),
+                 qPrintable(summary));
     }
 
     void tables_are_counted()
@@ -537,6 +614,28 @@ private slots:
         QCOMPARE_LT(timer.elapsed(), 2000);
         QVERIFY2(checksWithStatus(reports, ProbeStatus::Failed) == QStringList{check},
                  qPrintable(test::formatReports(reports)));
+    }
+
+    void odbc_does_not_sign_in_if_the_url_demands_verification_data()
+    {
+        QTest::addColumn<QString>("options");
+        QTest::addColumn<bool>("signsIn");
+        QTest::newRow("default of the driver") << QString() << false;
+        QTest::newRow("encrypted") << u"encrypt=false;Encrypt=true"_s << false;
+        QTest::newRow("strict") << u"encrypt=strict;trustServerCertificate=true"_s << false;
+        QTest::newRow("any certificate") << u"encrypt=true;trustServerCertificate=true"_s << true;
+    }
+    void odbc_does_not_sign_in_if_the_url_demands_verification()
+    {
+        QFETCH(const QString, options);
+        test::ScriptedServer scriptedServer(
+            [](test::ScriptedServer &server, QTcpSocket &client) { server.receive(client); });
+        changeDatabaseType(m_plan.connection(), *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));
+        m_plan.connection().port = scriptedServer.port();
+        m_plan.connection().urlOptions = options;
+        const ProbeReport report = reportForCheck(runProbe(), u"sign-in"_s);
+        QTEST(!report.summary.contains("did not send the password"_L1), "signsIn");
+        QTEST(!scriptedServer.receivedBytes().isEmpty(), "signsIn");
     }
 
     void missing_driver_is_reported()

@@ -54,9 +54,7 @@ QStringList MariaDbServer::tlsOptions()
     const QString key = m_process.path(u"key.pem"_s);
     const QString certificate = m_process.path(u"certificate.pem"_s);
     if (!QFile::exists(certificate))
-        runProgram(u"openssl"_s, {u"req"_s, u"-x509"_s, u"-newkey"_s, u"rsa:2048"_s, u"-nodes"_s,
-                                  u"-days"_s, u"2"_s, u"-subj"_s, u"/CN=elsewhere.invalid"_s,
-                                  u"-keyout"_s, key, u"-out"_s, certificate});
+        m_authority.emplace().issue(key, certificate);
     return {u"--ssl-key="_s + key, u"--ssl-cert="_s + certificate};
 }
 

@@ -3,6 +3,9 @@
 #include "plan/clusterplan.h"
 #include "plan/secrets.h"
 #include "support/serverprocess.h"
+#include "support/testauthority.h"
+
+#include <optional>
 
 namespace das::test {
 
@@ -18,8 +21,11 @@ public:
     /// Starts or restarts the server with additional `options`. Returns false if it does not start.
     bool start(const QStringList &options = {});
     void stop() { m_process.stop(); }
-    /// Creates a self-signed certificate and returns the server options that enable TLS with it.
+    /// Creates a certificate and returns the server options that enable TLS with it.
     QStringList tlsOptions();
+    /// Returns the certificate file of the issuer of the server's certificate. Call tlsOptions()
+    /// first.
+    QString authorityFile() const { return m_authority ? m_authority->certificate() : QString(); }
     int port() const { return m_port; }
     QByteArray output() const { return m_process.output(); }
 
@@ -33,6 +39,7 @@ public:
 
 private:
     ServerProcess m_process;
+    std::optional<TestAuthority> m_authority;
     int m_port = 0;
 };
 

@@ -55,9 +55,7 @@ bool PostgresProcess::start(const QStringList &options)
     const QString certificate = m_process.path(u"certificate.pem"_s);
     const QString password = m_process.path(u"password"_s);
     const QString dataFolder = m_process.path(u"data"_s);
-    runProgram(u"openssl"_s,
-               {u"req"_s, u"-x509"_s, u"-newkey"_s, u"rsa:2048"_s, u"-nodes"_s, u"-days"_s, u"2"_s,
-                u"-subj"_s, u"/CN=elsewhere.invalid"_s, u"-keyout"_s, key, u"-out"_s, certificate});
+    m_authority.emplace().issue(key, certificate);
     m_process.writeFile(u"password"_s, kRootPassword);
     for (const QString &path : {m_process.folder(), key, certificate, password})
         chownToNobody(path);

@@ -2,6 +2,9 @@
 
 #include "plan/clusterplan.h"
 #include "support/serverprocess.h"
+#include "support/testauthority.h"
+
+#include <optional>
 
 namespace das::test {
 
@@ -14,6 +17,8 @@ public:
     static bool isInstalled();
     /// Starts the server with additional "name=value" settings. Returns false if it does not start.
     bool start(const QStringList &options);
+    /// Returns the certificate file of the issuer of the server's certificate. Call start() first.
+    QString authorityFile() const { return m_authority ? m_authority->certificate() : QString(); }
     int port() const { return m_port; }
     QByteArray output() const { return m_process.output(); }
 
@@ -27,6 +32,7 @@ public:
 
 private:
     ServerProcess m_process;
+    std::optional<TestAuthority> m_authority;
     int m_port = 0;
 };
 

@@ -104,21 +104,6 @@ CheckResult combineIssues(const QList<CheckResult> &issues, const QString &succe
     return combinedResult;
 }
 
-void reportEncryptedConnection(ProbeRun &run, const TlsMode &tlsMode, const QString &version,
-                               const QString &fixHint, const QJsonObject &facts)
-{
-    if (tlsMode.checksCertificate)
-        run.report(kTlsCheckId, ProbeStatus::Warned,
-                   Text::tr("Encrypted with %1; the driver also checks the certificate, which this "
-                            "test does not")
-                       .arg(version),
-                   fixHint, facts);
-    else
-        run.report(kTlsCheckId, ProbeStatus::Passed,
-                   Text::tr("Encrypted with %1; the certificate is not checked").arg(version), {},
-                   facts);
-}
-
 QString localizedNumber(qsizetype value)
 {
     return QLocale().toString(value);

@@ -63,8 +63,12 @@ struct TlsMode {
     Policy policy = Policy::EncryptIfOffered;
     /// True if the JDBC URL explicitly turns TLS on or off, false if the driver's default applies.
     bool isSetInUrl = false;
-    /// True if the driver verifies the server's certificate against Java's truststore.
+    /// True if the driver verifies the server's certificate.
     bool checksCertificate = false;
+    /// True if the driver also requires that the certificate was issued for the server's host name.
+    bool checksHostName = false;
+    /// The file of trusted certificates that the JDBC URL names, or an empty string.
+    QString trustFile = {};
 };
 
 /// Returns the server as host:port, such as "192.0.2.53:3306".
@@ -78,13 +82,6 @@ void reportResult(ProbeRun &run, const QString &check, const CheckResult &result
 /// first suggested fix. Returns a passed result if `issues` is empty.
 CheckResult combineIssues(const QList<CheckResult> &issues, const QString &successSummary,
                           const QString &successHint, const QJsonObject &facts);
-
-/// Reports that the database connection is encrypted. The check normally passes.
-///
-/// The result is a warning if the nodes' JDBC driver will verify the server's certificate. This
-/// test does not verify the certificate, so the nodes might still fail to connect.
-void reportEncryptedConnection(ProbeRun &run, const TlsMode &tlsMode, const QString &version,
-                               const QString &fixHint, const QJsonObject &facts);
 
 /// Formats a number in the user's locale.
 QString localizedNumber(qsizetype value);

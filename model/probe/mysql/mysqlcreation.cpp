@@ -62,12 +62,11 @@ Result<> createMySqlDatabases(ProbeRun &run, const ProbeInput &input, QStringLis
     const auto handshake = performMySqlHandshake(run, input.plan.connection());
     if (!handshake)
         return failWithConnectionError(handshake.error());
-    if (!handshake->greeting.offersTls &&
-        mySqlTlsMode(input.plan.connection().urlOptions).policy == TlsMode::Policy::AlwaysEncrypt)
-        return fail(
-            Text::tr("The URL parameters require encryption, which the server does not support"));
+    const auto credentials = prepareMySqlSignIn(run, input, *handshake);
+    if (!credentials)
+        return failWithConnectionError(credentials.error());
     MySqlSession session(run);
-    if (!session.open(mySqlCredentials(input, *handshake)))
+    if (!session.open(*credentials))
         return failWithConnectionError(describeLastMySqlError(session, input, run));
     const std::optional<MySqlServer> server =
         readMySqlServer(session, input, run, handshake->greeting);
@@ -97,11 +96,13 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
     const auto handshake = performMySqlHandshake(run, inputWithDatasourceUser.plan.connection());
     if (!handshake)
         return failWithConnectionError(handshake.error());
+    const auto credentials = prepareMySqlSignIn(run, inputWithDatasourceUser, *handshake);
+    if (!credentials)
+        return failWithConnectionError(credentials.error());
     MySqlSession session(run);
     const QString name =
         quotedIdentifier(*inputWithDatasourceUser.plan.connection().type, datasource.database);
-    if (!session.open(mySqlCredentials(inputWithDatasourceUser, *handshake)) ||
-        !session.query(u"USE "_s + name))
+    if (!session.open(*credentials) || !session.query(u"USE "_s + name))
         return failWithConnectionError(
             describeLastMySqlError(session, inputWithDatasourceUser, run));
     // Take a MySQL lock, so that two DAS Setup processes cannot create the same tables at once.

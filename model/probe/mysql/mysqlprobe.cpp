@@ -1,4 +1,5 @@
 #include "probe/databases/databaseclient.h"
+#include "probe/databases/databasetls.h"
 #include "probe/mysql/mysqlcreation.h"
 #include "probe/mysql/mysqlreader.h"
 #include "probe/mysql/mysqlserver.h"
@@ -21,20 +22,10 @@ void reportGreeting(ProbeRun &run, const DatabaseConnection &mysql, const MySqlG
                 {u"offersTls"_s, greeting.offersTls}});
 }
 
-/// Reports that the server does not offer TLS. If the JDBC URL requires TLS, skips the remaining
-/// checks and returns false.
-bool reportTlsNotOffered(ProbeRun &run, const TlsMode &tlsMode)
+void reportTlsNotOffered(ProbeRun &run, const TlsMode &tlsMode)
 {
     const QJsonObject facts{{u"offered"_s, false}, {u"used"_s, false}};
     const QString hint = Text::tr("Turn on TLS on the server, or add useSSL=false to the JDBC URL");
-    if (tlsMode.policy == TlsMode::Policy::AlwaysEncrypt) {
-        run.failAndSkipRemaining(
-            kTlsCheckId,
-            {Text::tr("The URL parameters require encryption, which the server does not support"),
-             hint},
-            Text::tr("Requires the encryption"), facts);
-        return false;
-    }
     if (tlsMode.isSetInUrl && tlsMode.policy == TlsMode::Policy::EncryptIfOffered)
         run.report(kTlsCheckId, ProbeStatus::Warned,
                    Text::tr("The connection is not encrypted: the server does not support it"),
@@ -42,7 +33,6 @@ bool reportTlsNotOffered(ProbeRun &run, const TlsMode &tlsMode)
     else
         run.report(kTlsCheckId, ProbeStatus::Passed, Text::tr("The connection is not encrypted"),
                    {}, facts);
-    return true;
 }
 
 /// Returns whether an error code comes from the client library rather than from the server.
@@ -73,10 +63,7 @@ void reportTlsOffered(ProbeRun &run, const TlsMode &tlsMode, bool driverUsesTls,
                       "Connector/J 5.1 encrypts the connection only if the JDBC URL requires it"),
             {}, facts);
     else
-        reportEncryptedConnection(run, tlsMode, version,
-                                  Text::tr("Import it into Java's truststore on each node, or add "
-                                           "verifyServerCertificate=false to the JDBC URL"),
-                                  facts);
+        reportEncryptedConnection(run, tlsMode, version, facts);
 }
 
 /// Returns whether the user can sign in if the connection is encrypted.
@@ -88,9 +75,8 @@ bool canSignInWithTls(ProbeRun &run, MySqlCredentials credentials)
 }
 
 void reportSignInFailure(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handshake,
-                         const MySqlSession &session)
+                         const MySqlCredentials &credentials, const MySqlSession &session)
 {
-    const MySqlCredentials credentials = mySqlCredentials(input, handshake);
     const unsigned code = session.errorCode();
     ProbeError fault = describeLastMySqlError(session, input, run);
     constexpr unsigned kTlsRequiredError = 3159;
@@ -111,20 +97,26 @@ void reportSignInFailure(ProbeRun &run, const ProbeInput &input, const MySqlHand
 bool signIn(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handshake,
             MySqlSession &session)
 {
-    const DatabaseConnection &mysql = input.plan.connection();
-    const TlsMode tlsMode = mySqlTlsMode(mysql.urlOptions, usesConnectorJ5(mysql));
-    if (!handshake.greeting.offersTls && !reportTlsNotOffered(run, tlsMode))
+    const ProbeResult<MySqlCredentials> credentials = prepareMySqlSignIn(run, input, handshake);
+    if (!credentials) {
+        run.failAndSkipRemaining(
+            kTlsCheckId, credentials.error(), Text::tr("Requires the encryption"),
+            {{u"offered"_s, handshake.greeting.offersTls}, {u"used"_s, false}});
         return false;
-    const bool isSignedIn = session.open(mySqlCredentials(input, handshake));
+    }
+    const TlsMode tlsMode = mySqlTlsModeOfServer(input);
+    if (!handshake.greeting.offersTls)
+        reportTlsNotOffered(run, tlsMode);
+    const bool isSignedIn = session.open(*credentials);
     if (!isSignedIn && !session.isTimeUp() && session.errorCode() == MySqlSession::kTlsError) {
         run.failAndSkipRemaining(kTlsCheckId, describeLastMySqlError(session, input, run),
                                  Text::tr("Requires the encryption"), {{u"offered"_s, true}});
         return false;
     }
     if (handshake.greeting.offersTls)
-        reportTlsOffered(run, tlsMode, usesTls(mysql, handshake.greeting), session);
+        reportTlsOffered(run, tlsMode, credentials->useTls, session);
     if (!isSignedIn)
-        reportSignInFailure(run, input, handshake, session);
+        reportSignInFailure(run, input, handshake, *credentials, session);
     return isSignedIn;
 }
 

@@ -3,6 +3,8 @@
 #include "probe/mysql/mysqlgreeting.h"
 #include "support/text.h"
 
+#include <QCryptographicHash>
+
 #include <fcntl.h>
 #include <mysql.h>
 #include <poll.h>
@@ -22,6 +24,9 @@ constexpr unsigned long kMaxPacketLength = 1024 * 1024;
 /// The authentication plugins that never send a readable password over an unencrypted connection.
 constexpr const char *kAllowedAuthPlugins =
     "mysql_native_password,caching_sha2_password,sha256_password,client_ed25519";
+/// The client library accepts SHA-256 fingerprints of certificates only from version 3.4 on.
+constexpr QCryptographicHash::Algorithm kFingerprintAlgorithm =
+    MARIADB_PACKAGE_VERSION_ID >= 30400 ? QCryptographicHash::Sha256 : QCryptographicHash::Sha1;
 
 void initializeMySqlLibrary()
 {
@@ -96,6 +101,15 @@ bool MySqlSession::open(const MySqlCredentials &credentials)
     if (credentials.useTls)
         mysql_options(m_mysql, MYSQL_OPT_SSL_ENFORCE, &useTls);
     mysql_options(m_mysql, MYSQL_OPT_SSL_VERIFY_SERVER_CERT, &verifiesCertificate);
+    // The library's own verification would compare the certificate with the IP address, and cannot
+    // leave out the host name. The caller therefore verifies it, and the library only recognizes
+    // it.
+    if (!credentials.requiredCertificate.isEmpty()) {
+        const QByteArray fingerprint =
+            QCryptographicHash::hash(credentials.requiredCertificate, kFingerprintAlgorithm)
+                .toHex();
+        mysql_options(m_mysql, MARIADB_OPT_TLS_PEER_FP, fingerprint.constData());
+    }
     const QByteArray address = credentials.address.toUtf8();
     const QByteArray user = credentials.user.toUtf8();
     const QByteArray password = credentials.password.toUtf8();

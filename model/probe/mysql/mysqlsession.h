@@ -20,8 +20,11 @@ struct MySqlCredentials {
     int port = 0;
     QString user;
     QString password;
-    /// If true, the sign-in fails unless TLS is used. The certificate is not verified.
+    /// If true, the sign-in fails unless TLS is used.
     bool useTls = false;
+    /// If not empty, the sign-in fails before it sends the password unless the server presents this
+    /// certificate. It is in DER encoding.
+    QByteArray requiredCertificate = {};
 };
 
 /// A connection to a MySQL server. All calls give up when the connection test times out.

@@ -1,6 +1,7 @@
 #include "probe/mysql/mysqlsignin.h"
 
 #include "probe/databases/databasehosts.h"
+#include "probe/databases/databasetls.h"
 #include "probe/probesocket.h"
 #include "support/text.h"
 
@@ -115,11 +116,9 @@ const QList<KnownDatabaseError<unsigned>> &knownMySqlErrors()
     return errors;
 }
 
-} // namespace
-
-ProbeResult<MySqlHandshake> performMySqlHandshake(ProbeRun &run, const DatabaseConnection &mysql)
+ProbeResult<MySqlHandshake> connectAndReadGreeting(const ProbeRun &run, ProbeSocket &socket,
+                                                   const DatabaseConnection &mysql)
 {
-    ProbeSocket socket(run, mysql.host.trimmed(), mysql.port);
     const QByteArray header =
         socket.connectToHost() ? socket.read(kPacketHeaderSize) : QByteArray();
     if (socket.failure() != SocketFailure::None)
@@ -140,11 +139,61 @@ ProbeResult<MySqlHandshake> performMySqlHandshake(ProbeRun &run, const DatabaseC
     return MySqlHandshake{*greeting, socket.address()};
 }
 
-MySqlCredentials mySqlCredentials(const ProbeInput &input, const MySqlHandshake &handshake)
+/// Returns the SSLRequest packet, after which a server expects the TLS handshake.
+QByteArray mySqlTlsRequest()
+{
+    const QByteArray header = "\x20\0\0\x01"_ba;
+    const QByteArray capabilities = "\x01\x8a\0\0"_ba; // Protocol 4.1 with TLS.
+    const QByteArray maxPacketLength = "\0\0\0\x01"_ba;
+    constexpr char kUtf8CharacterSet = 33;
+    constexpr qsizetype kReservedBytes = 23;
+    return header + capabilities + maxPacketLength + kUtf8CharacterSet +
+           QByteArray(kReservedBytes, '\0');
+}
+
+/// Connects to the server without signing in, and returns its verified certificate.
+ProbeResult<QByteArray> verifyMySqlCertificate(ProbeRun &run, const DatabaseConnection &mysql,
+                                               const TlsMode &tlsMode)
+{
+    ProbeSocket socket(run, mysql.host.trimmed(), mysql.port, true);
+    if (const auto handshake = connectAndReadGreeting(run, socket, mysql); !handshake)
+        return tl::unexpected(handshake.error());
+    if (!socket.write(mySqlTlsRequest()))
+        return tl::unexpected(socket.fault(mysql.type->title));
+    return startDatabaseTls(run, socket, mysql, tlsMode);
+}
+
+} // namespace
+
+ProbeResult<MySqlHandshake> performMySqlHandshake(ProbeRun &run, const DatabaseConnection &mysql)
+{
+    ProbeSocket socket(run, mysql.host.trimmed(), mysql.port);
+    return connectAndReadGreeting(run, socket, mysql);
+}
+
+ProbeResult<MySqlCredentials> prepareMySqlSignIn(ProbeRun &run, const ProbeInput &input,
+                                                 const MySqlHandshake &handshake)
 {
     const DatabaseConnection &mysql = input.plan.connection();
-    return {handshake.address, mysql.port, mysql.user, mainDatabasePassword(input),
-            usesTls(mysql, handshake.greeting)};
+    const TlsMode tlsMode = mySqlTlsModeOfServer(input);
+    const bool isTlsRequired = tlsMode.policy == TlsMode::Policy::AlwaysEncrypt;
+    MySqlCredentials credentials{handshake.address, mysql.port, mysql.user,
+                                 mainDatabasePassword(input)};
+    if (!handshake.greeting.offersTls) {
+        if (!isTlsRequired)
+            return credentials;
+        return tl::unexpected(ProbeError{
+            Text::tr("The URL parameters require encryption, which the server does not support"),
+            Text::tr("Turn on TLS on the server, or add useSSL=false to the JDBC URL")});
+    }
+    credentials.useTls =
+        isTlsRequired || tlsMode.checksCertificate || usesTls(mysql, handshake.greeting);
+    if (!tlsMode.checksCertificate)
+        return credentials;
+    return verifyMySqlCertificate(run, mysql, tlsMode).map([&](const QByteArray &certificate) {
+        credentials.requiredCertificate = certificate;
+        return credentials;
+    });
 }
 
 ProbeError describeLastMySqlError(const MySqlSession &session, const ProbeInput &input,

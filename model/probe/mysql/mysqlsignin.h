@@ -19,8 +19,12 @@ struct MySqlHandshake {
 /// reached, is not a MySQL server or refuses the connection.
 ProbeResult<MySqlHandshake> performMySqlHandshake(ProbeRun &run, const DatabaseConnection &mysql);
 
-/// Returns the address, user, password and TLS choice with which to sign in to the plan's server.
-MySqlCredentials mySqlCredentials(const ProbeInput &input, const MySqlHandshake &handshake);
+/// Returns the address, user, password and TLS settings with which to sign in to the plan's server.
+/// If a JDBC URL demands it, first verifies the server's certificate on a separate connection.
+///
+/// Fails if a URL requires TLS and the server does not offer it, or if the verification fails.
+ProbeResult<MySqlCredentials> prepareMySqlSignIn(ProbeRun &run, const ProbeInput &input,
+                                                 const MySqlHandshake &handshake);
 
 /// Returns the user-facing description of the last failure of `session`.
 ProbeError describeLastMySqlError(const MySqlSession &session, const ProbeInput &input,

@@ -1,32 +1,78 @@
 #include "probe/mysql/mysqltls.h"
 
 #include "pack/jars.h"
+#include "probe/databases/databasetls.h"
 #include "validate/ruletools.h"
+
+#include <QUrl>
 
 namespace das {
 
+namespace {
+
+/// Returns the file of trusted certificates that the URL parameters name for Connector/J or for
+/// MariaDB's driver, or an empty string.
+QString mySqlTrustFile(const QString &urlOptions)
+{
+    for (const QString &name :
+         {u"trustCertificateKeyStoreUrl"_s, u"serverSslCert"_s, u"trustStore"_s}) {
+        const QString value = QUrl::fromPercentEncoding(urlOption(urlOptions, name).toUtf8());
+        if (!value.isEmpty())
+            return value.startsWith("file:"_L1) ? QUrl(value).toLocalFile() : value;
+    }
+    return {};
+}
+
+} // namespace
+
 TlsMode mySqlTlsMode(const QString &urlOptions, bool isConnectorJ5)
 {
-    const auto urlParameterEquals = [&urlOptions](const QString &name, const QString &value) {
-        return urlOption(urlOptions, name).compare(value, Qt::CaseInsensitive) == 0;
+    const auto isOn = [&urlOptions](const QString &name) {
+        const QString value = urlOption(urlOptions, name).toLower();
+        return value == "true"_L1 || value == "yes"_L1;
+    };
+    const auto isOff = [&urlOptions](const QString &name) {
+        const QString value = urlOption(urlOptions, name).toLower();
+        return value == "false"_L1 || value == "no"_L1;
     };
     const QString sslMode = urlOption(urlOptions, u"sslMode"_s).toUpper();
     // The sslMode parameter of Connector/J 8 takes precedence over the older TLS parameters.
-    if (!sslMode.isEmpty())
+    if (!sslMode.isEmpty()) {
+        const bool verifies = sslMode.startsWith("VERIFY"_L1);
         return {sslMode == "DISABLED"_L1    ? TlsMode::Policy::NeverEncrypt
                 : sslMode == "PREFERRED"_L1 ? TlsMode::Policy::EncryptIfOffered
                                             : TlsMode::Policy::AlwaysEncrypt,
-                true, sslMode.startsWith("VERIFY"_L1)};
-    const QString useSslValue = urlOption(urlOptions, u"useSSL"_s);
-    if (urlParameterEquals(u"useSSL"_s, u"false"_s))
+                true, verifies, verifies && !sslMode.endsWith("CA"_L1), mySqlTrustFile(urlOptions)};
+    }
+    if (isOff(u"useSSL"_s))
         return {TlsMode::Policy::NeverEncrypt, true, false};
-    const bool isTlsRequired = urlParameterEquals(u"requireSSL"_s, u"true"_s);
-    const bool isCertificateCheckOff = urlParameterEquals(u"verifyServerCertificate"_s, u"false"_s);
-    const bool verifiesCertificate =
-        urlParameterEquals(u"verifyServerCertificate"_s, u"true"_s) ||
-        (isConnectorJ5 && !useSslValue.isEmpty() && !isCertificateCheckOff);
+    const bool isUseSslSet = !urlOption(urlOptions, u"useSSL"_s).isEmpty();
+    const bool isVerificationOn = isOn(u"verifyServerCertificate"_s);
+    const bool isVerificationOff =
+        isOff(u"verifyServerCertificate"_s) || isOn(u"trustServerCertificate"_s);
+    const bool isTlsRequired = isOn(u"requireSSL"_s) || isVerificationOn;
     return {isTlsRequired ? TlsMode::Policy::AlwaysEncrypt : TlsMode::Policy::EncryptIfOffered,
-            !useSslValue.isEmpty() || isTlsRequired, verifiesCertificate};
+            isUseSslSet || isTlsRequired,
+            isVerificationOn || (isConnectorJ5 && isUseSslSet && !isVerificationOff), false,
+            mySqlTrustFile(urlOptions)};
+}
+
+TlsMode mySqlTlsModeOfServer(const ProbeInput &input)
+{
+    const DatabaseConnection &mysql = input.plan.connection();
+    const bool isConnectorJ5 = usesConnectorJ5(mysql);
+    const bool isMariaDbDriver = mysql.driverClass.startsWith("org.mariadb."_L1);
+    return strictestTlsMode(mysql, plannedDatasources(input), [&](const QString &urlOptions) {
+        TlsMode mode = mySqlTlsMode(urlOptions, isConnectorJ5);
+        // For MariaDB's driver, useSSL=true means the same as sslMode=verify-full.
+        if (isMariaDbDriver && mode.checksCertificate &&
+            urlOption(urlOptions, u"sslMode"_s).isEmpty()) {
+            mode.policy = TlsMode::Policy::AlwaysEncrypt;
+            mode.checksHostName =
+                urlOption(urlOptions, u"disableSslHostnameVerification"_s) != "true"_L1;
+        }
+        return mode;
+    });
 }
 
 bool usesConnectorJ5(const DatabaseConnection &mysql)

@@ -11,6 +11,9 @@ namespace das {
 /// Connector/J 5.1.
 TlsMode mySqlTlsMode(const QString &urlOptions, bool isConnectorJ5 = true);
 
+/// Returns the strictest TLS mode of the JDBC URLs that lead to the single server of `input`.
+TlsMode mySqlTlsModeOfServer(const ProbeInput &input);
+
 /// Returns whether the plan uses Connector/J 5.1 or older. The version is inferred from the
 /// driver's jar and class name. A driver of unknown version is assumed to be Connector/J 5.1.
 bool usesConnectorJ5(const DatabaseConnection &mysql);

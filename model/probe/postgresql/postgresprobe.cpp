@@ -1,4 +1,5 @@
 #include "probe/databases/databaseclient.h"
+#include "probe/databases/databasetls.h"
 #include "probe/jdbc/jdbcclient.h"
 #include "probe/postgresql/postgrescreation.h"
 #include "probe/postgresql/postgresreader.h"
@@ -36,7 +37,7 @@ bool checkReachabilityAndTls(ProbeRun &run, const DatabaseConnection &server,
                                  Text::tr("Requires the encryption"));
         return false;
     }
-    const TlsMode tlsMode = postgresTlsMode(server.urlOptions);
+    const TlsMode &tlsMode = handshakeDetails.tlsMode;
     const QJsonObject facts{{u"offered"_s, handshakeDetails.offersTls},
                             {u"used"_s, !handshakeDetails.tlsVersion.isEmpty()},
                             {u"version"_s, handshakeDetails.tlsVersion}};
@@ -47,11 +48,7 @@ bool checkReachabilityAndTls(ProbeRun &run, const DatabaseConnection &server,
         run.report(kTlsCheckId, ProbeStatus::Passed, Text::tr("The connection is not encrypted"),
                    {}, facts);
     else
-        reportEncryptedConnection(
-            run, tlsMode, handshakeDetails.tlsVersion,
-            Text::tr(
-                "Add sslrootcert with the CA certificate to the JDBC URL, or set sslmode=require"),
-            facts);
+        reportEncryptedConnection(run, tlsMode, handshakeDetails.tlsVersion, facts);
     return true;
 }
 
@@ -178,6 +175,13 @@ CheckResult testJdbcDriver(ProbeRun &run, const ProbeInput &input,
             findRefusedStartupParameter(run, input, handshake))
         result = combineIssues({*refusal}, {}, {}, result.facts);
     if (result.status == ProbeStatus::Failed)
+        return result;
+    // The driver verifies the certificate itself. On this computer it would reject a correct one if
+    // it lacks the file that DAS Setup has used, or if it gets an IP address for the host name.
+    const TlsMode &tlsMode = handshake.tlsMode;
+    if (tlsMode.checksCertificate &&
+        (tlsMode.trustFile.isEmpty() || trustFileOnThisComputer(tlsMode) != tlsMode.trustFile ||
+         run.task().hosts.contains(input.plan.connection().host)))
         return result;
     // On an unencrypted connection, a malicious server could obtain the password by requesting a
     // weaker authentication method. The JDBC driver therefore connects through a local proxy (the

@@ -35,13 +35,12 @@ QByteArray postgresMessage(char type, const QByteArray &body)
 }
 
 /// Sends an error to the client and disconnects it, after the pending data has been written.
-void refuseClient(QTcpSocket *client)
+void refuseClient(QTcpSocket *client, const char *reason)
 {
-    QTimer::singleShot(0, client, [client] {
+    QTimer::singleShot(0, client, [client, reason] {
         if (client->state() != QAbstractSocket::ConnectedState)
             return;
-        client->write(
-            postgresMessage('E', "SFATAL\0C28000\0M"_ba + kAuthDowngradeMessage + "\0\0"_ba));
+        client->write(postgresMessage('E', "SFATAL\0C28000\0M"_ba + reason + "\0\0"_ba));
         client->disconnectFromHost();
     });
 }
@@ -68,7 +67,7 @@ public:
             connect(&m_serverSocket, &QSslSocket::readyRead, this,
                     &PostgresRelayConnection::startTls, Qt::SingleShotConnection);
             connect(&m_serverSocket, &QSslSocket::encrypted, this,
-                    &PostgresRelayConnection::waitForStartupPacket);
+                    &PostgresRelayConnection::checkCertificate);
         }
         m_serverSocket.connectToHost(m_handshake.address, quint16(port));
     }
@@ -81,7 +80,17 @@ private:
         else
             // The server offered TLS earlier but refuses it now. The client is disconnected, so
             // that the password is not sent unencrypted.
-            refuseClient(m_clientSocket);
+            refuseClient(m_clientSocket, kAuthDowngradeMessage);
+    }
+
+    /// Continues only if the server presents the certificate that the handshake has verified.
+    void checkCertificate()
+    {
+        if (!m_handshake.tlsMode.checksCertificate ||
+            m_serverSocket.peerCertificate().toDer() == m_handshake.verifiedCertificate)
+            waitForStartupPacket();
+        else
+            refuseClient(m_clientSocket, kChangedCertificateMessage);
     }
 
     void waitForStartupPacket()
@@ -115,7 +124,7 @@ private:
                 const QByteArray &bytes) {
                 const QByteArray bytesToForward = guard->filter(bytes);
                 if (guard->hasBlockedDowngrade())
-                    refuseClient(m_clientSocket);
+                    refuseClient(m_clientSocket, kAuthDowngradeMessage);
                 return bytesToForward;
             });
     }

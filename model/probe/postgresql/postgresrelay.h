@@ -34,7 +34,8 @@ private:
 
 /// Starts a relay (a local TCP proxy) to a PostgreSQL server. The relay blocks authentication
 /// downgrades. Clients connect to the relay without TLS. The relay connects to the server with TLS
-/// if `handshake.tlsVersion` is set.
+/// if `handshake.tlsVersion` is set, and then accepts only a certificate that the handshake has
+/// verified, if there is one.
 std::unique_ptr<Relay> startPostgresRelay(const PostgresHandshake &handshake, int port);
 
 } // namespace das

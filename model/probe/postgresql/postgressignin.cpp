@@ -1,8 +1,12 @@
 #include "probe/postgresql/postgressignin.h"
 
+#include "probe/databases/databasetls.h"
 #include "support/text.h"
 #include "validate/ruletools.h"
 
+#include <QDir>
+#include <QFileInfo>
+#include <QUrl>
 #include <QtEndian>
 
 #include <algorithm>
@@ -61,6 +65,12 @@ const QList<KnownDatabaseError<QLatin1StringView>> &knownPostgresErrors()
              "das", "%2 now requests the password of %1 with a weaker method. It was not sent"),
          QT_TRANSLATE_NOOP("das", "Make sure that this is your server. Use one method for all "
                                   "databases in pg_hba.conf")},
+        {{QLatin1StringView(kChangedCertificateMessage)},
+         QT_TRANSLATE_NOOP("das", "%2 now presents another certificate than the verified one. The "
+                                  "password of %1 was not sent"),
+         QT_TRANSLATE_NOOP(
+             "das",
+             "Make sure that this is your server, and that its address leads to only one server")},
         {{"not permitted to log in"_L1},
          QT_TRANSLATE_NOOP("das", "The role %1 cannot sign in"),
          QT_TRANSLATE_NOOP("das", "Ask an administrator to run ALTER ROLE ... LOGIN for it")},
@@ -135,7 +145,7 @@ tl::expected<void, PostgresHandshakeError> negotiateTls(ProbeSocket &socket,
                                                         const DatabaseConnection &server,
                                                         const ProbeRun &run)
 {
-    if (postgresTlsMode(server.urlOptions).policy == TlsMode::Policy::NeverEncrypt)
+    if (handshake.tlsMode.policy == TlsMode::Policy::NeverEncrypt)
         return {};
     const QByteArray response = socket.write(postgresTlsRequest()) ? socket.read(1) : QByteArray();
     if (socket.failure() != SocketFailure::None)
@@ -143,28 +153,30 @@ tl::expected<void, PostgresHandshakeError> negotiateTls(ProbeSocket &socket,
     if (response != "S" && response != "N")
         return notPostgresError(socket, server, response, run);
     handshake.offersTls = response == "S";
-    if (!handshake.offersTls &&
-        postgresTlsMode(server.urlOptions).policy == TlsMode::Policy::AlwaysEncrypt)
+    if (!handshake.offersTls && handshake.tlsMode.policy == TlsMode::Policy::AlwaysEncrypt)
         return handshakeFailure(
             kTlsCheckId,
             {Text::tr("The URL parameters require encryption, which the server does not support"),
              Text::tr("Turn on ssl on the server, or set sslmode=prefer in the JDBC URL")});
-    if (handshake.offersTls && !socket.startTls())
-        return handshakeFailure(
-            kTlsCheckId, {Text::tr("Cannot establish an encrypted connection to %1: %2")
-                              .arg(databaseHostAndPort(server),
-                                   run.redacted(socket.fault(server.type->title).summary)),
-                          Text::tr("Check the server's certificate and ssl_min_protocol_version")});
+    if (!handshake.offersTls)
+        return {};
+    const ProbeResult<QByteArray> certificate =
+        startDatabaseTls(run, socket, server, handshake.tlsMode);
+    if (!certificate)
+        return handshakeFailure(kTlsCheckId, certificate.error());
+    handshake.verifiedCertificate = *certificate;
     handshake.tlsVersion = socket.tlsVersion();
     return {};
 }
 
 PostgresHandshakeResult performHandshakeForDatabase(ProbeRun &run, const DatabaseConnection &server,
-                                                    const QString &user, const QString &database,
+                                                    const TlsMode &tlsMode, const QString &user,
+                                                    const QString &database,
                                                     const QStringList &parameters = {})
 {
     PostgresHandshake handshake;
     handshake.database = database;
+    handshake.tlsMode = tlsMode;
     ProbeSocket socket(run, server.host.trimmed(), server.port, true);
     if (!socket.connectToHost())
         return handshakeFailure(kServerCheckId, socket.fault(server.type->title));
@@ -233,18 +245,24 @@ Result<PostgresGreeting> parsePostgresGreeting(const QByteArray &response)
 TlsMode postgresTlsMode(const QString &urlOptions)
 {
     const QString sslMode = urlOption(urlOptions, u"sslmode"_s).toLower();
-    const bool isSslParameterTrue = urlOption(urlOptions, u"ssl"_s).toLower() == "true"_L1;
-    if (sslMode.isEmpty())
-        return {isSslParameterTrue ? TlsMode::Policy::AlwaysEncrypt
-                                   : TlsMode::Policy::EncryptIfOffered,
-                isSslParameterTrue,
-                isSslParameterTrue &&
-                    !urlOption(urlOptions, u"sslfactory"_s).contains("NonValidating"_L1)};
+    QString trustFile = QUrl::fromPercentEncoding(urlOption(urlOptions, u"sslrootcert"_s).toUtf8());
+    if (const QString defaultFile = QDir::homePath() + u"/.postgresql/root.crt"_s;
+        trustFile.isEmpty() && QFileInfo::exists(defaultFile))
+        trustFile = defaultFile;
+    if (sslMode.isEmpty()) {
+        const QStringList parameters = urlOptions.toLower().split(u'&');
+        const bool isSslOn = urlOption(urlOptions, u"ssl"_s).toLower() == "true"_L1 ||
+                             parameters.contains("ssl"_L1) || parameters.contains("ssl="_L1);
+        const bool verifies =
+            isSslOn && !urlOption(urlOptions, u"sslfactory"_s).contains("NonValidating"_L1);
+        return {isSslOn ? TlsMode::Policy::AlwaysEncrypt : TlsMode::Policy::EncryptIfOffered,
+                isSslOn, verifies, verifies, trustFile};
+    }
     const bool isTlsOptional = sslMode == "allow"_L1 || sslMode == "prefer"_L1;
     return {sslMode == "disable"_L1 ? TlsMode::Policy::NeverEncrypt
             : isTlsOptional         ? TlsMode::Policy::EncryptIfOffered
                                     : TlsMode::Policy::AlwaysEncrypt,
-            true, sslMode.startsWith("verify"_L1)};
+            true, sslMode.startsWith("verify"_L1), sslMode == "verify-full"_L1, trustFile};
 }
 
 PostgresHandshakeResult performPostgresHandshake(ProbeRun &run, const DatabaseConnection &server,
@@ -252,8 +270,9 @@ PostgresHandshakeResult performPostgresHandshake(ProbeRun &run, const DatabaseCo
                                                  const QString &user)
 {
     const SignInContext signInContext{user, databaseHostAndPort(server)};
+    const TlsMode tlsMode = strictestTlsMode(server, datasources, postgresTlsMode);
     PostgresHandshakeResult handshake =
-        performHandshakeForDatabase(run, server, user, u"postgres"_s);
+        performHandshakeForDatabase(run, server, tlsMode, user, u"postgres"_s);
     const auto firstDatasourceOfUser =
         std::ranges::find(datasources, user, &PlannedDatasource::user);
     const QString plannedDatabaseOfUser =
@@ -261,7 +280,7 @@ PostgresHandshakeResult performPostgresHandshake(ProbeRun &run, const DatabaseCo
     if (handshake && !plannedDatabaseOfUser.isEmpty() &&
         (handshake->greeting.sqlState == kNoHbaEntrySqlState ||
          handshake->greeting.refusalReason.startsWith("no such database"_L1)))
-        handshake = performHandshakeForDatabase(run, server, user, plannedDatabaseOfUser);
+        handshake = performHandshakeForDatabase(run, server, tlsMode, user, plannedDatabaseOfUser);
     if (!handshake)
         return handshake;
     handshake->fallbackDatabase = plannedDatabaseOfUser;
@@ -287,8 +306,8 @@ PostgresHandshakeResult performPostgresHandshake(ProbeRun &run, const DatabaseCo
 bool refusesStartupParameter(ProbeRun &run, const DatabaseConnection &server,
                              const QString &database, const QString &name, const QString &value)
 {
-    const PostgresHandshakeResult handshake =
-        performHandshakeForDatabase(run, server, server.user, database, {name, value});
+    const PostgresHandshakeResult handshake = performHandshakeForDatabase(
+        run, server, postgresTlsMode(server.urlOptions), server.user, database, {name, value});
     return handshake && handshake->greeting.refusalReason.contains(name);
 }
 

@@ -59,6 +59,10 @@ struct PostgresHandshake {
     bool offersTls = false;
     /// The TLS version, such as "TLSv1.3". Empty if the connection is not encrypted.
     QString tlsVersion;
+    /// The strictest TLS mode of the JDBC URLs that lead to the server.
+    TlsMode tlsMode;
+    /// The server's certificate in DER encoding if it was verified, otherwise empty.
+    QByteArray verifiedCertificate;
     /// The authentication method that the server requested, keyed by user name.
     QMap<QString, PostgresAuthMethod> authMethodByUser;
 };
@@ -66,6 +70,10 @@ struct PostgresHandshake {
 /// The error text that the local proxy (see startPostgresRelay()) sends to its client when the
 /// server has requested a weaker authentication method than before.
 inline constexpr const char *kAuthDowngradeMessage = "weaker sign-in than at first";
+
+/// The error text that the local proxy sends to its client when the server presents another
+/// certificate than the verified one.
+inline constexpr const char *kChangedCertificateMessage = "another certificate than at first";
 
 /// A failed PostgreSQL handshake, with the information that was collected before the failure.
 struct PostgresHandshakeError {
@@ -84,7 +92,8 @@ TlsMode postgresTlsMode(const QString &urlOptions);
 ///
 /// Tries the database "postgres" first. If the server refuses that database, tries the first
 /// database that the plan assigns to `user`. Fails if the server is unreachable, refuses the user,
-/// lacks required TLS, or requests a clear-text password without TLS.
+/// lacks required TLS, fails a demanded verification of its certificate, or requests a clear-text
+/// password without TLS.
 PostgresHandshakeResult performPostgresHandshake(ProbeRun &run, const DatabaseConnection &server,
                                                  const QList<PlannedDatasource> &datasources,
                                                  const QString &user);

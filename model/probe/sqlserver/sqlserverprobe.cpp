@@ -4,7 +4,10 @@
 #include "probe/sql/sqlclient.h"
 #include "support/text.h"
 
+#include <QRegularExpression>
 #include <QSettings>
+
+#include <algorithm>
 
 // This connection test follows the SQL Server manuals. It was only tested against servers that
 // simulate failures, not against a real SQL Server.
@@ -26,7 +29,23 @@ QString findOdbcDriverName()
     return {};
 }
 
-/// Returns an ODBC connection string. It always requires TLS, which protects the password.
+/// Returns whether a driver may verify the server's certificate for this JDBC URL. Microsoft's
+/// driver does so by default from version 10.2 on (facts: databases, server certificate).
+bool sqlServerUrlDemandsVerification(const QString &url)
+{
+    const auto parameter = [&url](const QString &name) {
+        const QRegularExpression pattern(uR"((?i).*;\s*%1\s*=([^;]*))"_s.arg(name));
+        return pattern.match(url).captured(1).trimmed().toLower();
+    };
+    if (url.startsWith("jdbc:jtds:"_L1))
+        return parameter(u"ssl"_s) == "authenticate"_L1;
+    const QString encrypt = parameter(u"encrypt"_s);
+    if (encrypt == "false"_L1 || encrypt == "no"_L1 || encrypt == "optional"_L1)
+        return false;
+    return encrypt == "strict"_L1 || parameter(u"trustServerCertificate"_s) != "true"_L1;
+}
+
+/// Returns an ODBC connection string. It always requires TLS, but accepts any certificate.
 QString odbcConnectionString(const QString &driver, const QString &address, int port,
                              const PlannedDatasource &datasource)
 {
@@ -130,12 +149,22 @@ QStringList reportDatabasesAndPrivileges(ProbeRun &run, const ProbeInput &input,
 }
 
 /// Signs in through ODBC and returns the names of the planned databases that do not exist. Returns
-/// std::nullopt if the sign-in fails. If no ODBC driver is available, reports a warning and returns
-/// an empty list.
+/// std::nullopt if the sign-in fails. If no ODBC driver is available, or if a JDBC URL demands a
+/// verified certificate, reports a warning and returns an empty list.
 std::optional<QStringList> testWithOdbc(ProbeRun &run, const ProbeInput &input,
                                         const QString &address)
 {
     const DatabaseConnection &server = input.plan.connection();
+    if (sqlServerUrlDemandsVerification(jdbcUrl(server, u"master"_s)) ||
+        std::ranges::any_of(plannedDatasources(input), sqlServerUrlDemandsVerification,
+                            &PlannedDatasource::url)) {
+        run.report(kSignInCheckId, ProbeStatus::Warned,
+                   Text::tr("This check did not send the password, because it cannot verify the "
+                            "server's certificate, and the JDBC URL does not turn that off"),
+                   Text::tr("The check Driver verifies the certificate and signs in. It requires "
+                            "Java on this computer, and the JDBC driver in the plan"));
+        return QStringList();
+    }
     const auto reply =
         queryDatasources(run, address, server.port,
                          {{{}, u"master"_s, {}, {}, server.user, mainDatabasePassword(input)}},
