@@ -311,8 +311,14 @@ Result<NodeChanges> changesFromTemplateNode(const ProductProfile &profile, const
     replaceTemplateNodeAddresses(*files, plan, *templateNode, node);
     NodePlan nodeWithoutTemplateId = node;
     nodeWithoutTemplateId.templateNodeId.clear();
-    Result<NodeChanges> changes = computeChanges(profile, plan, nodeWithoutTemplateId, secrets,
-                                                 TemplateNodeOverlay(*files, originalPack));
+    // The mounts of the template node may be of the kind that deletes a local registry. They must
+    // not be copied as they are, because the new node's server may have run before.
+    ClusterPlan planForCopy = plan;
+    if (templateNode != &node && !plan.registry.mount)
+        planForCopy.registry.mount = RegistryMountMode::HideExisting;
+    Result<NodeChanges> changes =
+        computeChanges(profile, planForCopy, nodeWithoutTemplateId, secrets,
+                       TemplateNodeOverlay(*files, originalPack));
     if (!changes)
         return changes;
     for (const auto &[path, bytes] : files->files.asKeyValueRange()) {

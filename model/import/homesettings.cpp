@@ -97,12 +97,6 @@ void inferImplicitPlanSettings(ImportState &state)
     if (configMountTarget != kConfigMountPath ||
         !defaultConfigRegistryPath(state.plan.product).isEmpty())
         state.plan.registry.configPath = configMountTarget;
-    const NodeValues registryMountKinds =
-        state.collectNodeValues(u"registry.mount.governance.kind"_s) +
-        state.collectNodeValues(u"registry.mount.config.kind"_s);
-    if (haveAllNodesSameValue(registryMountKinds) &&
-        registryMountKinds.first().value.text == "virtual"_L1)
-        state.plan.registry.mount = RegistryMountMode::HideExisting;
     NodeValues sparkMasterValues = state.collectNodeValues(u"spark.master"_s);
     for (NodeValue &nodeValue : sparkMasterValues)
         nodeValue.value.text =

@@ -225,8 +225,10 @@ void addDatabaseVariables(TemplateVariables &variables, const ClusterPlan &plan,
                                                      ? installedSettings.configRegistry.id
                                                      : installedSettings.configMountInstanceId;
     variables.texts[u"configMount.target"_s] = path.isEmpty() ? kConfigMountPath : path;
+    // A new mount only hides the node's own content, unless the plan demands its deletion
+    // (facts: registry, shared registry).
     variables.texts[u"mount.overwrite"_s] =
-        plan.registry.mount == RegistryMountMode::HideExisting ? u"virtual"_s : u"true"_s;
+        plan.registry.mount == RegistryMountMode::DiscardExisting ? u"true"_s : u"virtual"_s;
     variables.flags[u"registry.hasConfigPath"_s] = !path.isEmpty();
     variables.flags[u"registry.hasMountKind"_s] = plan.registry.mount.has_value();
 }

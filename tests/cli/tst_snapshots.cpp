@@ -165,6 +165,10 @@ class TestSnapshots : public QObject {
         createFile(home(templateNodeId) + u"/repository/components/patches/patch0042/a.jar"_s,
                    "patched");
         createFile(home(templateNodeId) + kUserStoreXml, "<UserStoreManager/>");
+        const QString registryXml = home(templateNodeId) + kConfFolder + u"registry.xml"_s;
+        createFile(
+            registryXml,
+            readFile(registryXml).value().replace("overwrite=\"virtual\"", "overwrite=\"true\""));
         createFile(home(templateNodeId) + kConfFolder + u"hazelcast.properties"_s,
                    "a=" + m_plan.node(templateNodeId)->ip.toUtf8());
         createFile(home(templateNodeId) + kConfFolder + u"etc/jmx.xml"_s,
@@ -181,6 +185,11 @@ class TestSnapshots : public QObject {
                  "<HostName>192.0.2.99</HostName>");
         QCOMPARE(readFile(newNodeHome + kConfFolder + u"hazelcast.properties"_s).value(),
                  "a=192.0.2.99\nhazelcast.max.no.heartbeat.seconds=30\n");
+        // The mounts of the template node would delete the local registry of the new node.
+        QCOMPARE(readFile(newNodeHome + kConfFolder + u"registry.xml"_s)
+                     .value()
+                     .count("overwrite=\"virtual\""),
+                 2);
         QVERIFY(!QFile::permissions(newNodeHome + kKeystore).testFlag(QFile::ReadOther));
         const QByteArray axis2Content =
             readFile(newNodeHome + kConfFolder + u"axis2/axis2.xml"_s).value();

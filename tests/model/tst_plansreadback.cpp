@@ -150,11 +150,8 @@ const QList<PlanVariant> &planVariants()
          }},
         {"a configuration registry of its own",
          [](ClusterPlan &plan) { plan.databases.configRegistry.name = u"configdb"_s; }},
-        {"virtual mounts at a path of their own",
-         [](ClusterPlan &plan) {
-             plan.registry.mount = RegistryMountMode::HideExisting;
-             plan.registry.configPath = u"/_system/das"_s;
-         }},
+        {"a configuration registry at a path of its own",
+         [](ClusterPlan &plan) { plan.registry.configPath = u"/_system/das"_s; }},
         {"the heap size of one node", [](ClusterPlan &plan) { plan.nodes[1].heapSize = u"6g"_s; }},
         {"purging", [](ClusterPlan &plan) { plan.eventStore.eventRetentionDays = 30; }},
         {"a public name",

@@ -94,10 +94,10 @@ const QList<HandEditedConfiguration> &handEditedConfigurations()
                                      u"<targetPath>/_system/\\w*config<"_s,
                                      u"<targetPath>/_system/config/das<"_s);
          }},
-        {"virtual mounts",
+        {"mounts that replace the local content",
          [](InMemoryHomes &homes, const QString &conf) {
-             homes.replaceOnAllNodes(conf + u"registry.xml"_s, u"overwrite=\"true\""_s,
-                                     u"overwrite=\"virtual\""_s);
+             homes.replaceOnAllNodes(conf + u"registry.xml"_s, u"overwrite=\"virtual\""_s,
+                                     u"overwrite=\"true\""_s);
          }},
         {"accounts of their own",
          [](InMemoryHomes &homes, const QString &conf) {
@@ -510,8 +510,8 @@ private slots:
     {
         ClusterPlan plan =
             test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
-        plan.registry = {u"/_system/nodes"_s, RegistryMountMode::HideExisting, {}};
-        InMemoryHomes homes(plan, u"virtual"_s);
+        plan.registry.configPath = u"/_system/nodes"_s;
+        InMemoryHomes homes(plan, u"own config path"_s);
         homes.edit(
             0, u"repository/conf/registry.xml"_s,
             u"(?s)<mount path=\"/_system/config\" overwrite=\"virtual\">\\s*<instanceId>gov.*?</mount>"_s,

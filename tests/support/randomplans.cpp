@@ -249,8 +249,6 @@ void randomizeClusterSettings(ClusterPlan &plan, const ProductProfile &profile,
             plan.nodes[chooser.randomIndex(plan.nodes.size())].id;
     if (chooser.isTrueOneTimeIn(3))
         plan.registry.configPath = u"/_system/das"_s;
-    if (chooser.isTrueOneTimeIn(4))
-        plan.registry.mount = RegistryMountMode::HideExisting;
     const auto analyzerCount = plan.nodesWith(Role::Analyzer).size();
     plan.spark = SparkPlan();
     if (analyzerCount > 0) {

@@ -202,7 +202,7 @@
         </ensure>
         <set id="registry.mount.governance.kind" at="/wso2registry/mount[@path='/_system/governance']/@overwrite"
              value="${mount.overwrite}" when="registry.isPlanned registry.hasMountKind" why="How the local governance registry is replaced"
-             stock=""/>
+             stock="" effect="next-start"/>
         <ensure id="registry.mount.config" at="/wso2registry/mount[@path='/_system/config']"
                 after="/wso2registry/mount[@path='/_system/governance']" once="true" when="registry.isPlanned"
                 why="All nodes share one config registry">
@@ -220,7 +220,7 @@
              issue="import.mount.target" what="the target of the mount"/>
         <set id="registry.mount.config.kind" at="/wso2registry/mount[@path='/_system/config']/@overwrite"
              value="${mount.overwrite}" when="registry.isPlanned registry.hasMountKind" why="How the local config registry is replaced"
-             stock=""/>
+             stock="" effect="next-start"/>
     </file>
     <file path="${product.configuration}/user-mgt.xml" kind="xml">
         <set id="users.dataSource" at="/UserManager/Realm/Configuration/Property[@name='dataSource']"
