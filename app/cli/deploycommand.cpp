@@ -52,12 +52,20 @@ QString formatProgressLine(const NodeProgress &node)
     return node.remedy.isEmpty() ? line : line + u". "_s + node.remedy;
 }
 
-/// Returns a callback that prints a line for a node whenever the node's progress changes.
+/// Returns a callback that prints a line for a node whenever the node's progress changes. It also
+/// prints the warnings of the host check, unless they are part of the result, as with --check.
 std::function<void(const QList<NodeProgress> &)> progressPrinter(const CommandContext &context)
 {
-    return [&context,
-            lastLineByNode = QHash<QString, QString>()](const QList<NodeProgress> &nodes) mutable {
+    return [&context, lastLineByNode = QHash<QString, QString>(),
+            warnedNodes = QSet<QString>()](const QList<NodeProgress> &nodes) mutable {
         for (const NodeProgress &node : nodes) {
+            if (!context.hasFlag(u"--check"_s) && !warnedNodes.contains(node.node)) {
+                for (const QString &warning : node.warnings) {
+                    context.printMessage(u"warning"_s.leftJustified(kStateColumnWidth) + node.node +
+                                         u"  "_s + warning);
+                    warnedNodes.insert(node.node);
+                }
+            }
             const QString line = formatProgressLine(node);
             const bool shouldPrintProgress =
                 node.step != DeploymentStep::Waiting && !node.hasFailed;
@@ -171,8 +179,13 @@ void printResult(const DeploymentResult &result, const DeploymentInput &work,
         context.printMessage(result.warning);
     for (const NodeProgress &node : result.nodes) {
         context.print(formatProgressLine(node));
-        for (const QString &line : context.hasFlag(u"--check"_s) ? node.details : QStringList())
-            context.print(QString(kStateColumnWidth, u' ') + line);
+        if (!context.hasFlag(u"--check"_s))
+            continue;
+        const QString indent(kStateColumnWidth, u' ');
+        for (const QString &line : node.details)
+            context.print(indent + line);
+        for (const QString &warning : node.warnings)
+            context.print(indent + u"warning  "_s + warning);
     }
     if (result.outcome != DeploymentResult::Outcome::Done)
         context.exitCode = ExitIssuesFound;

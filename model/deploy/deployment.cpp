@@ -221,11 +221,11 @@ QList<NodeCommandLine> hostCheckCommands(const DeploymentRun &run)
     return checks;
 }
 
-void showCheckResults(NodeProgress &progress, const QByteArray &output)
+void showCheckResults(NodeProgress &progress, const QList<KeyValueLine> &lines)
 {
     QStringList facts;
-    for (const auto &[key, value] : parseKeyValueOutput(output)) {
-        if (key == "warning"_L1 || key == "failed"_L1)
+    for (const auto &[key, value] : lines) {
+        if (key == "failed"_L1)
             progress.details.append(key.leftJustified(9) + value);
         else if (key == "system"_L1)
             facts.append(value);
@@ -266,8 +266,10 @@ Result<> checkHosts(DeploymentRun &run)
         const QString &node = checks[i].node;
         const bool isUndoCheck = checks[i].arguments.first() == "undo"_L1;
         const std::optional<NodeFailure> &failure = outputs[i].failure;
+        const QList<KeyValueLine> lines = parseKeyValueOutput(outputs[i].output);
+        run.progressForNode(node).warnings = valuesForKey(lines, "warning"_L1);
         if (!isUndoCheck && (failure || run.isCheckOnly()))
-            showCheckResults(run.progressForNode(node), outputs[i].output);
+            showCheckResults(run.progressForNode(node), lines);
         if (failure && (!isUndoCheck || outputs[i].exitCode != kExitCodeHasChanges))
             run.fail(node, *failure);
         else if (!isUndoCheck)

@@ -35,6 +35,7 @@ struct NodeProgress {
     QString message = {};       ///< The latest result, or the cause of the failure.
     QString remedy = {};        ///< The advice for correcting the failure. It may be empty.
     QStringList details = {};   ///< The end of the server's log, or the results of the host check.
+    QStringList warnings = {};  ///< The warnings of the host check. They are not translated.
     QString newHostKey = {};    ///< The fingerprint of a host key that the user has not trusted.
 
     bool isBusy() const { return !activity.isEmpty(); }

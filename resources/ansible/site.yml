@@ -22,6 +22,14 @@
           {{ ['check', '--free-megabytes', das_free_megabytes, '--time', now().timestamp() | int] + das_options
              + ([] if das_check_hosts | default(true) | bool else ['--no-host-check']) }}
       check_mode: false
+      register: das_host_check
+
+    - name: Show the warnings of the host check
+      ansible.builtin.debug:
+        msg: "{{ das_host_warnings }}"
+      vars:
+        das_host_warnings: "{{ das_host_check.output | regex_findall('^warning=(.*)', multiline=true) }}"
+      when: das_host_warnings | length > 0
 
     - name: Compare the files with the bundle
       das_node:

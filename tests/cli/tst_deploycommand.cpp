@@ -12,6 +12,7 @@
 #include "support/standinjava.h"
 
 #include <QDir>
+#include <QScopeGuard>
 #include <QTest>
 
 #include <sys/stat.h>
@@ -71,6 +72,23 @@ class TestDeployCommand : public QObject {
         return test::runCliCommand(QStringList{command, m_folder.filePath(u"cluster.dasplan"_s),
                                                u"--no-databases"_s, u"--yes"_s, u"--settings"_s,
                                                m_folder.filePath(u"settings.yml"_s)} +
+                                   options);
+    }
+
+    /// Runs `command` on the simulated `nodes` instead of the installation folders, with the host
+    /// checks turned on.
+    test::CliRun runOnFakeNodes(const test::FakeNodes &nodes, const QString &command,
+                                const QStringList &options = {}) const
+    {
+        const QString planFile = m_folder.filePath(u"cluster.dasplan"_s);
+        createFile(u"cluster.dasplan"_s, planToJson(m_plan));
+        nodes.prepareForDeployment({m_plan, secretsFromEnvironment(),
+                                    m_folder.filePath(m_plan.source), profileById(m_plan.product)});
+        const QTemporaryDir records;
+        const auto restoreRecords =
+            qScopeGuard([folder = qgetenv("XDG_DATA_HOME")] { qputenv("XDG_DATA_HOME", folder); });
+        qputenv("XDG_DATA_HOME", records.path().toUtf8());
+        return test::runCliCommand(QStringList{command, planFile, u"--no-databases"_s, u"--yes"_s} +
                                    options);
     }
 
@@ -200,6 +218,15 @@ private slots:
         QVERIFY(timeArgumentSentToNode(deploymentInput.plan.nodes.first()) > 0);
         QVERIFY(timeArgumentSentToNode(deploymentInput.plan.nodes.last()) >
                 timeArgumentSentToNode(deploymentInput.plan.nodes.first()));
+    }
+
+    void deployment_prints_the_warnings_of_the_host_check()
+    {
+        const test::FakeNodes nodes;
+        nodes.setCheckOutput(m_plan.nodes[1].ip, "warning=ps is missing\n");
+        const test::CliRun result = runOnFakeNodes(nodes, u"deploy"_s);
+        QVERIFY2(result.err.count("warning     receiver2  ps is missing\n") == 1,
+                 (result.out + result.err).constData());
     }
 
     void host_lost_before_installation_leaves_both_nodes_unchanged_data()

@@ -32,7 +32,10 @@ status)
     cat "$state.status" "$state.server" "$here"/*.member 2>/dev/null
     printf 'jar=mysql-connector-java-5.1.49.jar\nprepared=yes\ninstalled=yes\n'
     ;;
-check) printf 'system=Debian 12\njava=8\nfree_megabytes=42000\n' ;;
+check)
+    cat "$state.check" 2>/dev/null
+    printf 'system=Debian 12\njava=8\nfree_megabytes=42000\n'
+    ;;
 install) touch "$state.installed" && echo changed=carbon.xml ;;
 start | restart)
     echo "server=$$" >"$state.server"
@@ -158,6 +161,11 @@ void FakeNodes::appendStatusOutput(const QString &address, const QByteArray &lin
     const Result<QByteArray> existingStatusOutput =
         readFile(m_folder.filePath(address + u".status"_s));
     writeStateFile(address, u"status"_s, existingStatusOutput.value_or(QByteArray()) + lines);
+}
+
+void FakeNodes::setCheckOutput(const QString &address, const QByteArray &lines) const
+{
+    writeStateFile(address, u"check"_s, lines);
 }
 
 void FakeNodes::setCommandFailure(const QString &address, const QString &command,

@@ -27,6 +27,8 @@ public:
     void addFormerNode(const ClusterPlan &plan, const KnownNode &node) const;
     /// Adds `lines` to the output of `node.sh status`.
     void appendStatusOutput(const QString &address, const QByteArray &lines) const;
+    /// Makes `node.sh check` print `lines`, such as warnings, before its usual output.
+    void setCheckOutput(const QString &address, const QByteArray &lines) const;
 
     /// Makes a command of node.sh print `output` and fail. Pass an empty `output` to let the
     /// command succeed again.

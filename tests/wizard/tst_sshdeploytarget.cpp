@@ -181,6 +181,18 @@ private slots:
                                  test::kBackgroundWorkTimeoutMs);
     }
 
+    void warnings_of_the_host_check_are_shown()
+    {
+        WizardWithFakeNodes fixture(false);
+        fixture.nodes.setCheckOutput(fixture.nodeAddress(u"receiver1"_s),
+                                     "warning=ps is missing\n");
+        fixture.driver.click(u"writeRemedyButton"_s);
+        fixture.waitUntilNodesAreReady();
+        QVERIFY2(fixture.detail().contains(u"warnings"_s), qPrintable(fixture.detail()));
+        QCOMPARE(fixture.cell(0, NodeProgressModel::TextColumn).data().toString(),
+                 u"ps is missing"_s);
+    }
+
     void unknown_ssh_host_keys_are_trusted_in_one_step()
     {
         WizardWithFakeNodes fixture;

@@ -140,6 +140,12 @@ DeployMessage NodeCheckRun::message() const
     if (const int count = countNodesNotReady(); count > 0)
         return {u"warning"_s, tr("%n nodes have issues", nullptr, count),
                 tr("Select a node and press Enter for details."), tr("Chec&k again")};
+    const auto hasWarnings = [](const NodeProgress &node) { return !node.warnings.isEmpty(); };
+    if (const auto count = int(std::ranges::count_if(m_nodes, hasWarnings)); count > 0)
+        return {u"warning"_s, allNodesReadyMessage().headline,
+                tr("%n nodes have warnings.", nullptr, count) + u' ' +
+                    tr("Select a node and press Enter for details."),
+                tr("Chec&k again")};
     return allNodesReadyMessage();
 }
 

@@ -41,12 +41,21 @@ QString accessibleStepText(const QString &icon)
                                 : NodeProgressModel::tr("no");
 }
 
+/// Returns true if the warnings of the host check are the most important news about `node`.
+bool showsWarning(const NodeProgress &node)
+{
+    return !node.warnings.isEmpty() && !node.hasFailed && node.plannedAction.isEmpty() &&
+           node.step == DeploymentStep::Reached;
+}
+
 QString latestNodeMessage(const NodeProgress &node)
 {
     if (node.hasNewHostKey())
         return NodeProgressModel::tr("new key: %1").arg(node.newHostKey);
     if (node.isBusy())
         return node.activity;
+    if (showsWarning(node))
+        return node.warnings.first();
     if (!node.message.isEmpty())
         return node.message;
     if (node.step == DeploymentStep::Restored)
@@ -77,7 +86,9 @@ NodeProgressModel::NodeProgressModel(QObject *parent)
 QString NodeProgressModel::detailsText(const NodeProgress &node)
 {
     constexpr qsizetype kMaxLogLines = 20;
-    QStringList lines{latestNodeMessage(node), node.remedy};
+    QStringList lines =
+        QStringList{latestNodeMessage(node), node.message, node.remedy} + node.warnings;
+    lines.removeDuplicates();
     lines.removeAll(QString());
     return (lines + node.details.last(qMin(kMaxLogLines, node.details.size()))).join(u'\n');
 }
@@ -92,6 +103,8 @@ QVariant NodeProgressModel::data(const QModelIndex &index, int role) const
     const NodeProgress &node = rows()[index.row()];
     if (role == Qt::BackgroundRole && node.hasFailed && !node.hasNewHostKey())
         return severityBackgroundColour(Severity::Error, QApplication::palette());
+    if (role == Qt::BackgroundRole && showsWarning(node))
+        return severityBackgroundColour(Severity::Warning, QApplication::palette());
     return RowsModel::data(index, role);
 }
 
