@@ -206,6 +206,7 @@ QString clusterShellVariables(const ProductProfile &profile, const ClusterPlan &
            shellAssignment("hosts_lines"_L1, QString::fromUtf8(hostsFileLines(plan)).trimmed()) +
            shellFlagAssignment("synchronizes"_L1,
                                plan.deploymentSync.kind == DeploymentSyncKind::Svn) +
+           shellFlagAssignment("mounts_registry"_L1, plan.databases.registry.isPlanned()) +
            shellAssignment("status_files"_L1, pathsChangedByDeployment(profile, plan).join(u'\n'));
 }
 

@@ -145,6 +145,9 @@ PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfi
     inspection.containsNodeBundle = containsFile(pack, u"das-setup/manifest.json"_s);
     inspection.nodeId = readNodeIdFile(pack, profile);
     inspection.processId = readPidFile(pack, profile);
+    inspection.hasRun =
+        inspection.nodeId || inspection.processId ||
+        containsFile(pack, pathInServerFolder(profile, u"repository/logs/wso2carbon.log"_s));
     inspection.isRunning = serverProcessId(pack, profile) != 0;
     const QString hazelcastConfigPath = profile.configuration + u"/etc/hazelcast.xml"_s;
     if (profile.traits.readsHazelcastXml && containsFile(pack, hazelcastConfigPath))
@@ -155,8 +158,9 @@ PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfi
     inspection.isQuorumEnabled = files.value(u"quorum.enabled"_s).text == "true"_L1;
     inspection.isPurgingOff = files.value(u"purging.enabled"_s).text != "true"_L1;
     const QString configRegistryInstanceId = files.value(u"registry.config.instance"_s).text;
+    inspection.mountsConfigRegistry = !configRegistryInstanceId.isEmpty();
     inspection.usesOneRemoteInstanceForBothRegistries =
-        !configRegistryInstanceId.isEmpty() &&
+        inspection.mountsConfigRegistry &&
         configRegistryInstanceId == files.value(u"registry.governance.instance"_s).text;
     inspectCredentials(pack, profile, files, inspection);
     for (const QString &name : pack.fileNames(profile.driverFolder)) {

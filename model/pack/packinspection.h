@@ -56,6 +56,8 @@ struct PackInspectionResult {
     std::optional<NodeIdFile> nodeId;
     /// The process ID in wso2carbon.pid, if the file exists. It is 0 if the content is invalid.
     std::optional<qint64> processId;
+    /// True if a server has run in this folder, and has left its log, process ID or node ID.
+    bool hasRun = false;
     /// True if the server of this installation folder is running on this computer.
     bool isRunning = false;
     /// The path of hazelcast.xml, the optional configuration file of the clustering library
@@ -75,6 +77,8 @@ struct PackInspectionResult {
     /// True if analytics-config.xml does not enable purging, the scheduled deletion of old events
     /// (facts: event store, purging).
     bool isPurgingOff = false;
+    /// True if registry.xml mounts /_system/config from a shared registry.
+    bool mountsConfigRegistry = false;
     /// True if registry.xml uses a single <remoteInstance> element for both shared parts of WSO2's
     /// registry, /_system/config and /_system/governance.
     bool usesOneRemoteInstanceForBothRegistries = false;

@@ -270,7 +270,7 @@ void checkQuorumServerMissingFromPlan(const RuleInput &input, Issues &issues)
 void checkIgnoredConfigRegistryDatabase(const RuleInput &input, Issues &issues)
 {
     const auto hasRunWithCombinedRegistries = [](const PackInspectionResult &home) {
-        return home.usesOneRemoteInstanceForBothRegistries && (home.nodeId || home.processId);
+        return home.usesOneRemoteInstanceForBothRegistries && home.hasRun;
     };
     if (input.plan.databases.configRegistry.isPlanned() &&
         std::ranges::any_of(input.packs.homes, hasRunWithCombinedRegistries))
@@ -278,6 +278,26 @@ void checkIgnoredConfigRegistryDatabase(const RuleInput &input, Issues &issues)
                    Text::tr("Nodes that have run keep their config registry in the old database"),
                    Text::tr("The local registry remembers the mount."),
                    manualFix(Text::tr("Use separate databases only for a new cluster")));
+}
+
+/// Reports a server that has run on its local registry and now gets the shared one. Its dashboards
+/// are not copied there (facts: registry, shared registry).
+void checkLocalRegistryIsLeftBehind(const RuleInput &input, Issues &issues)
+{
+    if (!input.plan.databases.registry.isPlanned())
+        return;
+    for (const InspectedProductFiles &pack : allInspectedProductFiles(input)) {
+        if (pack.isInstallationFolder() && pack.contents.hasRun &&
+            !pack.contents.mountsConfigRegistry)
+            issues.add(
+                pack.planKey,
+                Text::tr("%1 has run before: its dashboards will not appear in the shared registry")
+                    .arg(nodeLabel(input.plan, pack.nodeIndex)),
+                Text::tr("The server has stored its dashboards and some settings in its local "
+                         "registry. They are not copied."),
+                manualFix(Text::tr(
+                    "Save the dashboards that you need, and add them again after the deployment")));
+    }
 }
 
 /// Reports that nothing limits the size of the event store, if neither the plan nor any inspected
@@ -471,6 +491,8 @@ constexpr Rule kPackRules[] = {
     {"pack.quorum", Severity::Hint, checkQuorumServerMissingFromPlan, "clustering, split brain"},
     {"pack.mount", Severity::Warning, checkIgnoredConfigRegistryDatabase,
      "registry, changed mounts"},
+    {"pack.local-registry", Severity::Warning, checkLocalRegistryIsLeftBehind,
+     "registry, shared registry"},
     {"pack.purging", Severity::Hint, checkEventsAreNeverPurged, "event store, purging"},
     {"pack.mail", Severity::Warning, checkReceiverMailSettingsMatch, "event processing, alerts"},
     {"pack.configured", Severity::Warning, checkPreconfiguredProductPack,

@@ -79,6 +79,26 @@ check_subversion() {
     fi
 }
 
+# Succeeds if registry.xml mounts /_system/config. XML comments are ignored.
+has_config_mount() {
+    [ -f "$home/$configuration/registry.xml" ] && head -c 1048576 "$home/$configuration/registry.xml" | awk 'BEGIN { RS = "<" }
+        /^!--/ { is_comment = 1 }
+        is_comment { is_comment = !/-->/; next }
+        $1 == "mount" && /path *= *.\/_system\/config[^\/]/ { is_found = 1 }
+        END { exit !is_found }'
+}
+
+# Warns if the server has run on its local registry and now gets the shared one (facts: registry, shared registry).
+check_local_registry() {
+    [ "$mounts_registry" = 1 ] || return 0
+    for marker_file in $run_marker_files; do
+        [ -e "$home/$marker_file" ] || continue
+        has_config_mount ||
+            warned "this server has run before, and its dashboards will not appear in the shared registry: save those that you need, and add them again after the deployment"
+        return 0
+    done
+}
+
 # Checks that the host has enough memory for the Java heap. Java would start without it, and be killed later when the heap fills.
 check_memory() {
     memory=$(awk '/^MemTotal:/ { print int($2 / 1024) }' /proc/meminfo 2>/dev/null)
@@ -233,6 +253,7 @@ start_peer_check() { check_connection peer "$@" & }
 check_as_server_user() {
     check_java
     [ -n "$is_missing" ] || check_present_home
+    check_local_registry
     [ -z "$skips_host_check" ] || return 0
     check_subversion
     check_memory

@@ -10,9 +10,10 @@
 #     update-notes.txt  the differences that the administrator should review
 
 # The following functions find the node's current installation folder. model/home/previoushome.cpp follows the same rules.
-# `usage_marker_files` lists the files that show that a node has used a folder.
+# `run_marker_files` lists the files that show that a server has run in a folder. `usage_marker_files` adds those of a deployment.
 
-usage_marker_files="$log ${analytics_folder:-.}/wso2carbon.pid $index_id_files das-setup-backup/pack-files das-setup-backup/received-files"
+run_marker_files="$log ${analytics_folder:-.}/wso2carbon.pid $index_id_files"
+usage_marker_files="$run_marker_files das-setup-backup/pack-files das-setup-backup/received-files"
 
 # Succeeds if FOLDER has been used by a node, as opposed to containing only a freshly unpacked product pack.
 was_used_by_node() { # FOLDER

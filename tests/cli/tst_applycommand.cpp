@@ -64,6 +64,22 @@ private slots:
         QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitIssuesFound));
     }
 
+    void server_that_has_run_keeps_its_local_registry_and_gets_a_warning()
+    {
+        const QString logs = home(u"dashboard"_s) + u"/repository/logs"_s;
+        QVERIFY(QDir().mkpath(logs));
+        QVERIFY_OK(writeFile(logs + u"/wso2carbon.log"_s, "started", kPublicFileMode));
+        const CliRun run = runApply();
+        QVERIFY2(run.exitCode == ExitDone && run.err.count("pack.local-registry") == 1 &&
+                     run.err.contains("dashboard has run before"),
+                 run.err.constData());
+        QCOMPARE(readFile(home(u"dashboard"_s) + u"/repository/conf/registry.xml"_s)
+                     .value()
+                     .count("overwrite=\"virtual\""),
+                 2);
+        QVERIFY(!runApply().err.contains("pack.local-registry"));
+    }
+
     void second_apply_changes_nothing()
     {
         QCOMPARE(runApply().exitCode, int(ExitDone));

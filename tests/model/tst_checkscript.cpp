@@ -119,6 +119,24 @@ private slots:
                      .output.contains(warning));
     }
 
+    void server_that_has_run_on_its_local_registry_gets_a_warning_data() { addShellRows(); }
+    void server_that_has_run_on_its_local_registry_gets_a_warning()
+    {
+        const auto isWarned = [this] {
+            return runCheck("1.8.0_292", {u"--no-host-check"_s})
+                .output.contains(u"dashboards will not appear"_s);
+        };
+        const QString registryXml = m_fixture->home + u"/repository/conf/registry.xml"_s;
+        m_fixture->plan.databases.registry.name = u"regdb"_s;
+        BundleScriptFixture::createFile(registryXml,
+                                        "<r><!-- <mount path=\"/_system/config\"/> --></r>");
+        QVERIFY(!isWarned());
+        BundleScriptFixture::createFile(m_fixture->home + u"/repository/logs/wso2carbon.log"_s, {});
+        QVERIFY(isWarned());
+        BundleScriptFixture::createFile(registryXml, "<r><mount path=\"/_system/config\"/></r>");
+        QVERIFY(!isWarned());
+    }
+
     void database_server_from_a_url_is_checked_data() { addShellRows(); }
     void database_server_from_a_url_is_checked()
     {

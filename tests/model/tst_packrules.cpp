@@ -493,7 +493,13 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
                plan.databases.configRegistry.name = u"configdb"_s;
                PackInspectionResult &inspection = addInspectionForNode(plan, packs, 0);
                inspection.usesOneRemoteInstanceForBothRegistries = true;
-               inspection.processId = 1;
+               inspection.mountsConfigRegistry = true;
+               inspection.hasRun = true;
+           });
+    addRow("a server that has run on its local registry",
+           {u"warning pack.local-registry nodes/0/home"_s}, u"dashboards"_s,
+           [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
+               addInspectionForNode(plan, packs, 0).hasRun = true;
            });
     addRow("hazelcast.xml",
            {u"warning pack.hazelcast source"_s, u"warning pack.hazelcast nodes/0/home"_s},
