@@ -205,6 +205,7 @@ set(sources
     deploy/nodeprogress.cpp
     deploy/pendingchanges.cpp
     deploy/progressmarks.cpp
+    deploy/risk.cpp
     deploy/runidentity.cpp
     deploy/schedule.cpp
     deploy/batches.cpp

@@ -21,6 +21,7 @@ add_library(das_wizard STATIC
     deploy/deploypage.cpp
     deploy/deploypanel.cpp
     deploy/deploypasswords.cpp
+    deploy/deployrisks.cpp
     deploy/deploytarget.cpp
     deploy/deploytargets.cpp
     deploy/foundbackups.cpp

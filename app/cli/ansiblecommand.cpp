@@ -1,3 +1,4 @@
+#include "cli/acceptrisks.h"
 #include "cli/commands.h"
 #include "cli/fetchjars.h"
 #include "export/ansible.h"
@@ -19,6 +20,8 @@ void runAnsible(CommandContext &context)
     if (!packs || !fetchMissingJars(*work, context))
         return;
     printPackWarnings(*work, *packs, context);
+    if (!acceptRisks(risksOfPlan(work->plan), context))
+        return;
     const Result<ExportResult> written = writeAnsible(*work, context.text(u"--out"_s));
     if (!written)
         return context.reportError(ExitFailure, written.error());
@@ -39,7 +42,8 @@ Command ansibleCommand()
          {u"--out"_s, OptionKind::Required,
           Text::tr("The output folder. It is created if it is missing"), u"DIR"_s,
           Completion::folder()},
-         fetchJarsOption()},
+         fetchJarsOption(),
+         acceptOption()},
         runAnsible};
 }
 

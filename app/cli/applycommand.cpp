@@ -1,6 +1,7 @@
 #include "cli/commands.h"
 
 #include "change/computechanges.h"
+#include "cli/acceptrisks.h"
 #include "cli/secretsource.h"
 #include "deploy/localdeployment.h"
 #include "support/text.h"
@@ -166,6 +167,10 @@ void runApply(CommandContext &context)
         packs->homes.remove(home.previousHome);
     }
     printPackWarnings(*work, *packs, context);
+    const bool changesFiles = std::ranges::any_of(
+        *homes, [](const LocalFolderChanges &home) { return !home.changes.files.isEmpty(); });
+    if (changesFiles && !acceptRisks(risksOfPlan(work->plan), context))
+        return;
     if (!confirmDeployingToRunningServers(*packs, context.hasFlag(u"--yes"_s), context))
         return;
     const Result<LocalDeploymentResult> result = deployLocally(*work, *homes);
@@ -187,6 +192,7 @@ Command applyCommand()
         {planOption(),
          {u"--node"_s, OptionKind::Text, Text::tr("Only this node"), u"ID"_s, Completion::node()},
          {u"--yes"_s, OptionKind::Flag, Text::tr("Deploys even if a server is running")},
+         acceptOption(),
          secretsOption()},
         runApply,
         true};

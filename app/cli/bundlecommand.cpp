@@ -1,6 +1,7 @@
 #include "cli/commands.h"
 
 #include "change/computechanges.h"
+#include "cli/acceptrisks.h"
 #include "cli/fetchjars.h"
 #include "cli/interruption.h"
 #include "cli/secretsource.h"
@@ -18,6 +19,8 @@ void runBundle(CommandContext &context)
 {
     std::optional<DeploymentInput> work = loadValidPlan(context);
     if (!work)
+        return;
+    if (!acceptRisks(risksOfPlan(work->plan), context))
         return;
     const bool wantsFullBundles = context.hasFlag(u"--full"_s);
     if (const Result<> packIsZipResult =
@@ -63,6 +66,7 @@ Command bundleCommand()
              {u"--full"_s, OptionKind::Flag,
               Text::tr("Includes the whole product pack, which must be a zip")},
              fetchJarsOption(),
+             acceptOption(),
              secretsOption()},
             runBundle};
 }

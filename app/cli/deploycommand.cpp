@@ -2,6 +2,7 @@
 
 #include "apply/restore.h"
 #include "apply/restorehomes.h"
+#include "cli/acceptrisks.h"
 #include "cli/fetchjars.h"
 #include "cli/interruption.h"
 #include "cli/secretsource.h"
@@ -233,6 +234,7 @@ void runDeployment(DeploymentKind kind, CommandContext &context)
          .signIn = terminalSignInCallbacks(context),
          .confirmTakeOver = [&](const QString &holder) { return confirmTakeOver(holder, context); },
          .confirmClosingEventPorts = [&] { return confirmClosingEventPorts(kind, context); },
+         .acceptRisks = [&](const QList<Risk> &risks) { return acceptRisks(risks, context); },
          .confirmChanges =
              [&](const DeploymentReview &review) {
                  return confirmFolderMoves(review, context) &&
@@ -365,6 +367,7 @@ Command deployCommand()
          Text::tr("Shows what would be done on each node, and changes nothing")},
         {u"--yes"_s, OptionKind::Flag,
          Text::tr("Removes nodes without asking. With --local: deploys even if a server runs")},
+        acceptOption(),
         fetchJarsOption()};
     return {u"deploy"_s,
             Text::tr("Deploys the plan over SSH, or to folders on this computer"),

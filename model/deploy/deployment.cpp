@@ -268,6 +268,8 @@ Result<> checkHosts(DeploymentRun &run)
         const std::optional<NodeFailure> &failure = outputs[i].failure;
         const QList<KeyValueLine> lines = parseKeyValueOutput(outputs[i].output);
         run.progressForNode(node).warnings = valuesForKey(lines, "warning"_L1);
+        if (!valuesForKey(lines, "runs_as_root"_L1).isEmpty())
+            run.result.hostRisks = {Risk::RootServer};
         if (!isUndoCheck && (failure || run.isCheckOnly()))
             showCheckResults(run.progressForNode(node), lines);
         if (failure && (!isUndoCheck || outputs[i].exitCode != kExitCodeHasChanges))
@@ -355,6 +357,15 @@ QString eventLossWarning(const DeploymentRun &run)
     return warningSentences.join(u' ');
 }
 
+/// Returns true if the run has no risks, or if the user accepts them. An undo has none, because it
+/// returns to an earlier state.
+bool areRisksAccepted(const DeploymentRun &run)
+{
+    const QList<Risk> risks = risksOfPlan(run.work.plan) + run.result.hostRisks;
+    return run.isUndo() || run.schedule.batches.isEmpty() || risks.isEmpty() ||
+           (run.options.acceptRisks && run.options.acceptRisks(risks));
+}
+
 Result<> reviewChanges(DeploymentRun &run)
 {
     applyPlannedActions(run.result.nodes, run.schedule.plannedActionMessages);
@@ -366,7 +377,8 @@ Result<> reviewChanges(DeploymentRun &run)
     }
     const DeploymentOptions &options = run.options;
     if (const QString holder = findConflictingLockHolder(run);
-        !holder.isEmpty() && !(options.confirmTakeOver && options.confirmTakeOver(holder))) {
+        (!holder.isEmpty() && !(options.confirmTakeOver && options.confirmTakeOver(holder))) ||
+        !areRisksAccepted(run)) {
         run.result.outcome = Outcome::Declined;
         return {};
     }

@@ -6,6 +6,7 @@
 
 #include "cluster/diagnosis.h"
 #include "deploy/nodeprogress.h"
+#include "deploy/risk.h"
 #include "remote/sshsession.h"
 #include "work/deploymentinput.h"
 
@@ -68,6 +69,9 @@ struct DeploymentOptions {
     /// restarts. It is called only if a receiver will restart. If the callback is empty, the answer
     /// is no.
     std::function<bool()> confirmClosingEventPorts = {};
+    /// Asks the user to accept all of `risks` before anything is changed. It is called only if
+    /// there are any. If the callback is empty, the answer is no.
+    std::function<bool(const QList<Risk> &risks)> acceptRisks = {};
     /// Asks the user to confirm the deployment before anything is changed. If the callback is
     /// empty, the deployment proceeds.
     std::function<bool(const DeploymentReview &review)> confirmChanges = {};
@@ -93,6 +97,8 @@ struct DeploymentResult {
     /// Describes a problem that did not make the deployment fail. After a dry run, it describes the
     /// events that a real deployment could lose.
     QString warning = {};
+    /// The risks that the host check has found. Those of risksOfPlan() are not included.
+    QList<Risk> hostRisks = {};
     /// The diagnosis at the end of a deployment. It has no nodes if the run has ended earlier.
     ClusterDiagnosis diagnosis = {};
 };

@@ -300,13 +300,21 @@ check_server_user() {
     elif [ ! -d "$home" ]; then
         account=$(home=$(existing_parent "$home") && find_owner && say "$account")
     fi
-    if [ -n "$is_missing" ] && [ -z "$wanted_owner" ] && [ "$user" = 0 ] && [ "$account" = "$user_name" ]; then
+}
+
+check_root_server() {
+    [ "$user" = 0 ] && [ "$(id -u -- "$account" 2>/dev/null)" = 0 ] || return 0
+    report runs_as_root yes
+    if [ -n "$is_missing" ]; then
         warned "$home will belong to root, so the server will run as root: choose another user with --owner, or with \"Run servers as\""
+    else
+        warned "$home belongs to root, so the server will run as root: give the folder to another user with chown -R"
     fi
 }
 
 print_checks() {
     check_server_user || return
+    check_root_server
     find_java
     find_if_manages_hosts
     [ -z "$is_missing" ] || check_missing_home

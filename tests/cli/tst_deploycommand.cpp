@@ -69,10 +69,13 @@ class TestDeployCommand : public QObject {
     test::CliRun run(const QString &command, const QStringList &options = {}) const
     {
         createFile(u"cluster.dasplan"_s, planToJson(m_plan));
+        // The servers run as the user of this test, who may be root.
+        const QStringList acceptRoot =
+            command == "deploy"_L1 ? QStringList{u"--accept"_s, u"root"_s} : QStringList();
         return test::runCliCommand(QStringList{command, m_folder.filePath(u"cluster.dasplan"_s),
                                                u"--no-databases"_s, u"--yes"_s, u"--settings"_s,
                                                m_folder.filePath(u"settings.yml"_s)} +
-                                   options);
+                                   acceptRoot + options);
     }
 
     /// Runs `command` on the simulated `nodes` instead of the installation folders, with the host
@@ -229,6 +232,44 @@ private slots:
                  (result.out + result.err).constData());
     }
 
+    void root_as_the_servers_user_needs_its_own_confirmation()
+    {
+        const test::FakeNodes nodes;
+        nodes.setCheckOutput(m_plan.nodes[1].ip, "runs_as_root=yes\n");
+        const test::CliRun refusedRun = runOnFakeNodes(nodes, u"deploy"_s);
+        QVERIFY2(refusedRun.exitCode == ExitUsage && refusedRun.err.contains("use --accept root"),
+                 (refusedRun.out + refusedRun.err).constData());
+        QCOMPARE(nodes.lastArguments(m_plan.nodes[0].ip, u"install"_s), QStringList(QString()));
+        QCOMPARE(runOnFakeNodes(nodes, u"deploy"_s, {u"--accept"_s, u"root"_s}).exitCode,
+                 int(ExitDone));
+    }
+
+    void mounts_that_delete_need_their_own_confirmation_data()
+    {
+        QTest::addColumn<QStringList>("arguments");
+        const QString out = m_folder.filePath(u"refused"_s);
+        QTest::newRow("over SSH") << QStringList{u"deploy"_s, u"--yes"_s, u"--settings"_s,
+                                                 m_folder.filePath(u"settings.yml"_s)};
+        QTest::newRow("local folders") << QStringList{u"deploy"_s, u"--yes"_s, u"--local"_s};
+        QTest::newRow("bundles") << QStringList{u"bundle"_s, u"--out"_s, out};
+        QTest::newRow("full bundles") << QStringList{u"bundle"_s, u"--full"_s, u"--out"_s, out};
+        QTest::newRow("playbook") << QStringList{u"ansible"_s, u"--out"_s, out};
+    }
+    void mounts_that_delete_need_their_own_confirmation()
+    {
+        QFETCH(QStringList, arguments);
+        ClusterPlan plan = m_plan;
+        plan.registry.mount = RegistryMountMode::DiscardExisting;
+        createFile(u"replace.dasplan"_s, planToJson(plan));
+        arguments.insert(1, m_folder.filePath(u"replace.dasplan"_s));
+        const test::CliRun refusedRun = test::runCliCommand(arguments);
+        QVERIFY2(refusedRun.exitCode == ExitUsage &&
+                     refusedRun.err.contains("use --accept registry-loss"),
+                 (refusedRun.out + refusedRun.err).constData());
+        QVERIFY(!hasDatabaseUser(0, "first") &&
+                !QFileInfo::exists(m_folder.filePath(u"refused"_s)));
+    }
+
     void host_lost_before_installation_leaves_both_nodes_unchanged_data()
     {
         QTest::addColumn<QByteArray>("pattern");
@@ -331,6 +372,20 @@ private slots:
         const test::CliRun successfulRun = deployWithDatabaseUser(u"first"_s);
         QVERIFY2(successfulRun.exitCode == ExitDone,
                  (successfulRun.out + successfulRun.err).constData());
+    }
+
+    /// Version 2.0 wrote the mounts that "replace" now asks for.
+    void mounts_of_version_2_0_become_virtual_without_a_restart()
+    {
+        const QString registryXml = m_plan.nodes[0].home + u"/repository/conf/registry.xml"_s;
+        const QStringList startsAndStops = m_fakeJava.startStopHistory();
+        m_plan.registry.mount = RegistryMountMode::DiscardExisting;
+        QCOMPARE(run(u"deploy"_s, {u"--accept"_s, u"registry-loss"_s}).exitCode, int(ExitDone));
+        QCOMPARE(readFile(registryXml).value().count("overwrite=\"virtual\""), 0);
+        m_plan.registry.mount.reset();
+        QCOMPARE(run(u"deploy"_s).exitCode, int(ExitDone));
+        QCOMPARE(readFile(registryXml).value().count("overwrite=\"virtual\""), 2);
+        QCOMPARE(m_fakeJava.startStopHistory(), startsAndStops);
     }
 
     void dry_run_warns_that_a_restart_can_lose_events()

@@ -119,6 +119,14 @@ private slots:
                      .output.contains(warning));
     }
 
+    void existing_folder_of_root_gets_a_warning_data() { addShellRows(); }
+    void existing_folder_of_root_gets_a_warning()
+    {
+        QCOMPARE(::chown(qPrintable(m_fixture->home), 0, 0), 0);
+        const ScriptRun run = runCheck("1.8.0_292", {u"--porcelain"_s, u"--no-host-check"_s});
+        QVERIFY2(run.output.contains(u"runs_as_root=yes\nwarning="_s), qPrintable(run.output));
+    }
+
     void server_that_has_run_on_its_local_registry_gets_a_warning_data() { addShellRows(); }
     void server_that_has_run_on_its_local_registry_gets_a_warning()
     {

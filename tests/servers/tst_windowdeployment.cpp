@@ -16,6 +16,7 @@
 #include "work/keptsnapshots.h"
 
 #include <QApplication>
+#include <QCheckBox>
 #include <QDir>
 #include <QLabel>
 #include <QMessageBox>
@@ -110,8 +111,20 @@ class TestWindowDeployment : public QObject {
         return files;
     }
 
+    /// Waits for the node check, and selects the check box for root, who owns the simulated
+    /// folders.
+    void acceptRootServers()
+    {
+        auto *checkBox = driver().find<QCheckBox>(u"acceptRiskCheck-root"_s);
+        QTRY_VERIFY2_WITH_TIMEOUT(checkBox->isVisible(), qPrintable(driver().reason()),
+                                  kDeploymentTimeoutMs);
+        if (!checkBox->isChecked())
+            QTest::keyClick(checkBox, Qt::Key_Space);
+    }
+
     void deployAll()
     {
+        acceptRootServers();
         QTRY_VERIFY2_WITH_TIMEOUT(driver().isNextEnabled(), qPrintable(driver().reason()),
                                   kDeploymentTimeoutMs);
         driver().next();
@@ -237,6 +250,7 @@ private slots:
 
     void cluster_is_deployed()
     {
+        acceptRootServers();
         QTRY_VERIFY_WITH_TIMEOUT(driver().isNextEnabled(), kDeploymentTimeoutMs);
         const QStringList pathsShownOnReviewPage = filesShownOnReviewPage();
         press(Qt::Key_D, Qt::AltModifier);

@@ -193,6 +193,43 @@ private slots:
                  u"ps is missing"_s);
     }
 
+    void root_as_the_servers_user_must_be_accepted()
+    {
+        WizardWithFakeNodes fixture;
+        fixture.enterPasswords();
+        // The host changes after the node check, so only the deployment finds the risk.
+        fixture.nodes.setCheckOutput(
+            fixture.nodeAddress(u"receiver1"_s),
+            "runs_as_root=yes\nwarning=/opt/das belongs to root, so the server will run as root\n");
+        fixture.deployAndExpectHeadline(u"Check the nodes again. Nothing was changed"_s);
+        fixture.driver.click(u"writeRemedyButton"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.page()->reasonNotReady(),
+                                  u"Select \"Run servers as root\" to continue"_s,
+                                  test::kBackgroundWorkTimeoutMs);
+        fixture.driver.saveScreenshot(u"rollout-root"_s);
+        fixture.driver.click(u"acceptRiskCheck-root"_s);
+        fixture.deployAndExpectHeadline(u"7 nodes have joined the cluster"_s);
+    }
+
+    void mounts_that_delete_must_be_accepted_for_every_way_to_deploy()
+    {
+        WizardWithFakeNodes fixture;
+        fixture.enterPasswords();
+        fixture.driver.session().update({}, [](ClusterPlan &plan) {
+            plan.registry.mount = RegistryMountMode::DiscardExisting;
+        });
+        const QWidget *checkBox = fixture.driver.find(u"acceptRiskCheck-registry-loss"_s);
+        for (const QString &method : {u"rollout"_s, u"homes"_s, u"bundles"_s}) {
+            fixture.driver.click(method + u"TargetRadio"_s);
+            QVERIFY2(checkBox->isVisible(), qPrintable(method));
+        }
+        QTRY_VERIFY2_WITH_TIMEOUT(
+            fixture.page()->reasonNotReady().contains(u"Delete the dashboards"_s),
+            qPrintable(fixture.page()->reasonNotReady()), test::kBackgroundWorkTimeoutMs);
+        fixture.driver.click(u"acceptRiskCheck-registry-loss"_s);
+        QCOMPARE(fixture.page()->reasonNotReady(), QString());
+    }
+
     void unknown_ssh_host_keys_are_trusted_in_one_step()
     {
         WizardWithFakeNodes fixture;

@@ -29,6 +29,7 @@ public:
     DeployMessage readyMessage() const override;
     void handleFixButtonClick() override;
     QStringList missingPasswords() const override { return {}; }
+    QList<Risk> risks() const override { return {}; }
     bool requiresValidPlan() const override { return false; }
     QString nextButtonText() const override;
     void confirm(const std::function<void(bool)> &answer) override;

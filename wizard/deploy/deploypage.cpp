@@ -5,6 +5,7 @@
 #include "deploy/bundlestarget.h"
 #include "deploy/deploypanel.h"
 #include "deploy/deploypasswords.h"
+#include "deploy/deployrisks.h"
 #include "deploy/deploytargets.h"
 #include "deploy/localdeploytarget.h"
 #include "deploy/sshdeploytarget.h"
@@ -36,6 +37,7 @@ DeployPage::DeployPage(PlanSession &session)
       m_fields(new QStackedWidget(this)),
       m_tableStack(new QStackedWidget(this)),
       m_passwordFields(new DeployPasswords(session)),
+      m_risks(new DeployRisks(this)),
       m_panel(new DeployPanel),
       m_openFolder([](const QUrl &url) { QDesktopServices::openUrl(url); }),
       m_tabs(newTabBar(u"writeTabs"_s, tr("View"), {tr("Deploy"), tr("Backups")}))
@@ -49,7 +51,8 @@ DeployPage::DeployPage(PlanSession &session)
     body()->addSpacing(Grid(this).lines(1.0 / 3));
     body()->addWidget(m_fields);
     body()->addWidget(m_passwordFields);
-    QList<QWidget *> fieldWidgets{m_passwordFields};
+    body()->addWidget(m_risks);
+    QList<QWidget *> fieldWidgets{m_passwordFields, m_risks};
     for (int i = 0; i < m_fields->count(); ++i)
         fieldWidgets.append(m_fields->widget(i));
     DeployTarget::alignLabels(fieldWidgets);
@@ -63,6 +66,7 @@ DeployPage::DeployPage(PlanSession &session)
     connect(m_panel, &DeployPanel::fixButtonClicked, this, &DeployPage::onFixButtonClicked);
     connect(m_panel, &DeployPanel::secondaryButtonClicked, this,
             [this] { m_target->handleSecondaryButtonClick(); });
+    connect(m_risks, &DeployRisks::changed, this, &DeployPage::statusChanged);
     const auto refreshAfterEdit = [this] {
         discardDeploymentResult();
         if (isVisible())
@@ -72,6 +76,7 @@ DeployPage::DeployPage(PlanSession &session)
     connect(&session, &PlanSession::secretsChanged, this, refreshAfterEdit);
     connect(&session, &PlanSession::planReplaced, this, [this] {
         m_hasUserChosenDeployMethod = false;
+        m_risks->setRisks({});
         m_passwordFields->hideAll();
     });
     connect(&PlannedChanges::of(session), &PlannedChanges::changed, this,
@@ -122,7 +127,7 @@ QString DeployPage::reasonNotReady() const
         return tr("Comparing the files...");
     const QStringList missing = m_target->missingPasswords();
     if (missing.isEmpty())
-        return {};
+        return m_risks->reasonNotReady();
     if (missing.first() == kAdminPasswordName)
         return tr("Enter or generate the administrator password");
     if (missing.first() == kKeystorePasswordName)
@@ -344,6 +349,8 @@ void DeployPage::refresh()
         showPreDeploymentMessage();
     }
     const bool isAlreadyDeployed = isDeployed();
+    m_risks->setRisks(isAlreadyDeployed ? QList<Risk>() : m_target->risks());
+    m_risks->setEnabled(!isDeploying);
     const QString nextButtonText =
         m_target == m_backupsTab ? tr("&Next") : m_target->nextButtonText();
     setButtonText(QWizard::NextButton,

@@ -17,6 +17,7 @@ class BackupsTarget;
 class SshDeployTarget;
 class DeployPanel;
 class DeployPasswords;
+class DeployRisks;
 class DeployTargets;
 
 /// The page on which the user deploys the cluster. Each deployment method is a DeployTarget.
@@ -83,6 +84,7 @@ private:
     QStackedWidget *m_fields;
     QStackedWidget *m_tableStack;
     DeployPasswords *m_passwordFields;
+    DeployRisks *m_risks;
     DeployPanel *m_panel;
     QTimer m_progressDelayTimer;
     FolderOpener m_openFolder;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "deploy/risk.h"
 #include "page/planpage.h"
 #include "session/plansession.h"
 #include "support/progresscallbacks.h"
@@ -79,6 +80,8 @@ public:
     virtual void handleSecondaryButtonClick() {}
     /// Returns the names of the passwords that the user must enter first.
     virtual QStringList missingPasswords() const;
+    /// Returns the risks that the user must accept. The Deploy page does not deploy before that.
+    virtual QList<Risk> risks() const { return risksOfPlan(plan()); }
     /// Returns whether the plan must be free of errors before start() may be called.
     virtual bool requiresValidPlan() const { return true; }
 

@@ -42,8 +42,10 @@ NodeCheckRun::NodeCheckRun(QObject *parent) : QObject(parent)
             return;
         const Result<DeploymentResult> checkResult = m_watcher.result();
         m_failure = checkResult ? QString() : checkResult.error().text();
-        if (checkResult)
+        if (checkResult) {
             m_nodes = checkResult->nodes;
+            m_hostRisks = checkResult->hostRisks;
+        }
         emit changed();
     });
 }
@@ -63,6 +65,7 @@ void NodeCheckRun::update(const DeploymentInput &work, const SshAccess &access)
     m_access = access;
     m_plan = work.plan;
     m_failure.clear();
+    m_hostRisks.clear();
     m_nodes = initialProgress(work.plan);
     m_watcher.cancel(); // Cancel any earlier check.
     m_hasCheckStarted = std::exchange(m_isCheckRequested, false);

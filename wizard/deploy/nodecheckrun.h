@@ -32,6 +32,8 @@ public:
 
     /// Returns the state of each node as far as it has been checked.
     const QList<NodeProgress> &nodes() const { return m_nodes; }
+    /// Returns the risks that the check has found on the hosts.
+    const QList<Risk> &hostRisks() const { return m_hostRisks; }
     /// Returns why the deployment cannot start yet, or an empty string if it can.
     QString reasonNotReady() const;
     /// Returns the number of nodes that can be reached over SSH but have failed the readiness
@@ -63,6 +65,7 @@ private:
     ClusterPlan m_plan;
     std::optional<SshAccess> m_access;
     QList<NodeProgress> m_nodes;
+    QList<Risk> m_hostRisks;
     QStringList m_trustedHostKeys;
     QStringList m_skippedNodeIds;
     bool m_isCheckRequested = false;

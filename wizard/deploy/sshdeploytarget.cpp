@@ -120,6 +120,11 @@ QString SshDeployTarget::reasonNotReady() const
     return findAnsible() ? m_nodeCheck->reasonNotReady() : tr("Install Ansible on this computer");
 }
 
+QList<Risk> SshDeployTarget::risks() const
+{
+    return DeployTarget::risks() + m_nodeCheck->hostRisks();
+}
+
 DeployMessage SshDeployTarget::readyMessage() const
 {
     if (const Result<> supported = checkAnsibleSupport(plan()); !supported)
@@ -266,6 +271,13 @@ DeploymentOptions SshDeployTarget::takeOptionsForNextDeployment()
     options.confirmClosingEventPorts = [isAllowed = m_fields->closesEventPorts()] {
         return isAllowed;
     };
+    options.acceptRisks = [this, accepted = risks()](const QList<Risk> &found) {
+        for (const Risk risk : found) {
+            if (!accepted.contains(risk))
+                m_pendingConfirmations.newRisk = risk;
+        }
+        return !m_pendingConfirmations.newRisk;
+    };
     options.confirmChanges = [this, isUndo = m_kind == DeploymentKind::Undo,
                               mayStopServers = m_hasShownRestartOrder, files = filesShownToUser(),
                               agreedRemovalCount =
@@ -408,6 +420,11 @@ void SshDeployTarget::handleStoppedOrFailedDeployment(const DeploymentResult &re
         return emit finished(
             DeployPhase::Stopped,
             unfinishedDeploymentWarning(m_pendingConfirmations.unfinishedDeploymentAuthor));
+    if (m_pendingConfirmations.newRisk)
+        return emit finished(DeployPhase::Stopped,
+                             {u"warning"_s, tr("Check the nodes again. Nothing was changed"),
+                              riskTexts(*m_pendingConfirmations.newRisk).explanation,
+                              restoreOrRecheckButtonText()});
     if (m_pendingConfirmations.review) {
         m_hasShownRestartOrder = true;
         m_unreviewedFiles +=

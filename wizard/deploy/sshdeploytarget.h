@@ -36,6 +36,7 @@ public:
     PlanTable *table() override { return m_table; }
     void refresh() override;
     QString reasonNotReady() const override;
+    QList<Risk> risks() const override;
     DeployMessage readyMessage() const override;
     void handleFixButtonClick() override;
     void handleSecondaryButtonClick() override;
@@ -55,6 +56,8 @@ private:
         /// if there is no such deployment.
         QString unfinishedDeploymentAuthor;
         std::optional<DeploymentReview> review;
+        /// A risk that the deployment has found although the node check did not.
+        std::optional<Risk> newRisk;
     };
 
     DeploymentOptions takeOptionsForNextDeployment();

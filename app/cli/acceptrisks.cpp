@@ -1,0 +1,45 @@
+#include "cli/acceptrisks.h"
+
+#include "support/text.h"
+
+namespace das {
+
+namespace {
+
+QStringList riskNames()
+{
+    QStringList names;
+    for (const Risk risk : kAllRisks)
+        names.append(riskTexts(risk).name);
+    return names;
+}
+
+} // namespace
+
+CommandOption acceptOption()
+{
+    return {u"--accept"_s, OptionKind::Repeatable,
+            Text::tr("Accepts a risk without a question. The names are: %1")
+                .arg(riskNames().join(u", "_s)),
+            u"NAME"_s, Completion::oneOf(riskNames)};
+}
+
+bool acceptRisks(const QList<Risk> &risks, CommandContext &context)
+{
+    QStringList missingOptions;
+    for (const Risk risk : risks) {
+        const RiskTexts texts = riskTexts(risk);
+        if (context.optionValues(u"--accept"_s).contains(texts.name))
+            continue;
+        context.printMessage(texts.explanation);
+        if (!missingOptions.isEmpty() || !context.askYesNo(texts.question))
+            missingOptions.append(u"--accept "_s + texts.name);
+    }
+    if (!missingOptions.isEmpty())
+        context.reportError(
+            ExitUsage,
+            {Text::tr("nothing was changed; use %1 to confirm").arg(missingOptions.join(u' '))});
+    return missingOptions.isEmpty();
+}
+
+} // namespace das

@@ -1,0 +1,36 @@
+#include "deploy/risk.h"
+
+#include "support/text.h"
+
+namespace das {
+
+RiskTexts riskTexts(Risk risk)
+{
+    switch (risk) {
+    case Risk::RegistryLoss:
+        return {u"registry-loss"_s,
+                Text::tr("The plan sets registry/mount to \"replace\". A server that has run "
+                         "without the shared registry then deletes its dashboards and settings, "
+                         "and no undo restores them. Remove that key from the plan to keep them."),
+                Text::tr("Delete the dashboards and settings in the local registries?"),
+                Text::tr("Delete the dashboards and settings in the local registries")};
+    case Risk::RootServer:
+        break;
+    }
+    return {u"root"_s,
+            Text::tr("A server would run as root, so anyone who can deploy a script to it controls "
+                     "its host. To avoid this, let another user own the installation folder and "
+                     "run the server."),
+            Text::tr("Run servers as root?"), Text::tr("Run servers as root")};
+}
+
+QList<Risk> risksOfPlan(const ClusterPlan &plan)
+{
+    // Such a mount deletes the content that it covers (facts: registry, shared registry).
+    if (plan.databases.registry.isPlanned() &&
+        plan.registry.mount == RegistryMountMode::DiscardExisting)
+        return {Risk::RegistryLoss};
+    return {};
+}
+
+} // namespace das

@@ -1,0 +1,35 @@
+#pragma once
+
+/// \file
+/// Declares the dangerous consequences of a deployment, each of which needs its own confirmation.
+/// The command line asks a question or takes `--accept NAME`, and the window shows a check box.
+/// `--yes` never accepts a risk.
+
+#include "plan/clusterplan.h"
+
+#include <array>
+
+namespace das {
+
+enum class Risk : quint8 {
+    RegistryLoss, ///< The mounts delete what the nodes have in their local registries.
+    RootServer,   ///< A server runs as root.
+};
+
+inline constexpr std::array kAllRisks{Risk::RegistryLoss, Risk::RootServer};
+
+/// The texts with which the command line and the window ask the user to accept a risk.
+struct RiskTexts {
+    QString name;        ///< The untranslated value for --accept, such as "root".
+    QString explanation; ///< Translated sentences that say what happens, and how to avoid it.
+    QString question;    ///< The translated question on a terminal.
+    QString consent;     ///< The translated text of the check box.
+};
+
+RiskTexts riskTexts(Risk risk);
+
+/// Returns the risks that follow from `plan` alone. They apply to every way to deploy, including
+/// the creation of bundles and playbooks, which cannot know what the nodes contain.
+QList<Risk> risksOfPlan(const ClusterPlan &plan);
+
+} // namespace das
