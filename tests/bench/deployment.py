@@ -71,9 +71,7 @@ def deploy(computer, plan, *options):
 
 
 def require_running_nodes(computer, status_json):
-    """Exits unless the output of "status --json" reports all nodes as running.
-
-    The exit code of "status" cannot be used, because the simulated servers do not pass its diagnosis."""
+    """Exits unless the output of "status --json" reports all nodes as running."""
     if status_json.count('"state": "running"') != len(computer.hosts):
         sys.exit(f'{status_json}\n"status" has not reported all nodes as running.')
 

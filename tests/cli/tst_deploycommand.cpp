@@ -6,6 +6,7 @@
 #include "support/clirun.h"
 #include "support/fakenodes.h"
 #include "support/fileio.h"
+#include "support/networksandbox.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/serverprocess.h"
@@ -56,6 +57,7 @@ exec "$program" "$@"
 class TestDeployCommand : public QObject {
     Q_OBJECT
 
+    test::NetworkSandbox m_network;
     QTemporaryDir m_folder;
     test::StandInJava m_fakeJava;
     ClusterPlan m_plan;
@@ -142,6 +144,9 @@ private slots:
     void initTestCase()
     {
         DAS_NEEDS_PROGRAM("ansible-playbook");
+        // Hide the servers' ports from other tests. Only root can do this, but the tests that look
+        // for used ports need root too.
+        std::ignore = m_network.enterNamespaces();
         m_plan = test::samplePlanWithHomes(m_folder.path());
         m_plan.nodes.resize(2);
         m_plan.nodes[0].roles = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
@@ -350,13 +355,14 @@ private slots:
 
     void undo_continues_to_work_after_a_failed_change()
     {
-        m_fakeJava.injectServerFailure(u"refused"_s, m_plan.nodes[0].home);
+        // The last change has made receiver2 the active receiver, so it now restarts last.
+        m_fakeJava.injectServerFailure(u"refused"_s, m_plan.nodes[1].home);
         qputenv(kDatabasePasswordVariable, "refused-Passw0rd");
         m_plan.connection().user = u"third"_s;
         const test::CliRun failedRun = run(u"deploy"_s);
         QVERIFY2(failedRun.out.contains("It is running again with its previous files"),
                  (failedRun.out + failedRun.err).constData());
-        QVERIFY(hasDatabaseUser(0, "second") && hasDatabaseUser(1, "third"));
+        QVERIFY(hasDatabaseUser(0, "third") && hasDatabaseUser(1, "second"));
         for (const char *user : {"second", "first"}) {
             const test::CliRun undoRun = run(u"undo"_s);
             QVERIFY2(undoRun.exitCode == ExitDone, (undoRun.out + undoRun.err).constData());

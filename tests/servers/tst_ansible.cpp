@@ -4,6 +4,7 @@
 #include "profile/profilecatalog.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
+#include "support/networksandbox.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/sshcluster.h"
@@ -41,6 +42,7 @@ struct PlaybookRun {
 class TestAnsible : public QObject {
     Q_OBJECT
 
+    test::NetworkSandbox m_network;
     test::SshCluster m_cluster;
     const ClusterPlan &m_plan = m_cluster.plan;
 
@@ -115,6 +117,9 @@ private slots:
         DAS_NEEDS_PROGRAM("sshd");
         if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))
             QSKIP("only root can start the SSH hosts");
+        if (!m_network.enterNamespaces())
+            DAS_SKIP_UNPRIVILEGED("no network of its own may be made here");
+        m_network.writeHostsFile("127.0.0.1 localhost\n");
         // Give the simulated hosts a host name that does not resolve, so that the deployment has to
         // add the name to their hosts files.
         const QByteArrayView name = "own.invalid";

@@ -134,7 +134,6 @@ private slots:
         const test::CliRun run =
             test::runCliCommand({u"deploy"_s, test::samplePlanPath(m_folder.path()), u"--local"_s});
         QVERIFY2(run.exitCode == 0, run.err.constData());
-        m_java.setListeningPorts({4000, 9443, 7611, 7711, 9611, 9711});
         for (const NodePlan &node : std::as_const(m_plan.nodes))
             QVERIFY(test::NetworkSandbox::addLoopbackAddress(node.ip.toLatin1()));
     }

@@ -11,6 +11,7 @@
 #include "support/networksandbox.h"
 #include "support/packzip.h"
 #include "support/resultmacros.h"
+#include "support/samplehomes.h"
 #include "support/sshcluster.h"
 #include "support/stock.h"
 
@@ -67,6 +68,7 @@ private slots:
         m_network.writeHostsFile("127.0.0.1 localhost database svn.example.com\n");
         m_cluster.start(
             {u"receiver1"_s, u"receiver2"_s, u"analyzer1"_s, u"indexer1"_s, u"dashboard"_s});
+        test::giveNodesDistinctPorts(m_cluster.plan);
         QVERIFY(test::makePackZip(m_cluster.path(m_cluster.plan.source), {u"--scripts"_s}));
         QVERIFY2(m_mysql.start(), m_mysql.output().constData());
         m_mysql.configurePlan(m_cluster.plan, u"das"_s);

@@ -234,6 +234,7 @@ private slots:
     void cluster_can_be_planned_with_the_keyboard()
     {
         m_keyboardUser->planCluster(m_inputValues);
+        driver().session().update({}, test::giveNodesDistinctPorts);
         // Wait until the wizard has generated the keystore. That changes the plan, and would
         // invalidate a node check that had already run.
         QTRY_VERIFY_WITH_TIMEOUT(hasKeystoreFile(driver().session().plan()), kDeploymentTimeoutMs);

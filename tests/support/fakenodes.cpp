@@ -38,7 +38,8 @@ check)
     ;;
 install) touch "$state.installed" && echo changed=carbon.xml ;;
 start | restart)
-    echo "server=$$" >"$state.server"
+    # A young server without a log would count as still starting.
+    printf 'server=%s\nserver_age=3600\n' $$ >"$state.server"
     cp "$state.endpoint" "$state.member"
     echo started_in=49
     ;;
@@ -141,7 +142,7 @@ void FakeNodes::simulateServersNeedingRestart(const ClusterPlan &plan) const
 {
     for (const NodePlan &node : plan.nodes) {
         writeStateFile(node.ip, u"installed"_s, "yes");
-        writeStateFile(node.ip, u"server"_s, "server=old");
+        writeStateFile(node.ip, u"server"_s, "server=old\nserver_age=3600");
         writeStateFile(node.ip, u"member"_s, "member=" + node.endpoint().toUtf8());
         appendStatusOutput(node.ip, "backup_record=server=old");
     }

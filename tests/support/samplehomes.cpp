@@ -49,4 +49,12 @@ QString samplePlanPath(const QString &folder)
     return folder + u"/cluster.dasplan"_s;
 }
 
+void giveNodesDistinctPorts(ClusterPlan &plan)
+{
+    for (int i = 0; i < plan.nodes.size(); ++i) {
+        plan.nodes[i].port += i;
+        plan.nodes[i].portOffset += i;
+    }
+}
+
 } // namespace das::test

@@ -60,15 +60,6 @@ int StandInJava::runningServerCount() const
     return int(QDir(m_folder.filePath(u"members"_s)).entryList(QDir::Files).size());
 }
 
-void StandInJava::setListeningPorts(const QList<int> &ports) const
-{
-    QByteArray lines;
-    for (const int port : ports)
-        lines += QByteArray::number(port) + '\n';
-    if (!writeFile(m_folder.filePath(u"ports"_s), lines, kPublicFileMode))
-        qFatal("cannot set the ports");
-}
-
 void StandInJava::injectServerFailure(const QString &faultName, const QString &home) const
 {
     if (!writeFile(m_folder.filePath(faultName), home.toUtf8(), kPublicFileMode))

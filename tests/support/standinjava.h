@@ -6,7 +6,8 @@
 namespace das::test {
 
 /// A fake JDK whose `java` (standinjava.py) simulates the servers of a cluster. Any user can run
-/// it. The destructor kills the servers that are still running.
+/// it. The servers open their ports, so a test should have a network of its own. The destructor
+/// kills the servers that are still running.
 class StandInJava {
 public:
     StandInJava();
@@ -25,9 +26,6 @@ public:
     static int serverProcessId(const QString &home);
     /// Returns the number of running servers.
     int runningServerCount() const;
-    /// Makes each fake server listen on `ports` when it next starts. A server binds to the IP
-    /// address of its node, so all nodes must have different addresses.
-    void setListeningPorts(const QList<int> &ports) const;
     /// Makes the fake server in the installation folder `home` fail whenever it starts. An empty
     /// `home` turns the failure off again. `faultName` is one of these values:
     /// - "port-taken": The server logs "Address already in use" and exits.

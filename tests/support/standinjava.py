@@ -5,6 +5,7 @@ All servers of one fake JDK form a cluster. Each server reads its address from a
 servers log "Member joined" when another server starts (facts: logs, members).
 """
 
+import glob
 import os
 import re
 import signal
@@ -13,6 +14,9 @@ import sys
 import time
 
 MEMBERS = os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), 'members')
+PORTS = (9443, 7611, 7711, 9611, 9711)
+IP_FREEBIND = 15
+HA_MANAGER = 'org.wso2.carbon.event.processor.manager.core.internal.HAManager'
 WKA = 'org.wso2.carbon.core.clustering.hazelcast.wka.WKABasedMembershipScheme'
 
 
@@ -44,23 +48,58 @@ def log(home, logger, text, level='INFO'):
         target.write('TID: [-1234] [] [%s]  %s {%s} -  %s {%s}\n' % (now, level, logger, text, logger))
 
 
-def address(configuration):
+def read_configuration(properties, name):
+    """Returns the text of an XML file in the server's configuration folder, without comments."""
+    with open(os.path.join(properties['carbon.config.dir.path'], name), encoding='utf-8') as source:
+        return re.sub(r'<!--.*?-->', '', source.read(), flags=re.DOTALL)
+
+
+def address(properties):
     """Returns the cluster address from axis2.xml as HOST:PORT, or None if clustering is disabled."""
-    with open(os.path.join(configuration, 'axis2', 'axis2.xml'), encoding='utf-8') as source:
-        text = re.sub(r'<!--.*?-->', '', source.read(), flags=re.DOTALL)
+    text = read_configuration(properties, 'axis2/axis2.xml')
     if not re.search(r'<clustering\s[^>]*enable="true"', text):
         return None
     return ':'.join(re.search(r'name="%s">([^<]*)<' % name, text).group(1)
                     for name in ('localMemberHost', 'localMemberPort'))
 
 
-def listen(own_address):
-    """Returns listening sockets for the ports that StandInJava::setListeningPorts() has named."""
-    path = os.path.join(MEMBERS, '..', 'ports')
-    if not own_address or not os.path.exists(path):
-        return []
-    with open(path, encoding='utf-8') as source:
-        return [socket.create_server((own_address.rpartition(':')[0], int(port))) for port in source]
+def listen(properties, own_address):
+    """Returns listening sockets for the cluster port, the HTTPS port and the event ports (facts: ports, port list).
+
+    The simulated hosts share one network, so the sockets are bound to the node's address, even if no interface has it."""
+    offset = int(properties.get('portOffset') or re.search(r'<Offset>(\d+)<', read_configuration(properties, 'carbon.xml')).group(1))
+    host, _, cluster_port = (own_address or '127.0.0.1:').partition(':')
+    ports = [port + offset for port in PORTS] + ([int(cluster_port)] if cluster_port else [])
+    listeners = [socket.socket() for _ in ports]
+    for listener, port in zip(listeners, ports):
+        listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        listener.setsockopt(socket.IPPROTO_IP, IP_FREEBIND, 1)
+        listener.bind((host, port))
+        listener.listen(1000)
+    return listeners
+
+
+def running_receivers():
+    """Returns the files that stand for the running receivers, oldest first. The first receiver is the active one."""
+    files = glob.glob(os.path.join(glob.escape(os.path.dirname(MEMBERS)), 'receiver-*'))
+    return [path for path in sorted(files) if os.path.exists('/proc/%s/root' % path.rpartition('-')[2])]
+
+
+def join_receivers(home, properties):
+    """Logs whether this server is the active receiver or the standby, if event-processor.xml makes it one of them."""
+    if not re.search(r'<mode name="HA" enable="true">.*?<worker enable="true"', read_configuration(properties, 'event-processor.xml'), re.DOTALL):
+        return
+    log(home, HA_MANAGER, 'Became CEP HA %s Member' % ('Passive' if running_receivers() else 'Active'))
+    with open(os.path.join(MEMBERS, '..', 'receiver-%d-%d' % (time.time_ns(), os.getpid())), 'w', encoding='utf-8') as target:
+        target.write('/proc/%d/root%s' % (os.getpid(), home))
+
+
+def leave_receivers():
+    """Makes the standby receiver active if this server was the active one."""
+    receivers = running_receivers()
+    if len(receivers) > 1 and receivers[0].endswith('-%d' % os.getpid()):
+        with open(receivers[1], encoding='utf-8') as source:
+            log(source.read(), HA_MANAGER, 'Became CEP HA Active Member')
 
 
 def log_on_other_members(text):
@@ -91,12 +130,10 @@ def log_shards(home, own_address):
     log(home, indexer, 'Indexing Initialized: CLUSTERED {0={%s=%s}} | Current Node Indexing: Yes' % (own_address, member))
 
 
-def log_roles(home, properties, is_first):
+def log_roles(home, properties):
     """Logs the messages for the roles that the start command does not disable (facts: logs, roles)."""
     log(home, 'org.wso2.carbon.analytics.dataservice.core.AnalyticsDataServiceImpl', 'Current Node Data Purging: Yes')
-    if 'disableEventSink' not in properties:
-        log(home, 'org.wso2.carbon.event.processor.manager.core.internal.HAManager',
-            'Became CEP HA %s Member' % ('Active' if is_first else 'Passive'))
+    join_receivers(home, properties)
     if 'disableAnalyticsExecution' not in properties:
         spark = 'org.wso2.carbon.analytics.spark.core.internal.SparkAnalyticsExecutor'
         log(home, spark, 'Started SPARK MASTER in spark://localhost:7077 with webUI port : 8081')
@@ -119,13 +156,14 @@ def serve(properties):
         log(home, 'org.wso2.carbon.user.core.internal.Activator', 'Cannot start User Manager Core bundle', level='ERROR')
         signal.alarm(1800)
         signal.pause() # The real server also keeps running after this error.
-    own_address = address(properties['carbon.config.dir.path'])
-    _listeners = listen(own_address)  # The sockets stay open while this variable exists.
+    own_address = address(properties)
+    _listeners = listen(properties, own_address)  # The sockets stay open while this variable exists.
     member_file = os.path.join(MEMBERS, '%d' % os.getpid())
 
     def stop(_signal, _frame):
         record_event('-' + home)
         os.remove(member_file)
+        leave_receivers()
         log_on_other_members('Member left [%d]: /%s' % (os.getpid(), own_address))
         sys.exit(0)
 
@@ -151,7 +189,7 @@ def serve(properties):
         signal.pause()
     if os.path.exists(os.path.join(home, 'dropouts')):
         log_shards(home, own_address)
-    log_roles(home, properties, is_first=not os.listdir(MEMBERS))
+    log_roles(home, properties)
     record_event('+' + home)
     with open(member_file, 'w', encoding='utf-8') as target:
         target.write(home)
