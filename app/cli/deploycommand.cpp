@@ -150,10 +150,8 @@ bool confirmChanges(const DeploymentReview &review, DeploymentKind kind, Command
     return false;
 }
 
-/// Prints the nodes that have issues, a summary of the cluster's state, and the URLs of the
-/// management console and the dashboards.
-void printDiagnosis(const ClusterDiagnosis &diagnosis, const DeploymentInput &work,
-                    const CommandContext &context)
+/// Prints the nodes that have issues, and a summary of the cluster's state.
+void printDiagnosis(const ClusterDiagnosis &diagnosis, const CommandContext &context)
 {
     context.print({});
     for (const NodeDiagnosis &node : diagnosis.nodes) {
@@ -162,6 +160,11 @@ void printDiagnosis(const ClusterDiagnosis &diagnosis, const DeploymentInput &wo
             context.print(line);
     }
     context.print(diagnosis.summary());
+}
+
+/// Prints the URLs of the management console and the dashboards, and suggests the test event.
+void printNextSteps(const DeploymentInput &work, const CommandContext &context)
+{
     context.print(Text::tr("Management console: %1").arg(consoleUrl(*work.profile, work.plan)));
     if (const QString url = dashboardUrl(*work.profile, work.plan); !url.isEmpty())
         context.print(Text::tr("Dashboards: %1").arg(url));
@@ -169,7 +172,7 @@ void printDiagnosis(const ClusterDiagnosis &diagnosis, const DeploymentInput &wo
         Text::tr("To check that events arrive, run the command \"status\" with --event."));
 }
 
-void printResult(const DeploymentResult &result, const DeploymentInput &work,
+void printResult(const DeploymentResult &result, DeploymentKind kind, const DeploymentInput &work,
                  CommandContext &context)
 {
     // Print nothing if an error has already been reported, for example because the user declined to
@@ -190,8 +193,14 @@ void printResult(const DeploymentResult &result, const DeploymentInput &work,
     }
     if (result.outcome != DeploymentResult::Outcome::Done)
         context.exitCode = ExitIssuesFound;
-    else if (!result.diagnosis.nodes.isEmpty())
-        printDiagnosis(result.diagnosis, work, context);
+    if (result.outcome == DeploymentResult::Outcome::NotWorking) {
+        printDiagnosis(result.diagnosis, context);
+        context.print(Text::tr("All changes were made, but the cluster is not working."));
+    } else if (result.outcome == DeploymentResult::Outcome::Done &&
+               kind == DeploymentKind::Deploy) {
+        printDiagnosis(result.diagnosis, context);
+        printNextSteps(work, context);
+    }
 }
 
 std::optional<DeploymentInput> loadDeploymentInput(DeploymentKind kind, CommandContext &context)
@@ -244,7 +253,7 @@ void runDeployment(DeploymentKind kind, CommandContext &context)
          .stopRequest = createStopRequestCallback(interruption, context)});
     if (!result)
         return context.reportError(result.error());
-    printResult(*result, *work, context);
+    printResult(*result, kind, *work, context);
 }
 
 /// Reports a usage error and returns true if one of `options` was given, because they cannot be
@@ -374,7 +383,8 @@ Command deployCommand()
             Text::tr("It checks all nodes first, and configures all of them or none. Missing "
                      "databases and tables are created. Running servers restart one after another, "
                      "and only if their files changed. Ctrl-C stops after the current step; the "
-                     "same command resumes from there. Exit code 1: a node failed."),
+                     "same command resumes from there. Exit code 1: a node failed, or the cluster "
+                     "is not working afterwards."),
             {u"das-setup deploy orders.dasplan --user admin --owner wso2 --check"_s,
              u"das-setup deploy orders.dasplan --user admin --owner wso2"_s,
              u"das-setup deploy orders.dasplan --local"_s},
@@ -396,7 +406,8 @@ Command undoCommand()
             Text::tr("Undoes the last deployment"),
             Text::tr("Run it again to undo the deployment before. If files were edited since, it "
                      "changes nothing. The options --list, --force and --remove-restored are for "
-                     "folders on this computer. Exit code 1: a node failed, or files were edited."),
+                     "folders on this computer. Exit code 1: a node failed or is not working "
+                     "afterwards, or files were edited."),
             {u"das-setup undo orders.dasplan --user admin --owner wso2"_s,
              u"das-setup undo orders.dasplan --local"_s,
              u"das-setup undo /srv/receiver1/das --list"_s},

@@ -6,6 +6,7 @@
 #include "support/fileio.h"
 #include "support/text.h"
 #include "verify/clusterverdict.h"
+#include "verify/knownerrors.h"
 
 #include <QFileInfo>
 #include <QUuid>
@@ -522,6 +523,52 @@ Result<> updateSnapshotFiles(DeploymentRun &run)
     return {};
 }
 
+/// Returns true if the server of `node` should be running after an undo.
+bool shouldRunAfterUndo(const DeploymentRun &run, const QString &node)
+{
+    const NodeState *before = run.clusterStateWhenScheduled.find(node);
+    bool shouldRun = before != nullptr && before->isRunning();
+    for (const StepBatch &batch : run.schedule.batches) {
+        for (const NodeStep &step : batch) {
+            if (step.node == node && !std::holds_alternative<LockNode>(step.action))
+                shouldRun = !std::holds_alternative<RemoveNode>(step.action);
+        }
+    }
+    return shouldRun;
+}
+
+/// Diagnoses the servers that should be running after an undo. The plan still describes the
+/// deployment that was undone, so only the issues that do not compare a node with it are kept.
+Result<> diagnoseRestoredServers(DeploymentRun &run)
+{
+    if (!run.isUndo())
+        return {};
+    QStringList nodes = run.nodeIds();
+    nodes.removeIf([&run](const QString &node) { return !shouldRunAfterUndo(run, node); });
+    for (const NodeState &state : run.inspector.inspect(nodes))
+        run.state.update(state);
+    const auto mayDependOnPlan = [](const Issue &issue) {
+        return !issue.id.startsWith("start."_L1) && !issue.id.startsWith("node."_L1) &&
+               std::ranges::find(knownErrors(), issue.id, &KnownError::id) == knownErrors().end();
+    };
+    run.result.diagnosis = diagnose(*run.work.profile, run.work.plan, run.state);
+    run.result.diagnosis.nodes.removeIf(
+        [&nodes](const NodeDiagnosis &node) { return !nodes.contains(node.node); });
+    for (NodeDiagnosis &node : run.result.diagnosis.nodes)
+        node.issues.removeIf(mayDependOnPlan);
+    return {};
+}
+
+/// Derives the outcome from the final diagnosis. Nodes that the user has skipped do not count.
+Result<> judgeDiagnosis(DeploymentRun &run)
+{
+    for (const NodeDiagnosis &node : std::as_const(run.result.diagnosis.nodes)) {
+        if (!node.isWorking() && !run.options.skippedNodes.contains(node.node))
+            run.result.outcome = Outcome::NotWorking;
+    }
+    return {};
+}
+
 /// One stage of a deployment: its title and the function that performs it. The function reports a
 /// problem on a node with DeploymentRun::fail(), which skips the remaining stages.
 struct Phase {
@@ -546,6 +593,8 @@ constexpr Phase kChangePhases[]{
     {QT_TRANSLATE_NOOP("das", "Checking the cluster"), checkClusterAfterDeployment},
     {QT_TRANSLATE_NOOP("das", "Recording the deployment"), recordDeploymentAndUnlockNodes},
     {QT_TRANSLATE_NOOP("das", "Updating the snapshots"), updateSnapshotFiles},
+    {QT_TRANSLATE_NOOP("das", "Checking the cluster"), diagnoseRestoredServers},
+    {QT_TRANSLATE_NOOP("das", "Checking the cluster"), judgeDiagnosis},
 };
 
 Result<> runPhases(DeploymentRun &run, std::span<const Phase> phases)

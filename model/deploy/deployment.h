@@ -87,6 +87,8 @@ struct DeploymentOptions {
 struct DeploymentResult {
     enum class Outcome : quint8 {
         Done,
+        /// All changes were made, but the diagnosis has an error, or a server is still starting.
+        NotWorking,
         Failed,   ///< At least one node has NodeProgress::hasFailed.
         Stopped,  ///< The user has requested a stop.
         Declined, ///< The user has answered no to a confirmation prompt. Nothing was changed.
@@ -100,6 +102,7 @@ struct DeploymentResult {
     /// The risks that the host check has found. Those of risksOfPlan() are not included.
     QList<Risk> hostRisks = {};
     /// The diagnosis at the end of a deployment. It has no nodes if the run has ended earlier.
+    /// After an undo, it has only the nodes that should be running.
     ClusterDiagnosis diagnosis = {};
 };
 

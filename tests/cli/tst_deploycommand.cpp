@@ -394,6 +394,40 @@ private slots:
         QCOMPARE(m_fakeJava.startStopHistory(), startsAndStops);
     }
 
+    void deploy_and_undo_fail_if_the_diagnosis_has_an_error()
+    {
+        const QString logFile = m_plan.nodes[0].home + u"/repository/logs/wso2carbon.log"_s;
+        const QByteArray log = readFile(logFile).value();
+        const QByteArray time =
+            QDateTime::currentDateTime().toString(u"yyyy-MM-dd HH:mm:ss,zzz"_s).toUtf8();
+        QVERIFY_OK(
+            writeFile(logFile,
+                      log + "TID: [-1234] [] [" + time +
+                          "] ERROR {org.example} -  java.lang.OutOfMemoryError: Java heap space\n",
+                      kPublicFileMode));
+        // Neither command restarts a server, because the last deployment changed only the mounts.
+        for (const QString &command : {u"deploy"_s, u"undo"_s}) {
+            const test::CliRun result = run(command);
+            QVERIFY2(result.exitCode == ExitIssuesFound &&
+                         result.out.contains("the cluster is not working") &&
+                         !result.out.contains("Management console"),
+                     (result.out + result.err).constData());
+        }
+        QVERIFY_OK(writeFile(logFile, log, kPublicFileMode));
+    }
+
+    void deploy_fails_if_a_server_has_not_finished_its_start()
+    {
+        const QString logFile = m_plan.nodes[0].home + u"/repository/logs/wso2carbon.log"_s;
+        const QByteArray log = readFile(logFile).value();
+        QVERIFY_OK(writeFile(logFile, QByteArray(log).replace("WSO2 Carbon started in", "Waiting"),
+                             kPublicFileMode));
+        const test::CliRun result = run(u"deploy"_s);
+        QVERIFY_OK(writeFile(logFile, log, kPublicFileMode));
+        QVERIFY2(result.exitCode == ExitIssuesFound && result.out.contains("1 of 2 nodes"),
+                 (result.out + result.err).constData());
+    }
+
     void dry_run_warns_that_a_restart_can_lose_events()
     {
         m_plan.connection().user = u"other"_s;

@@ -230,6 +230,18 @@ private slots:
         QCOMPARE(fixture.page()->reasonNotReady(), QString());
     }
 
+    void deployment_with_errors_in_its_diagnosis_is_shown_as_an_error()
+    {
+        WizardWithFakeNodes fixture;
+        fixture.enterPasswords();
+        fixture.nodes.appendStatusOutput(fixture.nodeAddress(u"indexer1"_s), "ports=\n");
+        fixture.deployAndExpectHeadline(u"All 7 nodes are running. There is 1 error."_s);
+        QVERIFY2(fixture.detail().contains(u"indexer1: The server runs, but does not listen"_s),
+                 qPrintable(fixture.detail()));
+        QCOMPARE(fixture.page()->status().state, StepState::Error);
+        fixture.driver.saveScreenshot(u"rollout-not-working"_s);
+    }
+
     void unknown_ssh_host_keys_are_trusted_in_one_step()
     {
         WizardWithFakeNodes fixture;

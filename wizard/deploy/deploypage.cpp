@@ -96,6 +96,8 @@ StepStatus DeployPage::status() const
                                .arg(m_deployedItemCount)
                                .arg(m_target->formatItemCount(m_target->count())),
                 .state = StepState::Running};
+    if (m_lastSuccessfulDeployment && m_lastSuccessfulDeployment->message.icon == "error"_L1)
+        return {.summary = m_lastSuccessfulDeployment->summary, .state = StepState::Error};
     if (m_lastSuccessfulDeployment)
         return {.summary = m_lastSuccessfulDeployment->summary};
     if (isDeployed())

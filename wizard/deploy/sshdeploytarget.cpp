@@ -1,5 +1,6 @@
 #include "deploy/sshdeploytarget.h"
 
+#include "cluster/diagnosismarks.h"
 #include "deploy/nodecheckrun.h"
 #include "deploy/nodeprogressmodel.h"
 #include "deploy/progressmarks.h"
@@ -8,6 +9,7 @@
 #include "probe/preparedatabases.h"
 #include "review/changesjob.h"
 #include "review/plannedchanges.h"
+#include "support/text.h"
 #include "topology/topologylayout.h"
 #include "widgets/plantable.h"
 
@@ -22,9 +24,24 @@ namespace {
 DeployMessage withWarning(DeployMessage message, const QString &warning)
 {
     if (!warning.isEmpty()) {
-        message.icon = u"warning"_s;
+        if (message.icon != "error"_L1)
+            message.icon = u"warning"_s;
         message.detail += u' ' + warning;
     }
+    return message;
+}
+
+/// Turns the `message` about a finished run into an error if the cluster is not working afterwards.
+DeployMessage withDiagnosis(DeployMessage message, const DeploymentResult &result)
+{
+    if (result.outcome != DeploymentResult::Outcome::NotWorking)
+        return message;
+    message.icon = u"error"_s;
+    message.headline = result.diagnosis.summary();
+    message.detail = Text::tr("All changes were made, but the cluster is not working.");
+    const auto node = std::ranges::find_if(result.diagnosis.nodes, &NodeDiagnosis::hasError);
+    if (node != result.diagnosis.nodes.end())
+        message.detail += u" %1: %2"_s.arg(node->node, node->issues.first().message);
     return message;
 }
 
@@ -397,7 +414,9 @@ void SshDeployTarget::finish()
     if (!deploymentResult)
         return emit finished(DeployPhase::Failed, {u"error"_s, tr("Deployment not started"),
                                                    deploymentResult.error().text()});
-    const bool isDone = deploymentResult->outcome == DeploymentResult::Outcome::Done;
+    const bool isNotWorking = deploymentResult->outcome == DeploymentResult::Outcome::NotWorking;
+    const bool isDone =
+        isNotWorking || deploymentResult->outcome == DeploymentResult::Outcome::Done;
     m_canRestore = kind == DeploymentKind::Undo
                        ? !isDone
                        : countNodesThatReachedStep(DeploymentStep::Configured) > 0;
@@ -406,11 +425,18 @@ void SshDeployTarget::finish()
     m_authorOfDeploymentToReplace.clear();
     m_hasShownRestartOrder = false;
     m_unreviewedFiles.clear();
+    if (isNotWorking)
+        m_progressDiagram->setDiagram(
+            layoutTopology(plan(), session().profile(),
+                           topologyStateForDiagnosis(plan(), deploymentResult->diagnosis, {})));
+    const DeployMessage message = withWarning(
+        withDiagnosis(kind == DeploymentKind::Deploy ? deployedMessage() : restoredMessage(),
+                      *deploymentResult),
+        deploymentResult->warning);
     if (kind == DeploymentKind::Deploy)
-        return emit finished(DeployPhase::Written,
-                             withWarning(deployedMessage(), deploymentResult->warning));
+        return emit finished(DeployPhase::Written, message);
     m_nodeCheck->discardResults();
-    emit finished(DeployPhase::Stopped, withWarning(restoredMessage(), deploymentResult->warning));
+    emit finished(isNotWorking ? DeployPhase::Failed : DeployPhase::Stopped, message);
 }
 
 void SshDeployTarget::handleStoppedOrFailedDeployment(const DeploymentResult &result,
