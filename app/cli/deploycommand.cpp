@@ -53,28 +53,60 @@ QString formatProgressLine(const NodeProgress &node)
     return node.remedy.isEmpty() ? line : line + u". "_s + node.remedy;
 }
 
-/// Returns a callback that prints a line for a node whenever the node's progress changes. It also
-/// prints the warnings of the host check, unless they are part of the result, as with --check.
-std::function<void(const QList<NodeProgress> &)> progressPrinter(const CommandContext &context)
-{
-    return [&context, lastLineByNode = QHash<QString, QString>(),
-            warnedNodes = QSet<QString>()](const QList<NodeProgress> &nodes) mutable {
+/// Prints the progress of the nodes to standard error while a deployment runs.
+class ProgressPrinter {
+public:
+    explicit ProgressPrinter(const CommandContext &context) : m_context(context) {}
+
+    void operator()(const QList<NodeProgress> &nodes)
+    {
         for (const NodeProgress &node : nodes) {
-            if (!context.hasFlag(u"--check"_s) && !warnedNodes.contains(node.node)) {
-                for (const QString &warning : node.warnings) {
-                    context.printMessage(u"warning"_s.leftJustified(kStateColumnWidth) + node.node +
-                                         u"  "_s + warning);
-                    warnedNodes.insert(node.node);
-                }
-            }
-            const QString line = formatProgressLine(node);
-            const bool shouldPrintProgress =
-                node.step != DeploymentStep::Waiting && !node.hasFailed;
-            if (shouldPrintProgress && std::exchange(lastLineByNode[node.node], line) != line)
-                context.printMessage(line);
+            printWarnings(node);
+            printState(node);
         }
+    }
+
+private:
+    struct ProgressLine {
+        QString text;
+        bool isPrinted = false;
     };
-}
+
+    /// Prints the warnings of the host check once, unless they are part of the result.
+    void printWarnings(const NodeProgress &node)
+    {
+        if (node.warnings.isEmpty() || m_context.hasFlag(u"--check"_s) ||
+            m_warnedNodes.contains(node.node))
+            return;
+        m_warnedNodes.insert(node.node);
+        for (const QString &warning : node.warnings)
+            m_context.printMessage(u"warning"_s.leftJustified(kStateColumnWidth) + node.node +
+                                   u"  "_s + warning);
+    }
+
+    /// Prints a state of the node as soon as the node moves on from it. The last state is therefore
+    /// not printed here, but only as the result.
+    void printState(const NodeProgress &node)
+    {
+        if (node.step == DeploymentStep::Waiting)
+            return;
+        ProgressLine &line = m_lineByNode[node.node];
+        const auto print = [&] {
+            if (!line.text.isEmpty() && !std::exchange(line.isPrinted, true))
+                m_context.printMessage(line.text);
+        };
+        if (const QString text = formatProgressLine(node); text != line.text) {
+            print();
+            line = {text};
+        }
+        if (node.isBusy() && !node.hasFailed)
+            print();
+    }
+
+    const CommandContext &m_context;
+    QHash<QString, ProgressLine> m_lineByNode;
+    QSet<QString> m_warnedNodes;
+};
 
 std::function<StopRequest()> createStopRequestCallback(const Interruption &interruption,
                                                        const CommandContext &context)
@@ -249,7 +281,7 @@ void runDeployment(DeploymentKind kind, CommandContext &context)
                  return confirmFolderMoves(review, context) &&
                         confirmChanges(review, kind, context);
              },
-         .reportProgress = progressPrinter(context),
+         .reportProgress = ProgressPrinter(context),
          .stopRequest = createStopRequestCallback(interruption, context)});
     if (!result)
         return context.reportError(result.error());

@@ -316,6 +316,8 @@ private slots:
         QVERIFY2(successfulRun.exitCode == ExitDone,
                  (successfulRun.out + successfulRun.err).constData());
         QCOMPARE(successfulRun.out.count("joined  "), 2);
+        for (const QByteArray &line : successfulRun.out.split('\n'))
+            QVERIFY2(line.isEmpty() || !successfulRun.err.contains(line + '\n'), line.constData());
         QVERIFY2(successfulRun.out.contains("Both nodes are running.") &&
                      successfulRun.out.contains("Dashboards: https://"),
                  successfulRun.out.constData());
