@@ -119,6 +119,31 @@ QStringList notesAboutKeptSettings(const ProductProfile &profile,
     return notes;
 }
 
+/// Returns a note for each setting that avoids a fault of Spark, and that an imported node lacks.
+QStringList notesAboutMissingSparkSettings(const ProductProfile &profile,
+                                           const TemplateVariables &templateVariables)
+{
+    if (!templateVariables.satisfies(u"node.isImported node.runsSpark !cluster.isStandalone"_s))
+        return {};
+    QStringList notes;
+    for (const EditRule &rule : profile.settingRules) {
+        const auto line = [&] {
+            return rule.op.location + u' ' + fillPlaceholders(rule.op.value, templateVariables);
+        };
+        if (rule.op.id == "spark.executorOptions"_L1 &&
+            templateVariables.satisfies(u"!spark.hasConfigurationFolder"_s))
+            notes.append(Text::tr("Spark's scripts can fail after a restart; to prevent that, put "
+                                  "this line into spark-defaults.conf: %1")
+                             .arg(line()));
+        if (rule.op.id == "spark.dispatcherThreads"_L1 &&
+            templateVariables.satisfies(u"!spark.hasDispatcherThreads"_s))
+            notes.append(Text::tr("Spark can hang on a host with few cores; to prevent that, put "
+                                  "this line into spark-defaults.conf: %1")
+                             .arg(line()));
+    }
+    return notes;
+}
+
 } // namespace
 
 bool isSameServer(const QString &firstUrl, const QString &secondUrl)
@@ -140,7 +165,8 @@ QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &p
         return file.path.endsWith("-datasources.xml"_L1) &&
                std::ranges::any_of(file.changes, &Change::secret);
     });
-    QStringList notes = notesAboutKeptSettings(profile, templateVariables, installedSettings);
+    QStringList notes = notesAboutKeptSettings(profile, templateVariables, installedSettings) +
+                        notesAboutMissingSparkSettings(profile, templateVariables);
     for (const DatasourceInfo &datasource :
          datasourcesToUpdateManually(templateVariables, installedSettings, isPasswordChanged))
         notes.append(

@@ -99,6 +99,11 @@ struct InstalledSettings {
     bool isEventPurgingEnabled = false;
     /// The regular expressions for the names of the tables that are purged if purging is on.
     QStringList purgedTables;
+    /// The value of spark.executor.extraJavaOptions in spark-defaults.conf. It is read only for
+    /// products whose profile sets it.
+    QString sparkExecutorOptions;
+    /// True if spark-defaults.conf sets the number of Spark's dispatcher threads.
+    bool hasSparkDispatcherThreads = false;
 
     // The remaining members describe installations that are already part of a cluster.
 

@@ -6,6 +6,7 @@
 #include "profile/startline.h"
 
 #include <QFileInfo>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -206,6 +207,40 @@ void addLoadBalancerVariables(TemplateVariables &variables, const ClusterPlan &p
     }
 }
 
+/// Returns the path by which Spark's executors find the server's configuration. If the plan has no
+/// absolute path that can stand in a list of Java options, the path is relative to the executor's
+/// working directory (facts: spark, executors).
+QString configurationFolderForSpark(const ProductProfile &profile, const ClusterPlan &plan,
+                                    const NodePlan &node)
+{
+    static const QRegularExpression plainAbsolutePath(uR"(\A/[\w./+@-]+\z)"_s);
+    const QString folderName = profile.configuration.section(u'/', -1);
+    const QString path = plan.spark.symbolicLink.isEmpty()
+                             ? node.home + u'/' + profile.configuration
+                             : plan.spark.symbolicLink + u'/' + folderName;
+    const bool isKnown = !node.home.isEmpty() || !plan.spark.symbolicLink.isEmpty();
+    return isKnown && path.contains(plainAbsolutePath) ? path : u"../../../"_s + folderName;
+}
+
+/// Adds the template variables for the settings that avoid faults of Spark. An imported node keeps
+/// its own values, because a plan that was just imported must change nothing.
+void addSparkVariables(TemplateVariables &variables, const QString &configurationFolder,
+                       const InstalledSettings &installedSettings)
+{
+    static const QRegularExpression folderOption(uR"(-Dcarbon\.config\.dir\.path=\S*)"_s);
+    const QString plannedOption = u"-Dcarbon.config.dir.path="_s + configurationFolder;
+    QString options = installedSettings.sparkExecutorOptions;
+    const QRegularExpressionMatch installedOption = folderOption.match(options);
+    if (installedOption.hasMatch())
+        options.replace(installedOption.capturedStart(), installedOption.capturedLength(),
+                        plannedOption);
+    else
+        options += (options.isEmpty() ? QString() : u" "_s) + plannedOption;
+    variables.texts[u"spark.executorOptions"_s] = options;
+    variables.flags[u"spark.hasConfigurationFolder"_s] = installedOption.hasMatch();
+    variables.flags[u"spark.hasDispatcherThreads"_s] = installedSettings.hasSparkDispatcherThreads;
+}
+
 } // namespace
 
 bool TemplateVariables::satisfies(const QString &condition) const
@@ -299,6 +334,10 @@ TemplateVariables TemplateVariableBuilder::forNode(const NodePlan &node) const
     addPlanSettingVariables(variables, "node"_L1, node);
     addLoadBalancerVariables(variables, m_plan, node, m_installedSettings);
     addDatabaseVariables(variables, m_plan, node, m_secrets, m_installedSettings);
+    variables.flags[u"node.isImported"_s] = m_installedSettings.isClusterMembershipConfigured &&
+                                            (m_plan.source.isEmpty() || !node.snapshot.isEmpty());
+    addSparkVariables(variables, configurationFolderForSpark(m_profile, m_plan, node),
+                      m_installedSettings);
     variables.texts[u"node.httpsPort"_s] = QString::number(9443 + node.portOffset);
     variables.texts[u"sync.autoCommit"_s] = valueToText(
         variables.satisfies(u"sync.isSvn"_s) && m_plan.deploymentSync.autoCommitNodeId == node.id);

@@ -13,6 +13,7 @@
             executors-read-vault="false" statistics-in-vault="true"
             user-data-source="WSO2UM_DB" registry-data-source="WSO2REG_DB"/>
     <use part="platform"/>
+    <use part="spark-dispatcher"/>
     <use part="portal"/>
     <use part="purged-tables-apim"/>
     <use part="statistics"/>

@@ -13,6 +13,7 @@
             executors-read-vault="true"
             user-data-source="WSO2_DAS_UM" registry-data-source="WSO2_DAS_REG"/>
     <use part="platform"/>
+    <use part="spark-dispatcher"/>
     <use part="portal"/>
     <use part="purged-tables-das"/>
     <use part="start-delay"/>

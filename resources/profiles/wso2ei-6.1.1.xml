@@ -12,9 +12,11 @@
             executors-read-vault="false"
             user-data-source="WSO2UM_DB" registry-data-source="WSO2REG_DB"/>
     <use part="platform"/>
+    <use part="spark-dispatcher"/>
     <use part="portal"/>
     <use part="bpmn-dashboards"/>
     <use part="purged-tables-esb"/>
     <use part="tasks"/>
     <use part="spark-link-options"/>
+    <use part="spark-configuration-folder"/>
 </profile>

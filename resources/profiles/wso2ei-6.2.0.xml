@@ -12,6 +12,7 @@
             executors-read-vault="true"
             user-data-source="WSO2UM_DB" registry-data-source="WSO2REG_DB"/>
     <use part="platform"/>
+    <use part="spark-dispatcher"/>
     <use part="portal"/>
     <use part="bpmn-dashboards"/>
     <use part="purged-tables-esb"/>

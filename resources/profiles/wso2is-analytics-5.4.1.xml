@@ -12,6 +12,7 @@
             needs-java8="true" executors-read-vault="true"
             user-data-source="WSO2UM_DB" registry-data-source="WSO2REG_DB"/>
     <use part="platform"/>
+    <use part="spark-dispatcher"/>
     <use part="portal"/>
     <use part="purged-tables-identity"/>
     <use part="start-delay"/>
