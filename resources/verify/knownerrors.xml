@@ -169,6 +169,10 @@
     <error id="store.hdfs-standby" signs="is not supported in state standby"
            means="The NameNode in the plan is on standby"
            cure="Enter the active NameNode in the plan, then deploy again"/>
+    <!-- WSO2's store writes first, and creates a missing table afterwards (facts: event store, new hbase table). -->
+    <error id="store.hbase-new-table" severity="hint" logger="AsyncProcess" signs="TableNotFoundException"
+           means="Harmless: the server creates an HBase table when it first writes to it"
+           cure="Nothing to do"/>
     <error id="store.hbase-starting" signs="ServerNotRunningYetException"
            means="HBase was still starting"
            cure="Wait until HBase is ready and HDFS is out of safe mode, then restart the node"/>
@@ -256,11 +260,17 @@
     <error id="start.finalizer" signs="Cannot activate StartupFinalizerServiceComponent"
            means="The server failed to start completely"
            cure="Read the cause below this line"/>
+    <error id="registry.mount-target" kind="permanent" severity="warning" signs="Unable to create virtual remote mount"
+           means="The server keeps the earlier target of a registry mount, and ignores the new one"
+           cure="Set the earlier path in the plan again, then deploy"/>
     <error id="start.failed" signs="WSO2 Carbon initialization Failed"
            means="The server failed to start"
            cure="Read the cause below this line"/>
     <error id="start.identity" severity="hint" signs="Error occurred while populating identity configuration properties"
            means="Harmless in DAS 3.0.1 at a start with -Dsetup"
+           cure="Nothing to do"/>
+    <error id="webapp.thread" severity="hint" signs="appears to have started a thread named" also="but has failed to stop it"
+           means="Harmless: a web application was deployed again, and one of its threads still runs"
            cure="Nothing to do"/>
     <!-- These errors mean that the server cannot open one of its ports. -->
     <error id="port.tomcat" signs="LifeCycleException while starting tomcat connector|Failed to start component [Connector["
@@ -321,6 +331,9 @@
     <error id="spark.no-clustering" signs="Using Carbon Clustering without enabling clustering in axis2"
            means="Spark requires clustering, which is off"
            cure="Turn clustering on in axis2.xml"/>
+    <error id="spark.configuration-folder" kind="permanent" signs="the analytics data service configuration file cannot be found at"
+           means="Spark's executors cannot find the configuration, so every script fails"
+           cure="Deploy the plan again. For an imported cluster, das-setup diff names the line to add to spark-defaults.conf"/>
     <error id="spark.class-path" signs="Unable to create the extra spark classpath"
            means="Spark's symbolic link is missing"
            cure="Create the link to the installation folder, with the same path on every node"/>
@@ -384,6 +397,9 @@
     <error id="sync.directory" signs="Error while attempting to create the directory"
            means="The folder in the Subversion repository could not be created"
            cure="Check the user's permission to commit with das-setup test"/>
+    <error id="sync.conflict" kind="permanent" signs="E155027"
+           means="This node's own folders conflict with those in Subversion, so it gets no applications"
+           cure="Stop the server, delete repository/deployment/server/.svn, and start the server"/>
     <error id="sync.checkout" kind="connection" signs="Error while checking out or updating artifacts from the SVN"
            means="Artifacts could not be checked out from Subversion"
            cure="Test the user with das-setup test. After a conflict, empty deployment/server and restart the server"/>

@@ -237,6 +237,21 @@ const LogSample kSamples[] = {
      "Caused by: x.Y: File /a could only be replicated to 0 nodes instead of minReplication (=1)."},
     {"store.hdfs-standby", "ERROR", kDataServiceLogger, "x",
      "Caused by: x.Y: Operation category READ is not supported in state standby"},
+    {"store.hbase-new-table", "ERROR", "org.apache.hadoop.hbase.client.AsyncProcess",
+     "Failed to get region location",
+     "Caused by: org.apache.hadoop.hbase.TableNotFoundException: Table "
+     "'IDX_X1000___TENANT_MAPPING_X1234' was not found"},
+    {"webapp.thread", "ERROR", "org.apache.catalina.loader.WebappClassLoaderBase",
+     "The web application [/shindig] appears to have started a thread named [Thread-9] but has "
+     "failed to stop it. This is very likely to create a memory leak."},
+    {"spark.configuration-folder", "ERROR", "a.B", "x",
+     "Cannot initalize analytics data service, the analytics data service configuration file "
+     "cannot be found at: /opt/das_symlink/repository/conf/analytics/analytics-config.xml"},
+    {"sync.conflict", "ERROR", kSvnLogger,
+     "Error while checking out or updating artifacts from the SVN repository",
+     "Caused by: org.tmatesoft.svn.core.SVNException: svn: E155027: Tree conflict"},
+    {"registry.mount-target", "WARN", "a.RegistryCoreServiceComponent",
+     "Unable to create virtual remote mount at location: /_system/config"},
     {"store.hbase-starting", "ERROR", kDataServiceLogger, "x",
      "Caused by: org.apache.hadoop.hbase.ipc.ServerNotRunningYetException: Server is not running "
      "yet"},
