@@ -108,6 +108,8 @@ NodeState readNodeState(const QString &node, const QList<KeyValueLine> &lines,
     state.needsProductUnpacked = !state.isInstalled || value("planned_installed"_L1) == "no"_L1;
     state.server = value("server"_L1);
     state.isHostPrepared = value("prepared"_L1) == "yes"_L1;
+    state.hasSynchronizedArtifacts = value("artifacts"_L1) == "synchronized"_L1;
+    state.awaitsFirstCommit = value("artifacts"_L1) == "local"_L1;
     if (const QString lock = value("lock"_L1); !lock.isEmpty())
         state.lock = {lock.section(u' ', 0, 0), lock.section(u' ', 1)};
     if (state.isInstalled)

@@ -58,6 +58,10 @@ struct NodeState {
     bool needsProductUnpacked = false;
     /// True if the hosts file, the symbolic links and the service are as the plan needs them.
     bool isHostPrepared = false;
+    /// True if the node's working copy has artifacts that are in the Subversion repository.
+    bool hasSynchronizedArtifacts = false;
+    /// True if the plan uses Subversion, and none of the node's artifacts is in the repository yet.
+    bool awaitsFirstCommit = false;
     /// An ID of the running server process, or empty if the server is stopped.
     QString server = {};
     std::optional<DeploymentLock> lock = {};

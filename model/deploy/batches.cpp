@@ -38,7 +38,11 @@ struct NodeActionDetailsVisitor {
             arguments += {u"--until"_s, u"cluster"_s};
         if (!action.indexId.isEmpty())
             arguments += {u"--index-id"_s, action.indexId};
-        return {arguments, Text::tr("starts"),
+        return {arguments,
+                action.makesFirstCommit
+                    ? Text::tr("starts, and fills the Subversion repository; this can take several "
+                               "minutes")
+                    : Text::tr("starts"),
                 action.isFirstClusterMember ? DeploymentStep::Starting : DeploymentStep::Started,
                 false, !action.isFirstClusterMember};
     }
@@ -256,6 +260,10 @@ void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput
         progress.hasChangedFiles = true;
     if (const QString seconds = valuesForKey(lines, "started_in"_L1).value(0); !seconds.isEmpty())
         progress.message = Text::tr("started in %1 s").arg(seconds);
+    if (!valuesForKey(lines, "repeated_start"_L1).isEmpty())
+        appendSentence(progress.message,
+                       Text::tr("it needed a second start, because it kept waiting for the other "
+                                "task servers"));
     if (const QString keptFolder = valuesForKey(lines, "kept_folder"_L1).value(0);
         !keptFolder.isEmpty())
         progress.message =

@@ -13,6 +13,14 @@ namespace {
 
 constexpr qsizetype kMaxParallelServerStarts = 20;
 
+/// Returns true if the Subversion repository may still lack the artifacts of the product pack.
+bool isFirstCommitPending(const ClusterState &state)
+{
+    return std::ranges::none_of(state.nodes, &NodeState::hasSynchronizedArtifacts) &&
+           (std::ranges::any_of(state.nodes, &NodeState::awaitsFirstCommit) ||
+            std::ranges::none_of(state.nodes, &NodeState::isRunning));
+}
+
 /// Builds the schedule of a deployment step by step, together with the messages that describe it to
 /// the user. Tracks which servers will be running after the steps added so far.
 class ScheduleBuilder {
@@ -21,7 +29,8 @@ public:
         : m_plan(plan),
           m_state(state),
           m_startGroups(startOrder(plan)),
-          m_indexOwners(plan, state)
+          m_indexOwners(plan, state),
+          m_pendingCommitter(isFirstCommitPending(state) ? firstCommitterId(plan) : QString())
     {
         for (const QList<NodePlan> &group : std::as_const(m_startGroups)) {
             for (const NodePlan &node : group) {
@@ -39,6 +48,8 @@ public:
     const NodeState &nodeStateByName(const QString &node) const { return *m_state.find(node); }
     bool isAnyServerRunning() const { return !m_runningNodes.isEmpty(); }
     IndexOwners &indexOwners() { return m_indexOwners; }
+    /// Returns the node whose first commit to Subversion is not scheduled yet, or an empty string.
+    const QString &pendingCommitter() const { return m_pendingCommitter; }
 
     /// Sorts `nodes` from start order into restart order: reversed, with the active receiver last.
     QStringList restartOrder(QStringList nodes) const
@@ -88,16 +99,15 @@ public:
         const auto startServer = [this](const QString &node) {
             return StartServer{.indexId = m_indexOwners.inheritedIndexNodeId(node)};
         };
+        bool hasFirstMember = waitForFirstCommit(nodes) || isAnyServerRunning();
         for (const QList<NodePlan> &group : std::as_const(m_startGroups)) {
             QStringList nodesToStart;
             for (const NodePlan &node : group) {
                 if (nodes.contains(node.id))
                     nodesToStart.append(node.id);
             }
-            if (!nodesToStart.isEmpty() && m_runningNodes.isEmpty() && nodes.size() > 1)
-                m_schedule.batches.append(
-                    {{nodesToStart.first(), StartServer{true, m_indexOwners.inheritedIndexNodeId(
-                                                                  nodesToStart.first())}}});
+            if (!nodesToStart.isEmpty() && nodes.size() > 1 && !std::exchange(hasFirstMember, true))
+                startAheadOfOthers(nodesToStart.first(), false);
             for (qsizetype i = 0; i < nodesToStart.size(); i += kMaxParallelServerStarts)
                 addBatch(nodesToStart.mid(i, kMaxParallelServerStarts), startServer);
             m_runningNodes += nodesToStart;
@@ -113,6 +123,7 @@ public:
 
     void restart(const QString &node, const QString &reason, const QString &restoreTo = {})
     {
+        waitForFirstCommit({node});
         QStringList nodesTakingOverRoles;
         bool isOnlyNodeWithRole = false;
         for (const Role role : rolesAsList(m_plan.node(node)->roles)) {
@@ -183,10 +194,33 @@ public:
     }
 
 private:
+    void startAheadOfOthers(const QString &node, bool makesFirstCommit)
+    {
+        m_schedule.batches.append(
+            {{node,
+              StartServer{true, m_indexOwners.inheritedIndexNodeId(node), makesFirstCommit}}});
+    }
+
+    /// Keeps `nodes` from starting before the first commit to Subversion has ended. Every start of
+    /// the committing node waits for that commit, even if its server is already running. Returns
+    /// true if such a start had to be added as a step of its own.
+    bool waitForFirstCommit(const QStringList &nodes)
+    {
+        if (nodes.isEmpty() ||
+            !(nodes.contains(m_pendingCommitter) || m_runningNodes.contains(m_pendingCommitter)))
+            return false;
+        const QString committer = std::exchange(m_pendingCommitter, {});
+        if (nodes == QStringList{committer})
+            return false;
+        startAheadOfOthers(committer, true);
+        return true;
+    }
+
     const ClusterPlan &m_plan;
     const ClusterState &m_state;
     QList<QList<NodePlan>> m_startGroups;
     IndexOwners m_indexOwners;
+    QString m_pendingCommitter;
     QStringList m_nodesInStartOrder;
     QStringList m_runningNodes;
     Schedule m_schedule;
@@ -329,6 +363,20 @@ void scheduleFullRestart(ScheduleBuilder &builder, const NodesByAction &nodes,
     builder.start(builder.nodesInStartOrder());
 }
 
+/// If Subversion is turned on in a running cluster, starts or restarts the committing node ahead of
+/// all others, and removes it from `nodes`.
+void scheduleFirstCommit(ScheduleBuilder &builder, NodesByAction &nodes)
+{
+    const QString committer = builder.pendingCommitter();
+    if (nodes.nodesToRestart.removeOne(committer)) {
+        builder.restart(committer, restartReason(nodes.pending[committer]));
+    } else if (!nodes.nodesToRestart.isEmpty() && nodes.nodesToStart.removeOne(committer)) {
+        builder.describeNextStep({committer}, Text::tr("starts"));
+        scheduleInstallation(builder, {committer}, nodes);
+        builder.start({committer});
+    }
+}
+
 /// Schedules a rolling deployment, which keeps the cluster running.
 ///
 /// New nodes start first, so that they can do the work of those that stop. There are two
@@ -336,13 +384,14 @@ void scheduleFullRestart(ScheduleBuilder &builder, const NodesByAction &nodes,
 /// - A replacement node starts after the old node has stopped, because it reuses the old node's ID
 ///   in the search index.
 /// - A new node that commits to Subversion starts after all restarts, so that two nodes never
-///   commit at the same time.
-void scheduleRollingChange(ScheduleBuilder &builder, const NodesByAction &nodes,
+///   commit at the same time. This does not apply to the very first commit.
+void scheduleRollingChange(ScheduleBuilder &builder, NodesByAction nodes,
                            QList<KnownNode> nodesToRemove, const ClusterPlan &plan)
 {
     const bool stopsAnyNode = !nodesToRemove.isEmpty() || !nodes.nodesToRestart.isEmpty();
+    scheduleFirstCommit(builder, nodes);
     QStringList nodesToStartLast;
-    for (const QString &node : nodes.nodesToStart) {
+    for (const QString &node : std::as_const(nodes.nodesToStart)) {
         const QString indexId = builder.indexOwners().inheritedIndexNodeId(node);
         for (const KnownNode &former : QList(nodesToRemove)) {
             if (former.id != node &&

@@ -21,6 +21,8 @@ struct StartServer {
     /// cluster port is open, because it may be unable to finish starting until other servers join.
     bool isFirstClusterMember = false;
     QString indexId = {}; ///< The search index ID to inherit from a replaced node, if any.
+    /// True if the step ends only when the server has committed its artifacts to Subversion.
+    bool makesFirstCommit = false;
 };
 struct StopServer {};
 /// Stops the server, changes its files and starts it, as one job on the host.
@@ -112,6 +114,9 @@ struct ScheduleInput {
 /// The node that started first restarts second to last and the active event receiver restarts last,
 /// so that each leader role fails over only once. A new indexer inherits the search index shards of
 /// a removed one.
+///
+/// While the Subversion repository lacks the pack's artifacts, the committing node starts or
+/// restarts before all others, and they wait for its commit (facts: subversion, first commit).
 ///
 /// If a database password changes, all servers restart together, because servers with the old
 /// password would block the others (facts: databases, a changed password).

@@ -218,8 +218,12 @@ QByteArray ansibleInventory(const ClusterPlan &plan)
     yaml << YAML::EndMap;
     addConnectionVariables(yaml, plan.ssh);
     yaml << YAML::EndMap;
+    auto first = std::ranges::find(nodes, firstCommitterId(plan),
+                                   [](const InventoryHost &host) { return host.node.id; });
+    if (first == nodes.end())
+        first = nodes.begin();
     addInventoryGroup(yaml, u"das_first"_s,
-                      nodes.isEmpty() ? QStringList() : QStringList{nodes.first().name});
+                      nodes.isEmpty() ? QStringList() : QStringList{first->name});
     for (const Role role : allRoles()) {
         QStringList hosts;
         for (const auto &[node, host] : nodes) {

@@ -131,6 +131,23 @@ QString startOrderListItem(const ClusterPlan &plan, const NodePlan &node)
     return wrapMarkdown(text);
 }
 
+/// Returns the list item that replaces the usual start order at the cluster's first start, or an
+/// empty string if the plan does not use Subversion (facts: subversion, first commit).
+QString firstCommitListItem(const ClusterPlan &plan, const NodePlan &node)
+{
+    const QString committer = firstCommitterId(plan);
+    if (committer.isEmpty() || plan.nodes.size() < 2)
+        return {};
+    return wrapMarkdown(
+        committer == node.id
+            ? u"- In a new cluster, start this node alone, and the others only after `node.sh "
+              "start` has ended. It waits for the first commit to Subversion, which can take "
+              "minutes."_s
+            : u"- In a new cluster, first wait until `node.sh start` has ended on %1, which makes "
+              "the first commit to Subversion. Otherwise this node gets no applications."_s.arg(
+                  markdownInlineCode(committer)));
+}
+
 /// Returns the README text about jars that the administrator must add by hand, because the plan has
 /// no file for them.
 QString missingJarsInstructions(const ProductProfile &profile, const ClusterPlan &plan)
@@ -182,7 +199,7 @@ QString beforeFirstStartSection(const ProductProfile &profile, const ClusterPlan
                                 const NodePlan &node, const NodeChanges &changes, bool hasHostNames)
 {
     QString text = u"\n## Before the first start\n\n"_s + requiredDatabasesMarkdown(plan, node) +
-                   startOrderListItem(plan, node) +
+                   startOrderListItem(plan, node) + firstCommitListItem(plan, node) +
                    networkRequirementsText(profile, plan, node, hasHostNames);
     if (!changes.unchangedFiles && node.templateNodeId.isEmpty())
         text += missingJarsInstructions(profile, plan);

@@ -36,7 +36,7 @@ const QString kScriptHeader =
 /// The names of the shell files in resources/node/ that every variant of node.sh includes.
 const QString kCommonShellFileNames =
     u"output owner common server links hosts backups history pack move check undo service job "
-    "events keystore observe status stream"_s;
+    "events subversion keystore observe status stream"_s;
 
 /// Before its first start, a node waits until a node that is earlier in the start order responds.
 /// This is the maximum number of earlier nodes that it tries to contact.

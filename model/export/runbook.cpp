@@ -359,7 +359,7 @@ QString startSection(const ProductProfile &profile, const ClusterPlan &plan,
         "any other copy.\n\n"
         "Follow the steps in this order. `node.sh start` waits until its server has started. If "
         "a step has several nodes, use one terminal for each node, and do not wait for the "
-        "command to finish before you start the next one%1.\n"_s.arg(
+        "command to finish before you start the next one, unless the step says so%1.\n"_s.arg(
             profile.traits.startupWaitsForPeers
                 ? u". A server finishes its start only after a second node with its role has "
                   "joined"_s

@@ -147,12 +147,13 @@ QString startStepNote(const ClusterPlan &plan, const QList<NodePlan> &group,
     QStringList notes;
     if (!isFirstGroupToStart)
         notes.append(u"First wait until all earlier nodes log \"WSO2 Carbon started in\"."_s);
-    const QString svnCommitterNodeId = plan.deploymentSync.autoCommitNodeId;
-    if (plan.deploymentSync.kind == DeploymentSyncKind::Svn && group.size() > 1 &&
-        group.first().id == svnCommitterNodeId)
-        notes.append(u"Start %1 first, because it creates the folder in Subversion."_s.arg(
-            svnCommitterNodeId));
-    if (group.size() > 1 && isFirstGroupToStart)
+    if (const QString committer = firstCommitterId(plan);
+        !committer.isEmpty() && isFirstGroupToStart && plan.nodes.size() > 1)
+        notes.append(u"When the cluster starts for the first time, start %1 alone, and wait until "
+                     "its command has ended. That command waits for the first commit to "
+                     "Subversion, which can take several minutes. A node that starts earlier gets "
+                     "no applications."_s.arg(committer));
+    else if (group.size() > 1 && isFirstGroupToStart)
         notes.append(u"When the cluster starts for the first time, start the other nodes "
                      "only after %1 has logged \"Cluster initialization "
                      "completed\"."_s.arg(group.first().id));

@@ -344,6 +344,8 @@ Home readHome(PackFiles &files, const ProductProfile &profile)
         files.value(u"bpmn.url"_s).text == u"https://localhost:%1"_s.arg(9443 + portOffset);
     home.names.hostName = files.value(u"server.hostName"_s).text;
     home.names.proxyPort = files.value(u"balancer.port"_s).text;
+    home.names.commitsToSubversion = files.value(u"sync.enabled"_s).text.trimmed() == "true"_L1 &&
+                                     files.value(u"sync.autoCommit"_s).text.trimmed() == "true"_L1;
     home.names.hasSvnVaultAlias = files.value(u"vault.sync"_s).exists;
     const QString cipherTextPath = profile.configuration + u"/security/cipher-text.properties"_s;
     const ConfigDocument &cipherTextFile =

@@ -85,6 +85,8 @@ struct InstalledSettings {
     /// True if ciphertool.sh has already encrypted the passwords in Secure Vault.
     bool areVaultPasswordsEncrypted = false;
     bool hasSvnVaultAlias = false;
+    /// True if carbon.xml turns on the deployment synchronizer and its automatic commits.
+    bool commitsToSubversion = false;
     AdministratorInfo administrator;
     /// True if the URL in bps-analytics.xml is the node's own HTTPS port on localhost. A deployment
     /// changes the URL only in that case, so that the URL of another server is preserved.

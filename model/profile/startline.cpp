@@ -103,4 +103,18 @@ QList<QList<NodePlan>> startOrder(const ClusterPlan &plan)
     return startGroups;
 }
 
+bool isWellKnownMember(const ClusterPlan &plan, const NodePlan &node)
+{
+    const std::optional<Role> roleOfWellKnownMembers = plan.cluster.wellKnownMembers;
+    return !roleOfWellKnownMembers || node.roles.testFlag(*roleOfWellKnownMembers);
+}
+
+QString firstCommitterId(const ClusterPlan &plan)
+{
+    if (plan.deploymentSync.kind != DeploymentSyncKind::Svn)
+        return {};
+    const NodePlan *committer = plan.node(plan.deploymentSync.autoCommitNodeId);
+    return committer != nullptr && isWellKnownMember(plan, *committer) ? committer->id : QString();
+}
+
 } // namespace das

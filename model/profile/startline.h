@@ -34,4 +34,13 @@ QString startCommandLine(const ProductProfile &profile, const NodePlan &node,
 /// node that commits to Subversion comes first within its group.
 QList<QList<NodePlan>> startOrder(const ClusterPlan &plan);
 
+/// Returns true if `node` belongs in the list of well-known members. Other nodes join the cluster
+/// through a well-known member (facts: clustering, members).
+bool isWellKnownMember(const ClusterPlan &plan, const NodePlan &node);
+
+/// Returns the ID of the node that must fill an empty Subversion repository before any other node
+/// starts (facts: subversion, first commit). Returns an empty string if no node commits, or if that
+/// node cannot start first because it is not a well-known member.
+QString firstCommitterId(const ClusterPlan &plan);
+
 } // namespace das

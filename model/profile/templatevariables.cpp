@@ -32,12 +32,15 @@ int taskServerCount(const ClusterPlan &plan)
     return shouldWaitForSecondTaskServer ? 2 : 1;
 }
 
-/// Returns true if `node` belongs in the list of well-known members. Other nodes join the cluster
-/// through a well-known member (facts: clustering, members).
-bool isWellKnownMember(const ClusterPlan &plan, const NodePlan &node)
+/// Returns true if the node's next start must finish although no other node offers all of its kinds
+/// of task (facts: clustering, task servers). There are two such cases:
+/// - The node begins to commit to Subversion. The other nodes start only after its first commit.
+/// - Purging is turned on, which is a kind of task that the running nodes do not offer yet.
+bool mustFinishStartAlone(const ClusterPlan &plan, const NodePlan &node,
+                          const InstalledSettings &installedSettings)
 {
-    const std::optional<Role> roleOfWellKnownMembers = plan.cluster.wellKnownMembers;
-    return !roleOfWellKnownMembers || node.roles.testFlag(*roleOfWellKnownMembers);
+    return (firstCommitterId(plan) == node.id && !installedSettings.commitsToSubversion) ||
+           (plan.eventStore.eventRetentionDays > 0 && !installedSettings.isEventPurgingEnabled);
 }
 
 /// Returns true if the member list in the axis2.xml of `listOwner` needs no update. The list must
@@ -72,15 +75,11 @@ void addPlanSettingVariables(TemplateVariables &variables, QLatin1StringView pre
 /// Adds the template variables that describe the existing configuration of an installation folder,
 /// so that a profile can preserve that configuration.
 void addInstallationVariables(TemplateVariables &variables,
-                              const InstalledSettings &installedSettings,
-                              int plannedTaskServerCount)
+                              const InstalledSettings &installedSettings)
 {
     variables.texts[u"hbase.source"_s] = installedSettings.hbaseDatasourceName;
     variables.texts[u"hdfs.source"_s] = installedSettings.hdfsDatasourceName;
-    variables.texts[u"tasks.serverCount"_s] = QString::number(plannedTaskServerCount);
     variables.flags.insert({
-        {u"tasks.isTooHigh"_s, installedSettings.taskServerCount < 0 ||
-                                   installedSettings.taskServerCount > plannedTaskServerCount},
         {u"node.hasAddressOfStart"_s, installedSettings.isLocalMemberHostPlaceholder},
         {u"node.isPresenter"_s, installedSettings.isPresenter},
         {u"node.usesStorm"_s, installedSettings.usesStorm},
@@ -295,7 +294,8 @@ TemplateVariableBuilder::TemplateVariableBuilder(const ProductProfile &profile,
     : m_profile(profile),
       m_plan(plan),
       m_secrets(secrets),
-      m_installedSettings(installedSettings)
+      m_installedSettings(installedSettings),
+      m_taskServerCount(taskServerCount(plan))
 {
     addPlanSettingVariables(m_clusterWideVariables, "eventStore"_L1, plan.eventStore);
     addPlanSettingVariables(m_clusterWideVariables, "deploymentSync"_L1, plan.deploymentSync);
@@ -303,7 +303,7 @@ TemplateVariableBuilder::TemplateVariableBuilder(const ProductProfile &profile,
     addPlanSettingVariables(m_clusterWideVariables, "spark"_L1, plan.spark);
     addPlanSettingVariables(m_clusterWideVariables, "eventProcessor"_L1, plan.eventProcessor);
     addPlanSettingVariables(m_clusterWideVariables, "security"_L1, plan.security);
-    addInstallationVariables(m_clusterWideVariables, installedSettings, taskServerCount(plan));
+    addInstallationVariables(m_clusterWideVariables, installedSettings);
     addJarListVariables(m_clusterWideVariables, plan);
     addKeystoreVariables(m_clusterWideVariables, secrets);
     addDeploymentSyncVariables(m_clusterWideVariables, plan, secrets, installedSettings);
@@ -338,6 +338,11 @@ TemplateVariables TemplateVariableBuilder::forNode(const NodePlan &node) const
                                             (m_plan.source.isEmpty() || !node.snapshot.isEmpty());
     addSparkVariables(variables, configurationFolderForSpark(m_profile, m_plan, node),
                       m_installedSettings);
+    const int serverCount =
+        mustFinishStartAlone(m_plan, node, m_installedSettings) ? 1 : m_taskServerCount;
+    variables.texts[u"tasks.serverCount"_s] = QString::number(serverCount);
+    variables.flags[u"tasks.isTooHigh"_s] = m_installedSettings.taskServerCount < 0 ||
+                                            m_installedSettings.taskServerCount > serverCount;
     variables.texts[u"node.httpsPort"_s] = QString::number(9443 + node.portOffset);
     variables.texts[u"sync.autoCommit"_s] = valueToText(
         variables.satisfies(u"sync.isSvn"_s) && m_plan.deploymentSync.autoCommitNodeId == node.id);

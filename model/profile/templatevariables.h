@@ -46,6 +46,7 @@ private:
     const ClusterPlan &m_plan;
     const Secrets &m_secrets;
     const InstalledSettings &m_installedSettings;
+    int m_taskServerCount;
     TemplateVariables m_clusterWideVariables;
     QList<TextMap>
         m_memberAddresses; ///< The address and Hazelcast port of each node, in plan order.

@@ -54,7 +54,7 @@
       ansible.builtin.import_tasks: tasks/install.yml
       when: das_has_work
 
-# The first node creates the folder in the Subversion repository that the others check out.
+# With Subversion, the first start of this node also waits until it has committed the artifacts that the others check out.
 - name: Start the first node
   hosts: das_first
   gather_facts: false

@@ -128,6 +128,8 @@ watch_start() {
         esac
         if [ "$repeat_count" -lt 5 ] && is_waiting_for_task_servers; then
             repeat_count=$((repeat_count + 1))
+            report repeated_start yes
+            note "$node was restarted once more, because it kept waiting for the other task servers."
             stop_server && start_server
             return
         elif is_waiting_for_leader; then
@@ -230,6 +232,7 @@ PROCESS
         start)
             start_server || { show_log_end && recover_from_failure; }
             [ -z "$log_offset" ] || wait_until_events_are_stored || { show_log_end && exit 3; }
+            wait_for_first_commit || { show_log_end && exit 3; }
             ;;
         esac
     done
@@ -358,7 +361,12 @@ write_index_id() {
 run_start() {
     find_home
     require_startable
-    wait_for_first_node
+    if is_first_commit_pending && can_start_alone; then
+        start_goal=
+        note "$node starts, and makes the first commit to Subversion. This can take several minutes. Start no other node until then."
+    else
+        wait_for_first_node
+    fi
     [ -z "$index_id" ] || [ -z "$index_id_files" ] || call_as_owner write_index_id || exit 2
     use_existing_service
     run_job service start

@@ -175,6 +175,7 @@ run_status() {
         [ -z "$shows_members$awaited_members" ] || ! is_job_running || wait_for_job
         call_as_owner print_folder_state || exit
         ! is_host_prepared || report prepared yes
+        report_artifact_state
     fi
     report installed "$([ -z "$is_missing" ] && echo yes || echo no)"
 }

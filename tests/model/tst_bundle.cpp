@@ -273,7 +273,7 @@ private slots:
                      {std::optional<QString>(), {u"das"_s}}) {
                     const QString readme =
                         nodeReadme(profile(), plan, node, {}, hostsFileLines(plan), topFolder);
-                    QVERIFY2(readme.count(u'\n') <= (hasVault ? 54 : 44), qPrintable(readme));
+                    QVERIFY2(readme.count(u'\n') <= (hasVault ? 56 : 46), qPrintable(readme));
                     for (const QString &line : readme.split(u'\n'))
                         QVERIFY2(line.size() <= 100, qPrintable(line));
                     QVERIFY(!readme.contains("runbook"_L1, Qt::CaseInsensitive));

@@ -72,8 +72,8 @@ QList<ExpectedValue> fillPlaceholders(const QString &product, QList<ExpectedValu
         if (row.place == kChangedFilesKeyword && row.file.endsWith("/datasources"_L1) &&
             product.startsWith("wso2am-"_L1))
             row.values.append(u"stats-datasources.xml"_s);
-        if (row.values == QStringList{u"TASKS"_s})
-            row.values = setsTaskServerCount ? QStringList{u"2"_s} : QStringList();
+        if (row.values.removeOne(u"TASKS"_s) && !setsTaskServerCount)
+            row.values.clear();
     }
     return table;
 }

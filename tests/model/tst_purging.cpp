@@ -92,6 +92,16 @@ private slots:
         QCOMPARE(homes.changes(1)->notes.filter(u"Purging stays on"_s).size(), 1);
     }
 
+    void first_node_with_purging_does_not_wait_for_a_second_one()
+    {
+        const QString tasksFile = u"repository/conf/etc/tasks-config.xml"_s;
+        InMemoryHomes homes(twoNodePlan(kDasProductId));
+        QVERIFY(homes.bytes(1, tasksFile).contains("<taskServerCount>2<"));
+        homes.plan.eventStore.eventRetentionDays = 30;
+        homes.deploy();
+        QVERIFY(homes.bytes(1, tasksFile).contains("<taskServerCount>1<"));
+    }
+
     void custom_table_list_is_neither_imported_nor_replaced()
     {
         InMemoryHomes homes(twoNodePlan(kDasProductId));

@@ -115,6 +115,33 @@ private slots:
         QVERIFY(std::get<StartServer>(currentSchedule().batches[1][0].action).isFirstClusterMember);
     }
 
+    void nodes_wait_for_the_first_commit_to_subversion()
+    {
+        m_plan.deploymentSync.kind = DeploymentSyncKind::Svn;
+        m_plan.deploymentSync.autoCommitNodeId = u"i1"_s;
+        for (NodeState &state : m_state.nodes)
+            state.server.clear();
+        QCOMPARE(describeBatches(currentSchedule()),
+                 u"install r1 r2 i1, start i1, start r1 r2, start i1"_s);
+        QVERIFY(std::get<StartServer>(currentSchedule().batches[1][0].action).makesFirstCommit);
+        m_state.nodes[1].hasSynchronizedArtifacts = true;
+        QCOMPARE(describeBatches(currentSchedule()),
+                 u"install r1 r2 i1, start r1, start r1 r2, start i1"_s);
+    }
+
+    void committer_restarts_first_only_while_the_repository_is_empty()
+    {
+        m_plan.deploymentSync.kind = DeploymentSyncKind::Svn;
+        m_plan.deploymentSync.autoCommitNodeId = u"r1"_s;
+        changeFileOnAllNodes({u"carbon.xml"_s});
+        m_state.nodes[0].awaitsFirstCommit = true;
+        QCOMPARE(describeBatches(currentSchedule()),
+                 u"lock r1 r2 i1, restart r1, restart i1, restart r2"_s);
+        m_state.nodes[1].hasSynchronizedArtifacts = true;
+        QCOMPARE(describeBatches(currentSchedule()),
+                 u"lock r1 r2 i1, restart i1, restart r2, restart r1"_s);
+    }
+
     void unchanged_cluster_needs_no_steps() { QVERIFY(currentSchedule().batches.isEmpty()); }
 
     void changed_nodes_restart_one_at_a_time_and_the_first_node_last()

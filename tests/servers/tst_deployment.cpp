@@ -153,8 +153,7 @@ private slots:
             work, {.settingsFile = m_cluster.path(u"settings.yml"_s),
                    .reportProgress =
                        [&hasServerStartBegun](const QList<NodeProgress> &nodes) {
-                           hasServerStartBegun =
-                               hasServerStartBegun || nodes.first().activity == "starts"_L1;
+                           hasServerStartBegun |= nodes.first().activity.startsWith("starts"_L1);
                        },
                    .stopRequest =
                        [&hasServerStartBegun] {

@@ -1,0 +1,78 @@
+# Waits for the first commit of the deployment synchronizer. A node that starts before that commit has ended checks out an empty
+# repository, and never gets any applications (facts: subversion, first commit).
+
+artifact_path=repository/deployment/server
+failed_run_pattern='Deployment synchronization (update|commit) for tenant .* failed'
+
+# Prints the text of the first element NAME in a configuration file. XML comments are ignored. With PARENT, the search begins at
+# the first element of that name.
+print_setting() { # FILE NAME [PARENT]
+    as_owner head -c 1048576 -- "$home/$configuration/$1" 2>/dev/null | awk -v name="$2" -v parent="${3:-}" 'BEGIN { RS = "<"; FS = ">" }
+        /^!--/ { is_comment = 1 }
+        is_comment { is_comment = !/-->/; next }
+        $1 == parent { parent = "" }
+        parent == "" && $1 == name && !is_found++ { gsub(/[ \t\r\n]/, "", $2); print $2 }'
+}
+
+# Succeeds if the working copy has a file that is in the repository. Only such a file has a checksum in the working copy's database.
+has_synchronized_artifacts() {
+    as_owner grep -q -s -a -E 'normalfile(\([^)]*\))?\$sha1\$' "$server_home/$artifact_path/.svn/wc.db"
+}
+
+# Succeeds if the server has a synchronizer and artifacts, and none of them is in the repository yet.
+has_only_local_artifacts() {
+    ! has_synchronized_artifacts &&
+        as_owner find "$server_home/$artifact_path" -name .svn -prune -o -type f -print 2>/dev/null | grep -q '' &&
+        as_owner find "$home/" -maxdepth 4 -name 'org.wso2.carbon.deployment.synchronizer.subversion*' 2>/dev/null | grep -q ''
+}
+
+report_artifact_state() {
+    if [ "$synchronizes" = 0 ]; then
+        return 0
+    elif has_synchronized_artifacts; then
+        report artifacts synchronized
+    elif has_only_local_artifacts; then
+        report artifacts local
+    fi
+}
+
+is_first_commit_pending() {
+    has_only_local_artifacts && [ "$(print_setting carbon.xml Enabled DeploymentSynchronizer)" = true ] &&
+        [ "$(print_setting carbon.xml AutoCommit DeploymentSynchronizer)" = true ]
+}
+
+# Succeeds if the server can finish its start, and so begin to commit, while no other server runs (facts: clustering, task servers).
+can_start_alone() {
+    case $(print_setting etc/tasks-config.xml taskServerCount) in
+    '' | -* | 0 | 1) return 0 ;;
+    *) return 1 ;;
+    esac
+}
+
+count_failed_runs() {
+    print_new_log | grep -a -c -E "$failed_run_pattern"
+}
+
+# Waits until the started server has committed its artifacts. The time limit begins anew whenever the working copy changes. Fails
+# when three more runs of the synchronizer have failed.
+wait_for_first_commit() {
+    [ "$start_goal" != cluster ] && is_first_commit_pending || return 0
+    log_offset=${log_offset:-0} previous_state='' last_progress=$(date +%s)
+    failure_limit=$(($(count_failed_runs) + 3))
+    until has_synchronized_artifacts; do
+        working_copy_state=$(as_owner cksum "$server_home/$artifact_path/.svn/wc.db" 2>/dev/null)
+        now=$(date +%s)
+        [ "$working_copy_state" = "$previous_state" ] || previous_state=$working_copy_state last_progress=$now
+        if print_new_log | grep -q -a 'No Repository found for type'; then
+            note "$node commits nothing to Subversion, because it lacks the SVN client libraries." && return 0
+        elif [ "$(count_failed_runs)" -ge "$failure_limit" ]; then
+            print_error "the server cannot commit its artifacts to Subversion; the last lines of its log show why. Start no other node before it has committed them" && return 1
+        elif [ -z "$(server_process)" ]; then
+            print_error "the server has ended before its first commit to Subversion; the last lines of its log show why" && return 1
+        elif [ $((now - last_progress)) -gt "$timeout" ]; then
+            print_error "the first commit to Subversion has shown no progress for $timeout s. The server is still running: try again to wait longer, and start no other node before that" && return 1
+        fi
+        sleep 2
+    done
+    note "$node has committed its artifacts to Subversion."
+}
