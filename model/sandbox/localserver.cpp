@@ -61,8 +61,8 @@ QString findProgram(const QString &name)
                : found;
 }
 
-Result<> runToCompletion(const QString &program, const QStringList &arguments,
-                         const CancelCheck &isCancelled)
+Result<ProgramOutcome> runLocalProgram(const QString &program, const QStringList &arguments,
+                                       const CancelCheck &isCancelled)
 {
     QProcess process;
     tieProcessToCurrentThread(process);
@@ -77,9 +77,20 @@ Result<> runToCompletion(const QString &program, const QStringList &arguments,
         if (isCancelled && isCancelled())
             ::kill(-pid_t(process.processId()), SIGKILL);
     }
-    if (process.exitStatus() == QProcess::NormalExit && process.exitCode() == 0)
-        return {};
-    return fail(Text::tr("%1 has failed: %2").arg(program, lastOutputLines(process.readAll())));
+    return ProgramOutcome{process.exitStatus() == QProcess::NormalExit && process.exitCode() == 0,
+                          process.readAll()};
+}
+
+Result<> runToCompletion(const QString &program, const QStringList &arguments,
+                         const CancelCheck &isCancelled)
+{
+    return runLocalProgram(program, arguments, isCancelled)
+        .and_then([&program](const ProgramOutcome &outcome) -> Result<> {
+            if (outcome.hasSucceeded)
+                return {};
+            return fail(
+                Text::tr("%1 has failed: %2").arg(program, lastOutputLines(outcome.output)));
+        });
 }
 
 Result<> LocalServer::start(const LocalServerCommand &command, const CancelCheck &isCancelled)

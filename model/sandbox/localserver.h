@@ -11,6 +11,16 @@ namespace das {
 /// the sbin folders and /usr/libexec, where Red Hat installs the MariaDB server.
 QString findProgram(const QString &name);
 
+struct ProgramOutcome {
+    bool hasSucceeded = false; ///< True if the program has exited with the code 0.
+    QByteArray output;         ///< The standard output and the standard error, merged.
+};
+
+/// Runs a program and waits for it to end. A cancellation kills it. Fails only if the program
+/// cannot be started.
+Result<ProgramOutcome> runLocalProgram(const QString &program, const QStringList &arguments,
+                                       const CancelCheck &isCancelled);
+
 /// Runs a program and waits for it to end. Fails if the program cannot be started, exits with an
 /// error or is cancelled. If the program ran, the error contains the last lines of its output.
 Result<> runToCompletion(const QString &program, const QStringList &arguments,
@@ -49,6 +59,7 @@ public:
 
     /// Fails if the server is not running. The error contains the last lines of the server's log.
     Result<> checkIsRunning();
+    const QString &logFile() const { return m_logFile; }
     qint64 processId() const { return m_process.processId(); }
 
 private:

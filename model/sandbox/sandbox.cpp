@@ -1,5 +1,6 @@
 #include "sandbox/sandbox.h"
 
+#include "export/nodefiles.h"
 #include "export/samplepackzip.h"
 #include "pack/jardownloads.h"
 #include "pack/packproduct.h"
@@ -87,10 +88,24 @@ Result<> Sandbox::startNodes()
         for (const NodePlan &node : group) {
             m_options.reportStep(Text::tr("Starting %1...").arg(node.id));
             if (const Result<> started = m_nodes.start(node, m_options.isCancelled); !started)
-                return started;
+                return fail(describeFailedStart(node, started.error().message));
         }
     }
     return {};
+}
+
+QString Sandbox::describeFailedStart(const NodePlan &node, const QString &reason)
+{
+    QStringList sentences{Text::tr("%1 did not start: %2").arg(node.id, reason)};
+    if (const QString log = node.home + u'/' + logFile(*m_work.profile); QFile::exists(log))
+        sentences.append(Text::tr("Its log is %1").arg(log));
+    if (!m_databaseServer.checkIsRunning())
+        sentences.append(
+            Text::tr("MariaDB has ended; its log is %1").arg(m_databaseServer.logFile()));
+    if (!m_subversionServer.checkIsRunning())
+        sentences.append(Text::tr("The Subversion server has ended; its log is %1")
+                             .arg(m_subversionServer.logFile()));
+    return sentences.join(u". "_s);
 }
 
 Result<> Sandbox::checkDatabaseAndSvnRunning()

@@ -44,7 +44,8 @@ public:
     /// sandbox, if the plan or the product pack is unusable, or if one of the steps above fails.
     Result<> start();
     /// Starts the servers of the nodes, one after the other. Deploy the plan first. Fails as soon
-    /// as a node cannot be started, or if the call is cancelled.
+    /// as a node cannot be started, or if the call is cancelled. The error names the node, the
+    /// reason and the log file, and says if MariaDB or Subversion has ended.
     Result<> startNodes();
     /// Fails if the database server or the Subversion server has ended.
     Result<> checkDatabaseAndSvnRunning();
@@ -65,6 +66,7 @@ private:
     Result<> startDatabaseAndSvn();
     Result<> createDatabases();
     Result<> unpackInstallationFolders();
+    QString describeFailedStart(const NodePlan &node, const QString &reason);
 
     SandboxOptions m_options;
     DeploymentInput m_work;

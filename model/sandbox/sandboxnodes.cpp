@@ -1,8 +1,10 @@
 #include "sandbox/sandboxnodes.h"
 
+#include "cluster/nodehistory.h"
 #include "export/nodescript.h"
 #include "sandbox/localserver.h"
 #include "support/fileio.h"
+#include "support/text.h"
 
 #include <unistd.h>
 
@@ -21,6 +23,21 @@ while [ $# -gt 0 ]; do
     shift 2
 done
 wait)"_s;
+
+/// Runs node.sh with `arguments`. If it fails, the error contains the reasons that it has reported.
+Result<> runSandboxNodeScript(const QStringList &arguments, const CancelCheck &isCancelled)
+{
+    return runLocalProgram(u"sh"_s, arguments + QStringList{u"--porcelain"_s}, isCancelled)
+        .and_then([](const ProgramOutcome &outcome) -> Result<> {
+            if (outcome.hasSucceeded)
+                return {};
+            const QList<KeyValueLine> lines = parseKeyValueOutput(outcome.output);
+            const QStringList reasons =
+                valuesForKey(lines, "failed"_L1) + valuesForKey(lines, "error"_L1);
+            return fail(reasons.isEmpty() ? Text::tr("node.sh has ended without giving a reason")
+                                          : reasons.join(u". "_s));
+        });
+}
 
 } // namespace
 
@@ -56,9 +73,9 @@ Result<> SandboxNodes::startWatchdog(const DeploymentInput &work, const QString 
 Result<> SandboxNodes::start(const NodePlan &node, const CancelCheck &isCancelled) const
 {
     const QString script = nodeScriptPath(node);
-    return runToCompletion(u"sh"_s, {script, u"check"_s, u"--no-host-check"_s}, isCancelled)
+    return runSandboxNodeScript({script, u"check"_s, u"--no-host-check"_s}, isCancelled)
         .and_then([&] {
-            return runToCompletion(u"sh"_s, {script, u"start"_s}, isCancelled);
+            return runSandboxNodeScript({script, u"start"_s}, isCancelled);
         });
 }
 

@@ -24,7 +24,7 @@ public:
     Result<> startWatchdog(const DeploymentInput &work, const QString &scriptFolder);
     /// Checks that `node` can run on this computer, starts its server, and waits until it has
     /// started. Call startWatchdog() first. Fails if the check fails, the server does not start or
-    /// the call is cancelled.
+    /// the call is cancelled. The error is the reason that node.sh has given.
     Result<> start(const NodePlan &node, const CancelCheck &isCancelled) const;
 
 private:

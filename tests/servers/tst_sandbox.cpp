@@ -1,6 +1,7 @@
 #include "plan/planjson.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
+#include "support/packzip.h"
 #include "support/resultmacros.h"
 #include "support/serverprocess.h"
 
@@ -156,6 +157,35 @@ private slots:
         QVERIFY_OK(writeFile(m_planFile, planToJson(editedPlan), kPublicFileMode));
         QVERIFY(test::runCliCommand(command).err.contains("outside the sandbox"));
         QCOMPARE(readPlan(), editedPlan);
+    }
+
+    void failed_start_names_the_node_the_reason_and_the_logs()
+    {
+        const QString pack = m_parentFolder.filePath(u"pack.zip"_s);
+        QVERIFY(test::makePackZip(pack, {u"--scripts"_s, u"--server"_s}));
+        // This Java stops MariaDB, and then fails with a stack trace.
+        const QString folder = m_parentFolder.filePath(u"failing"_s);
+        const QString javaHome = m_parentFolder.filePath(u"jdk"_s);
+        QVERIFY(QDir().mkpath(javaHome + u"/bin"_s));
+        const QString script = uR"(#!/bin/sh
+[ "$1" != -version ] || { echo 'openjdk version "1.8.0_402"' >&2 && exit; }
+pid_file=$(find '%1' -path '*/mariadb/*.pid')
+read -r pid <"$pid_file" && kill -s KILL "$pid"
+mkdir -p repository/logs
+printf 'Starting WSO2 Carbon...\n1\n2\n... 121 more\n' >repository/logs/wso2carbon.log
+)"_s.arg(folder);
+        QVERIFY_OK(writeFile(javaHome + u"/bin/java"_s, script.toUtf8(),
+                             kPublicFileMode | QFile::ExeOwner));
+        const auto restoreJava =
+            qScopeGuard([home = qgetenv("JAVA_HOME")] { qputenv("JAVA_HOME", home); });
+        qputenv("JAVA_HOME", javaHome.toUtf8());
+        const test::CliRun run =
+            test::runCliCommand({u"sandbox"_s, folder, u"--pack"_s, pack, u"--once"_s});
+        QCOMPARE(run.exitCode, 3);
+        QVERIFY2(run.err.contains("node1 did not start: the server has ended") &&
+                     run.err.contains("node1/repository/logs/wso2carbon.log") &&
+                     run.err.contains("MariaDB has ended") && !run.err.contains("121 more"),
+                 run.err.constData());
     }
 
     void folder_with_other_files_is_left_alone()

@@ -1,6 +1,6 @@
 """Writes and compares product pack zips for tests and benchmarks, independently of the program's zip library.
 
-packzip.py make SAMPLE OUT [--odd] [--zip64] [--streamed] [--scripts] [--megabytes N] [--files N]
+packzip.py make SAMPLE OUT [--odd] [--zip64] [--streamed] [--scripts] [--server] [--megabytes N] [--files N]
     Writes the files of the sample pack and others to a zip with the top folder "wso2das-3.0.0".
 packzip.py compare SOURCE RESULT
     Prints, as JSON, the changed entries, the new entries, and whether the entry order and the archive
@@ -78,6 +78,14 @@ def add_scripts(target):
     target.writestr(entry("dbscripts/metrics/mysql.sql"), b"CREATE TABLE METRIC_GAUGE (ID INTEGER);\n")
 
 
+def add_server_jars(target):
+    """Adds empty jars, so that the pack seems to have a server, a JDBC driver and the SVN client libraries."""
+    for name in ("bin/bootstrap.jar", "repository/components/lib/mysql-connector-java-5.1.49.jar",
+                 "repository/components/lib/trilead-ssh2-1.0.0-build215.jar",
+                 "repository/components/dropins/svnkit-all-1.8.7.wso2v1.jar"):
+        target.writestr(entry(name), b"")
+
+
 def add_zip64(target):
     """Adds more entries than a zip without ZIP64 can hold, and one entry with ZIP64 size fields."""
     with target.open(entry("long.bin"), "w", force_zip64=True) as file:
@@ -100,6 +108,8 @@ def make(arguments):
             add_unusual_entries(target)
         if arguments.scripts:
             add_scripts(target)
+        if arguments.server:
+            add_server_jars(target)
         if arguments.zip64:
             add_zip64(target)
         # Large incompressible entries imitate the jars of a real product pack.
@@ -147,6 +157,7 @@ make_parser.add_argument("--odd", action="store_true")
 make_parser.add_argument("--zip64", action="store_true")
 make_parser.add_argument("--streamed", action="store_true")
 make_parser.add_argument("--scripts", action="store_true")
+make_parser.add_argument("--server", action="store_true")
 make_parser.add_argument("--megabytes", type=int, default=0)
 make_parser.add_argument("--files", type=int, default=100)
 make_parser.set_defaults(run=make)
