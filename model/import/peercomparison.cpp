@@ -106,7 +106,8 @@ bool isNodeSpecificSetting(const QString &key)
         uR"(|\A/axisconfig/clustering/(members|parameter\[(localMember|publicAddress))|\[subDomain\])"
         uR"(|\A/eventProcessorConfiguration/mode\[HA\]/\w+/(hostName|port)\z)"
         uR"(|\A/Metrics/Source\z|\A/wso2registry/remoteInstance[^/]*/(@url|cacheId)\z)"
-        uR"(|\A/wso2registry/mount.*/@overwrite\z)"
+        uR"(|\A/wso2registry/mount.*/@overwrite\z|\A/tasks-configuration/taskServerCount\z)"
+        uR"(|/DASServerUrl\z)"
         uR"(|/datasource\[\]/(name|description|definition/configuration/(url|username|password)))"
         uR"(|\A-(Xm[sx]|DportOffset|D(dis|en)able|Dcarbon\.\w+\.dir\.path))"_s);
     return key.contains(pattern);
