@@ -199,6 +199,7 @@ remove_from_host() {
 end_job() {
     code=$?
     open_event_ports
+    release_applications
     delete_reserve_file
     say "ended=$code"
 }
@@ -230,7 +231,9 @@ PROCESS
         hosts) update_hosts_file || recover_from_failure ;;
         service) [ -z "$wants_service" ] || ensure_service || recover_from_failure ;;
         start)
+            hold_back_applications
             start_server || { show_log_end && recover_from_failure; }
+            wait_for_first_checkout
             [ -z "$log_offset" ] || wait_until_events_are_stored || { show_log_end && exit 3; }
             wait_for_first_commit || { show_log_end && exit 3; }
             ;;

@@ -1,7 +1,8 @@
-# Waits for the first commit of the deployment synchronizer. A node that starts before that commit has ended checks out an empty
-# repository, and never gets any applications (facts: subversion, first commit).
+# Guards the first commit and the first checkout of the deployment synchronizer. A node that starts before that commit has ended
+# checks out an empty repository, and never gets any applications (facts: subversion, first commit).
 
 artifact_path=repository/deployment/server
+held_extension=car.das-setup-held
 failed_run_pattern='Deployment synchronization (update|commit) for tenant .* failed'
 
 # Prints the text of the first element NAME in a configuration file. XML comments are ignored. With PARENT, the search begins at
@@ -36,9 +37,21 @@ report_artifact_state() {
     fi
 }
 
+is_synchronizer_option_on() { # NAME
+    [ "$(print_setting carbon.xml "$1" DeploymentSynchronizer)" = true ]
+}
+
 is_first_commit_pending() {
-    has_only_local_artifacts && [ "$(print_setting carbon.xml Enabled DeploymentSynchronizer)" = true ] &&
-        [ "$(print_setting carbon.xml AutoCommit DeploymentSynchronizer)" = true ]
+    has_only_local_artifacts && is_synchronizer_option_on Enabled && is_synchronizer_option_on AutoCommit
+}
+
+is_first_checkout_pending() {
+    ! as_owner test -e "$server_home/$artifact_path/.svn" && has_only_local_artifacts &&
+        is_synchronizer_option_on Enabled && is_synchronizer_option_on AutoCheckout && ! is_synchronizer_option_on AutoCommit
+}
+
+print_working_copy_state() {
+    as_owner cksum "$server_home/$artifact_path/.svn/wc.db" 2>/dev/null
 }
 
 # Succeeds if the server can finish its start, and so begin to commit, while no other server runs (facts: clustering, task servers).
@@ -60,7 +73,7 @@ wait_for_first_commit() {
     log_offset=${log_offset:-0} previous_state='' last_progress=$(date +%s)
     failure_limit=$(($(count_failed_runs) + 3))
     until has_synchronized_artifacts; do
-        working_copy_state=$(as_owner cksum "$server_home/$artifact_path/.svn/wc.db" 2>/dev/null)
+        working_copy_state=$(print_working_copy_state)
         now=$(date +%s)
         [ "$working_copy_state" = "$previous_state" ] || previous_state=$working_copy_state last_progress=$now
         if print_new_log | grep -q -a 'No Repository found for type'; then
@@ -75,4 +88,40 @@ wait_for_first_commit() {
         sleep 2
     done
     note "$node has committed its artifacts to Subversion."
+}
+
+# Changes the extension of the Carbon applications, and prints a line for each renamed file. No file is replaced.
+rename_applications() { # OLD_EXTENSION NEW_EXTENSION
+    # shellcheck disable=SC2016 # The text is for the owner's shell.
+    as_owner sh -c 'for file in "$1"/*."$2"; do
+        [ ! -f "$file" ] || [ -e "${file%"$2"}$3" ] || { mv -- "$file" "${file%"$2"}$3" && echo renamed; }
+    done' sh "$server_home/$artifact_path/carbonapps" "$1" "$2"
+}
+
+# Hides the node's own Carbon applications from a server that is about to make its first checkout. The server would otherwise
+# deploy them while the checkout replaces their folders (facts: subversion, first checkout).
+hold_back_applications() {
+    [ "$start_goal" != cluster ] && [ -z "$(server_process)" ] && is_first_checkout_pending || return 0
+    held_applications=$(rename_applications car "$held_extension")
+}
+
+# Restores the applications that the checkout has not replaced, including those that an interrupted job has left hidden.
+release_applications() {
+    rename_applications "$held_extension" car >/dev/null
+}
+
+# Waits until the checkout that brings the held applications has come to rest or has failed. A failure does not fail the start,
+# because the server then works with its own applications, and the log tells why.
+wait_for_first_checkout() {
+    [ -n "${held_applications:-}" ] || return 0
+    previous_state='' last_progress=$(date +%s)
+    while [ -n "$(server_process)" ] && ! print_new_log | grep -q -a -E "$failed_run_pattern|No Repository found for type"; do
+        working_copy_state=$(print_working_copy_state)
+        now=$(date +%s)
+        [ "$working_copy_state" = "$previous_state" ] || previous_state=$working_copy_state last_progress=$now
+        [ -n "$working_copy_state" ] && patience=10 || patience=$timeout
+        [ $((now - last_progress)) -le "$patience" ] || break
+        sleep 2
+    done
+    release_applications
 }

@@ -19,7 +19,8 @@ public:
     /// Returns the installation folders of the started servers, in the order of their starts.
     QStringList startedServerFolders() const;
     /// Returns the server starts and stops in chronological order. A start is listed as "+FOLDER"
-    /// and a stop as "-FOLDER", where FOLDER is the server's installation folder.
+    /// and a stop as "-FOLDER", where FOLDER is the server's installation folder. Its first commit
+    /// to Subversion is listed as "=FOLDER".
     QStringList startStopHistory() const;
     /// Returns the process ID from wso2carbon.pid in the installation folder `home`, or 0 if there
     /// is none.
@@ -30,6 +31,7 @@ public:
     /// `home` turns the failure off again. `faultName` is one of these values:
     /// - "port-taken": The server logs "Address already in use" and exits.
     /// - "alone": The server does not join the other servers.
+    /// - "no-subversion": The server cannot reach Subversion until the failure is turned off.
     /// - "refused": The server logs an error and hangs if its database password starts with
     ///   "refused".
     ///

@@ -6,10 +6,13 @@ servers log "Member joined" when another server starts (facts: logs, members).
 """
 
 import glob
+import html
 import os
 import re
+import shutil
 import signal
 import socket
+import subprocess
 import sys
 import time
 
@@ -140,6 +143,40 @@ def log_roles(home, properties):
         log(home, spark, 'Started Spark CLIENT in the cluster pointing to MASTERS spark://localhost:7077')
 
 
+def synchronize_artifacts(home, properties):
+    """Makes the synchronizer's first commit or first checkout, if the server has a synchronizer (facts: subversion, first commit)."""
+    settings = read_configuration(properties, 'carbon.xml').partition('<DeploymentSynchronizer>')[2]
+    setting = lambda name: html.unescape(''.join(re.findall('<%s>([^<]*)' % name, settings)[:1]))
+    folder = os.path.join(home, 'repository/deployment/server')
+    if (setting('Enabled') != 'true' or os.path.exists(folder + '/.svn')
+            or not glob.glob(glob.escape(home) + '/repository/components/plugins/*.synchronizer.subversion_*')):
+        return
+    is_committer = setting('AutoCommit') == 'true'
+    while has_fault(home, 'no-subversion'):
+        log(home, 'org.wso2.carbon.core.deployment.CarbonDeploymentSchedulerTask',
+            'Deployment synchronization %s for tenant -1234 failed' % ('commit' if is_committer else 'update'), level='ERROR')
+        time.sleep(1)
+    url = setting('SvnUrl') + '/-1234'
+
+    def svn(*words):
+        return subprocess.run(['svn', '--config-dir', home + '/tmp/svn', '--username', setting('SvnUser'), '--password',
+                               setting('SvnPassword'), *words], cwd=folder, check=True, stdout=subprocess.PIPE, text=True).stdout
+    if is_committer:
+        svn('mkdir', '--parents', '--message', '', url)
+        svn('checkout', url, '.')
+        svn('add', '--force', '.')
+        time.sleep(5) # The commit takes longer than the start of another server.
+        record_event('=' + home)
+        svn('commit', '--message', '')
+        return
+    if glob.glob(glob.escape(folder) + '/carbonapps/*.car'): # (facts: subversion, first checkout)
+        log(home, 'org.wso2.carbon.application.deployer.internal.ApplicationManager',
+            'Reverting successfully deployed artifcats in this CApp : Orders_1.0.0')
+    for name in svn('list', url).split():
+        shutil.rmtree(os.path.join(folder, name), ignore_errors=True)
+    svn('checkout', url, '.')
+
+
 def serve(properties):
     home = properties['carbon.home']
     with open(os.path.join(MEMBERS, '..', 'starts'), 'a', encoding='utf-8') as target:
@@ -195,6 +232,7 @@ def serve(properties):
         target.write(home)
     log(home, 'org.wso2.carbon.core.internal.StartupFinalizerServiceComponent', 'WSO2 Carbon started in 1 sec')
     signal.alarm(1800) # Exit after 30 minutes, in case the test crashed without stopping this server.
+    synchronize_artifacts(home, properties)
     while True:
         signal.pause()
 
