@@ -155,6 +155,26 @@ void clearArtifactErrors(LogFacts &facts, const LogEvent &, const Match &match)
     });
 }
 
+void clearKnownErrors(LogFacts &facts, const QStringList &ids)
+{
+    facts.errors.removeIf(
+        [&ids](const LoggedError &error) { return ids.contains(error.known->id); });
+}
+
+/// Removes the errors that an analyzer logs while Spark's leader is away, because a new Spark
+/// client has started (facts: spark, failover).
+void clearSparkOutageErrors(LogFacts &facts, const LogEvent &, const Match &)
+{
+    clearKnownErrors(facts, {u"spark.no-master"_s, u"spark.stopped"_s});
+}
+
+/// Removes the failed attempts of the passive receiver to copy the state of the active one, because
+/// a later attempt has succeeded.
+void clearStateCopyErrors(LogFacts &facts, const LogEvent &, const Match &)
+{
+    clearKnownErrors(facts, {u"ha.no-plans"_s, u"ha.plans-missing"_s, u"ha.sync-failed"_s});
+}
+
 /// A regular expression that extracts information from a log line. If it matches, `handler` is
 /// called. Without a handler, the first captured group is stored in the member `fact`. Patterns
 /// should begin with literal text, which speeds up the search.
@@ -218,11 +238,13 @@ const LogLinePattern kLogLinePatterns[] = {
     {kSparkLogger, "Started SPARK MASTER in (\\S+)", &LogFacts::sparkMasterStartedLine},
     {kSparkLogger, "Started SPARK WORKER in (\\S+)", &LogFacts::sparkWorkerStartedLine},
     {kSparkLogger, "Started Spark CLIENT in the cluster", &LogFacts::sparkClientStartedLine},
+    {kSparkLogger, "Started Spark CLIENT in the cluster", nullptr, clearSparkOutageErrors},
 
     {"ManagementModeConfigurationLoader",
      "^CEP started with clustering enabled, but SingleNode configuration given",
      &LogFacts::eventProcessorStandaloneLine},
     {"HAManager", "^Became CEP HA (Active|Passive|Backup) Member", &LogFacts::haRole},
+    {"HAManager", "^CEP HA State successfully synced", nullptr, clearStateCopyErrors},
     // The active receiver stores the events of both receivers (facts: event store, who stores).
     {"CarbonEventSinkManagementService", "^This (has become|node will not) the leader",
      &LogFacts::storesEventsLogLine},

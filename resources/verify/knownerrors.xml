@@ -303,10 +303,10 @@
            means="An address in event-processor.xml is wrong"
            cure="Set the host names of eventSync, management and presentation to the node's address"/>
     <!-- This message is described in wso2/docs-is, on the page "minimum high availability". -->
-    <error id="ha.no-plans" severity="hint" until-started="true" signs="CEP HA State syncing failed" also="No execution plans exist for tenant"
+    <error id="ha.no-plans" severity="hint" until-started="true" signs="CEP HA State syncing failed" also="No execution plans "
            means="Harmless while the passive node starts"
            cure="Nothing to do, unless it is repeated"/>
-    <error id="ha.plans-missing" severity="warning" signs="CEP HA State syncing failed" also="No execution plans exist for tenant"
+    <error id="ha.plans-missing" severity="warning" signs="CEP HA State syncing failed" also="No execution plans "
            means="The passive node lacks execution plans of the active one"
            cure="Deploy the same execution plans on both receivers"/>
     <error id="ha.sync-failed" signs="CEP HA State syncing failed"
@@ -346,9 +346,12 @@
            cure="Compare KeyAlias in carbon.xml with keytool -list"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2-attic/product-das#349 and
          wso2/carbon-analytics#1553. -->
-    <error id="spark.stopped" kind="permanent" signs="Cannot call methods on a stopped SparkContext|SparkContext has been shutdown|Master removed our application"
+    <error id="spark.stopped" kind="permanent" signs="Cannot call methods on a stopped SparkContext|SparkContext has been shutdown|Master removed our application|All masters are unresponsive! Giving up"
            means="Spark has stopped, for example after a database outage"
            cure="Restart the analyzers"/>
+    <error id="spark.executor-folder" severity="warning" signs="Failed to launch executor" also="Failed to create directory"
+           means="Spark could not create the folder of an executor"
+           cure="This is common just after a restart, and other executors do the work. If it continues, let the server's user write to the folder &quot;work&quot;"/>
     <error id="spark.executor" kind="permanent" signs="Error initializing analytics executor"
            means="Spark failed to start"
            cure="Read the reason at the end of this line"/>

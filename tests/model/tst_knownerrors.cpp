@@ -370,6 +370,11 @@ const LogSample kSamples[] = {
      "CarbonHome specified, does not exist : /a"},
     {"spark.no-master", "ERROR", kSparkExecutorLogger,
      "No Spark master is available in the cluster to be elected as the leader"},
+    {"spark.stopped", "ERROR", "a.SparkDeploySchedulerBackend",
+     "Application has been killed. Reason: All masters are unresponsive! Giving up."},
+    {"spark.executor-folder", "ERROR", "org.apache.spark.deploy.worker.Worker",
+     "Failed to launch executor app-20261228182451-0001/1 for CarbonAnalytics.",
+     "java.io.IOException: Failed to create directory work/app-20261228182451-0001/1"},
     {"spark.executor", "ERROR", kAnalyticsLogger, "Error initializing analytics executor: x"},
     {"spark.wrong-node", "ERROR", "a.CarbonAnalyticsProcessorService",
      "Analytics query execution is disabled in this node. Therefore cannot executed the script x"},
@@ -629,6 +634,33 @@ private slots:
                      .errors.size(),
                  0);
         QCOMPARE(parseLogFacts(makeLogLine("WARN", "a.B", u"Ping failed to x"_s)).errors.size(), 0);
+    }
+
+    void new_spark_client_ends_the_errors_of_a_failover()
+    {
+        const QByteArray outage =
+            makeLogLine("ERROR", kSparkExecutorLogger,
+                        u"No Spark master is available in the cluster to be elected as the "
+                        "leader"_s) +
+            makeLogLine("ERROR", "a.B", u"Cannot call methods on a stopped SparkContext."_s);
+        const QByteArray fullDisk = makeLogLine("ERROR", "a.B", u"No space left on device"_s);
+        const QByteArray recovery = makeLogLine(
+            "INFO", kSparkExecutorLogger, u"Started Spark CLIENT in the cluster pointing to x"_s);
+        const LogFacts recovered = parseLogFacts(outage + fullDisk + recovery);
+        QCOMPARE(recovered.errors.size(), 1);
+        QCOMPARE(recovered.errors[0].known->id, u"server.disk"_s);
+        QCOMPARE(parseLogFacts(recovery + outage).errors.size(), 2);
+    }
+
+    void copied_state_ends_the_failures_to_copy_it()
+    {
+        const QByteArray failure = makeLogLine(
+            "ERROR", "a.HAManager",
+            u"CEP HA State syncing failed, No execution plans with name 'a' exist for tenant  -1234"_s);
+        QCOMPARE(parseLogFacts(failure).errors.at(0).known->id, u"ha.no-plans"_s);
+        const QByteArray success =
+            makeLogLine("INFO", "a.HAManager", u"CEP HA State successfully synced."_s);
+        QCOMPARE(parseLogFacts(failure + success).errors.size(), 0);
     }
 
     void different_unknown_errors_are_listed_separately()
