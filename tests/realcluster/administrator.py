@@ -30,7 +30,7 @@ class AdministratorPassword(DeployedPair):
         expect('the files have the second password',
                all(SECOND_PASSWORD in (host.home / 'repository/conf/user-mgt.xml').read_text() for host in self.pair))
         self.cut_power()
-        self.start_services()
+        self.start_services(*PAIR)
         wait_for('the restarted server accepts the first password', lambda: self.accepts_password('node1', first_password))
         expect('it refuses the password in its files', not self.accepts_password('node1', SECOND_PASSWORD))
 

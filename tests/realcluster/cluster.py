@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from checks import Failure
 from hosts import GATEWAY, SERVER_USER, SPARK_LINK, create_network
-from services import Database
+from services import Database, Subversion
 
 SVN_PASSWORD = 'for <the> repository'
 
@@ -53,7 +53,6 @@ class Cluster:
     """
 
     STEPS = ()
-    NEEDS_EVENTS = False
 
     def __init__(self, program, store, pack, folder, pattern):
         self.program, self.store, self.pack, self.folder = program, store, pack, folder
@@ -77,6 +76,14 @@ class Cluster:
         self.database.execute(f"CREATE USER {name} IDENTIFIED BY '{password}'; GRANT ALL ON *.* TO {name}")
         self.plan['connections']['main']['user'] = name
         self.password = password
+
+    def use_subversion(self):
+        """Starts a Subversion server, points the plan's synchronizer to it, and returns it."""
+        sync = self.plan['deploymentSync']
+        subversion = Subversion(self.folder, sync['user'], SVN_PASSWORD)
+        sync['url'] = subversion.url
+        sync['clientJars'] = [str(jar) for jar in sorted(self.store.fetched_jars.glob('*.jar')) if not jar.name.startswith('mysql-')]
+        return subversion
 
     def admin_password(self):
         """Returns the password that the first deployment has generated."""

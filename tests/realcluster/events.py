@@ -12,15 +12,12 @@ from pathlib import Path
 from checks import TIME_LIMIT, Failure, expect_eventually
 from cluster import Cluster
 from hosts import JAVA_OPTIONS, SERVER_USER, Host
-from pack import PackBuilder
-
-ARTIFACT_FOLDER = 'repository/deployment/server'
+from pack import ARTIFACT_FOLDER, PackBuilder
 
 
 class EventCluster(Cluster):
-    """A cluster whose pack can receive events. REST_NODE is the ID of the node that is asked for records and searches."""
+    """A cluster that receives events. REST_NODE is the ID of the node that is asked for records and searches."""
 
-    NEEDS_EVENTS = True
     REST_NODE = ''
 
     def __init__(self, program, store, pack, folder, pattern):
@@ -79,7 +76,6 @@ class EventPair(EventCluster):
         for number, node in enumerate(self.plan['nodes'], 1):
             host = self.hosts[f'node{number}'] = Host(folder, number, store.java)
             node.update(id=host.name, ip=host.address, home=host.installation_folder)
-            host.run(f'install -d -o {SERVER_USER} /tmp/requests')
 
     def install_orders(self):
         """Deploys the stream, its event receiver and its table on each node, and waits until each node has the table."""

@@ -13,11 +13,13 @@ GATEWAY = '192.0.2.1'  # The address of this computer, where das-setup, MySQL an
 SERVER_USER = 'daemon'  # The user who runs the servers. Every Debian system has it.
 DEFAULT_HOME = '/opt/wso2das'
 SPARK_LINK = '/opt/das-link'
+SPARK_REQUEST_FOLDER = 'tmp/requests'  # java/events/SparkConsole.java reads queries from this folder of a host.
 INITIAL_HOSTS_FILE = '127.0.0.1 localhost\n'
 # A host has its own copy of these folders, and shares all others with this computer.
 PRIVATE_FOLDERS = ('etc', 'opt', 'root', 'run', 'tmp')
-# These options let seven servers share two cores. Spark sizes its thread pools by the processor count.
-JAVA_OPTIONS = '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xverify:none -XX:ActiveProcessorCount=4'
+# These options let seven servers share two cores. They only save time and memory. Never add an option that changes what a server
+# does or logs, because users' servers lack it.
+JAVA_OPTIONS = '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xverify:none'
 SSHD_CONFIG = f'''HostKey /etc/ssh/key
 AuthorizedKeysFile /etc/ssh/known.pub
 PasswordAuthentication no
@@ -88,9 +90,10 @@ class Host:
         self.log = self.home / 'repository/logs/wso2carbon.log'
 
     def _create_files(self, public_key):
-        for name in (*PRIVATE_FOLDERS, 'opt/java', 'run/sshd', 'etc/ssh'):
+        for name in (*PRIVATE_FOLDERS, 'opt/java', 'run/sshd', 'etc/ssh', SPARK_REQUEST_FOLDER):
             (self.root / name).mkdir(parents=True)
         (self.root / 'tmp').chmod(0o1777)
+        shutil.chown(self.root / SPARK_REQUEST_FOLDER, SERVER_USER)
         etc = self.root / 'etc'
         shutil.copytree('/etc', etc, symlinks=True, dirs_exist_ok=True, ignore=shutil.ignore_patterns('ssh', 'hosts', 'resolv.conf'))
         run('ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', etc / 'ssh/key')

@@ -1,5 +1,6 @@
 """Builds a product pack of DAS 3.1.0 from public packages. README.md lists what is real in it and what is a stand-in."""
 import io
+import random
 import re
 import subprocess
 import tempfile
@@ -9,6 +10,7 @@ from pathlib import Path
 HERE = Path(__file__).parent
 TOP_FOLDER = 'wso2das-3.1.0/'
 CONF = 'repository/conf/'
+ARTIFACT_FOLDER = 'repository/deployment/server'
 PLUGINS = 'repository/components/plugins/'
 DROPINS = 'repository/components/dropins/'
 MANIFEST = 'META-INF/MANIFEST.MF'
@@ -35,9 +37,11 @@ esac
 for feature in $disabled; do JAVA_OPTS="$JAVA_OPTS -Ddisable$feature=true"; done
 '''
 
-# The loggers to quieten. AsyncProcess is off because it logs an error whenever the test's record store reads a missing HBase
-# table, and `das-setup status` would report that as a recurring error.
-LOG_LEVELS = {'org.apache.spark': 'WARN', 'org.spark-project': 'WARN', 'akka': 'WARN', 'org.apache.hadoop.hbase.client.AsyncProcess': 'OFF'}
+# The levels that log4j.properties of DAS 3.1.0 gives Spark's loggers. Kernel 4.5 reads log4j2.properties instead, which lacks them.
+PRODUCT_LOG_LEVELS = {'org.apache.spark': 'WARN', 'org.spark-project': 'WARN', 'akka': 'WARN'}
+
+# The deployment folder of a genuine pack has about this many files, most of them in the portal.
+ARTIFACT_COUNT = 1100
 
 # Regular expressions and their replacements, by file. They make the files of kernel 4.5 behave like those of DAS 3.1.0.
 KERNEL_EDITS = {
@@ -54,9 +58,9 @@ KERNEL_EDITS = {
         # The tests read one log file, so it must not roll over, not even at midnight.
         r'appender.CARBON_LOGFILE.policies.time.*\n': '',
         r'(?<=CARBON_LOGFILE.policies.size.size=)10MB': '100GB',
-        r'(?m)^loggers = ': ''.join(f'logger.quiet{index}.name = {name}\nlogger.quiet{index}.level = {level}\n'
-                                    for index, (name, level) in enumerate(LOG_LEVELS.items()))
-                            + 'loggers = ' + ''.join(f'quiet{index}, ' for index in range(len(LOG_LEVELS)))},
+        r'(?m)^loggers = ': ''.join(f'logger.product{index}.name = {name}\nlogger.product{index}.level = {level}\n'
+                                    for index, (name, level) in enumerate(PRODUCT_LOG_LEVELS.items()))
+                            + 'loggers = ' + ''.join(f'product{index}, ' for index in range(len(PRODUCT_LOG_LEVELS)))},
 }
 
 # Matches the OSGi bundles that need dynamic package imports. The first three come from other releases than DAS 3.1.0, and ask
@@ -126,6 +130,15 @@ def with_dynamic_imports(jar):
     return make_jar({**headers, 'DynamicImport-Package': '*'}, files)
 
 
+def generate_artifacts():
+    """Returns the files of the deployment folder by their paths. The servers do not load them, but synchronize them with Subversion."""
+    generator = random.Random(0)
+    files = {f'{ARTIFACT_FOLDER}/jaggeryapps/portal/extensions/{number // 100}/{number // 10}/{number}.js': generator.randbytes(4096).hex().encode()
+             for number in range(ARTIFACT_COUNT)}
+    # A node's own copy of one of these folders blocks every artifact that Subversion later brings into it.
+    return files | {f'{ARTIFACT_FOLDER}/{folder}/': b'' for folder in ('carbonapps', 'eventsink')}
+
+
 def write_files(folder, files):
     for path, content in files.items():
         (folder / path).parent.mkdir(parents=True, exist_ok=True)
@@ -137,14 +150,11 @@ class PackBuilder:
         self.store = store
         self.kernel = {path.partition('/')[2]: content for path, content in read_zip(*store.files('kernel')).items()}
 
-    def build_pack(self, path, stock, with_events):
-        """Writes the pack. The configuration files in the folder `stock`, if it exists, replace all others.
-
-        Only a pack with events can receive events, store them in HBase and run Spark. Its servers take longer to start.
-        """
-        bundles = self._server_bundles() | (self._event_bundles() if with_events else {})
+    def build_pack(self, path, stock):
+        """Writes the pack. The configuration files in the folder `stock`, if it exists, replace all others."""
+        bundles = self._server_bundles() | self._event_bundles()
         original_files = {name: content for name, content in read_folder(stock, CONF + '**/*').items() if not name.startswith(KERNEL_SPECIFIC)}
-        files = self._edited_kernel() | self._analytics_configuration() | original_files
+        files = self._edited_kernel() | self._analytics_configuration() | original_files | generate_artifacts()
         files |= {DROPINS + name: content for name, content in bundles.items()}
         path.write_bytes(make_zip({TOP_FOLDER + name: content for name, content in files.items()}))
 

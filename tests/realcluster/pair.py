@@ -1,6 +1,4 @@
-"""Scenarios with two or three nodes. Except in FirstHour, their pack has neither event receivers nor Spark, so that the many
-restarts are quick.
-"""
+"""Scenarios with two or three nodes, which store their events in MySQL. Spark must answer a query after each restart."""
 import contextlib
 import json
 import os
@@ -16,6 +14,8 @@ from pathlib import Path
 from checks import expect, wait_for
 from cluster import Cluster, have_all_joined
 from hosts import DEFAULT_HOME, GATEWAY, INITIAL_HOSTS_FILE, SERVER_USER, SPARK_LINK, Host, changed_files, read_log, run
+from pack import ARTIFACT_FOLDER
+from spark import EXECUTOR_CLASS, LEADER_MESSAGE, run_queries
 
 ALL_ROLES = ['receiver', 'indexer', 'analyzer', 'dashboard']
 ROLES = {'node1': ALL_ROLES, 'node2': ALL_ROLES, 'node3': ['indexer', 'dashboard']}
@@ -24,6 +24,9 @@ PAIR = ('node1', 'node2')
 CUSTOM_FILE = 'repository/resources/security/partner.jks'
 CUSTOM_SECRET = b'secret of a partner'
 STARTED_MESSAGE = 'WSO2 Carbon started in'
+# The first commit to Subversion takes this much longer than usual, so that another server could start in the meantime.
+COMMIT_DELAY_SECONDS = 90
+DECLARE_QUERIES = 'CREATE TEMPORARY TABLE queries USING CarbonAnalytics OPTIONS (tableName "QUERIES", schema "id INT", primaryKeys "id")'
 
 
 class RestartRecorder:
@@ -64,7 +67,7 @@ class SmallCluster(Cluster):
         self.pair = [self.hosts[node] for node in PAIR]
         self.plan['pattern'] = 'custom'
         self.plan['databases']['metrics'] = {'type': 'h2'}
-        self.plan['deploymentSync'] = {'kind': 'none'}
+        self.query_count = 0
 
     def node_plan(self, node):
         return {'id': node, 'roles': ROLES[node], 'ip': self.hosts[node].address, 'port': 4000, 'portOffset': 0, 'home': DEFAULT_HOME,
@@ -90,21 +93,39 @@ class SmallCluster(Cluster):
         expect('das-setup verify reports that each node sees the others', have_all_joined(outcome.output, nodes), outcome)
         # Once a third node has run, also tolerate errors about the index: when a node leaves such a cluster, another indexer
         # can drop out at random (facts: clustering, analytics groups).
-        expected = 'spark|cluster.member-gone' + ('|index' if self.hosts['node3'].start_count() else '')
-        expect('its only lasting errors are about Spark, which this pack lacks',
-               outcome.exit_code == 1 and not re.search(f'(?m)^error  (?!{expected})', outcome.output), outcome)
+        expected = 'cluster.member-gone' + ('|index' if self.hosts['node3'].start_count() else '')
+        expect('it reports no lasting error', not re.search(f'(?m)^error  (?!{expected})', outcome.output), outcome)
+        self.expect_spark_to_work()
+
+    def expect_spark_to_work(self):
+        """Lets Spark's executors add a row to a table in MySQL, and read the rows of all earlier calls."""
+        leader = wait_for('an analyzer leads', lambda: next((host for host in self.pair if host.has_logged(LEADER_MESSAGE)), None))
+        self.query_count += 1
+        rows = run_queries(leader, DECLARE_QUERIES, f'INSERT INTO TABLE queries SELECT {self.query_count}', 'SELECT count(*) FROM queries')
+        expect('Spark writes a row and counts it', rows == [[self.query_count]], rows)
 
 
 class DeployedPair(SmallCluster):
     """DAS Setup deploys a pair, changes it under adverse conditions, and undoes everything."""
 
-    STEPS = ('deploy_to_empty_hosts', 'deploy_without_changes', 'change_database_user', 'lose_connection', 'add_node',
-             'deploy_wrong_password', 'remove_node', 'recover_from_power_cut', 'lose_task_server_count', 'undo_all_deployments')
+    STEPS = ('deploy_to_empty_hosts', 'synchronize_artifact', 'deploy_without_changes', 'change_database_user', 'lose_connection',
+             'add_node', 'deploy_wrong_password', 'remove_node', 'recover_from_power_cut', 'lose_task_server_count', 'turn_on_purging',
+             'undo_all_deployments')
 
     def deploy_to_empty_hosts(self):
         self.set_nodes(*PAIR)
+        self.use_subversion().delay_large_commits(COMMIT_DELAY_SECONDS)
         self.deploy()
         self.expect_running(*PAIR)
+
+    def synchronize_artifact(self):
+        """Adds a file to a folder that the pack already has, as an administrator does who deploys an application."""
+        committer, other = self.pair
+        path = f'{ARTIFACT_FOLDER}/carbonapps/notes.txt'
+        committer.run(f'install -o {SERVER_USER} /etc/hosts {DEFAULT_HOME}/{path}')
+        conflicts = lambda: re.findall('(?m)^.{6}C .*', run('svn', 'status', other.home / ARTIFACT_FOLDER))
+        wait_for('node2 has the file or a conflict', lambda: (other.home / path).exists() or conflicts(), interval=2)
+        expect('Subversion brings the file to node2 without a conflict', not conflicts(), conflicts())
 
     def deploy_without_changes(self):
         before = self.servers()
@@ -113,6 +134,14 @@ class DeployedPair(SmallCluster):
 
     def change_database_user(self):
         self.use_new_database_user('das2', 'second "password" $1')
+        with self.record_restarts() as restarts:
+            self.deploy()
+        expect('each node restarted once while the other one ran', restarts.restarted_one_by_one(*PAIR), restarts)
+        self.expect_running(*PAIR)
+
+    def turn_on_purging(self):
+        """Purging is a kind of task that no running node offers yet."""
+        self.plan['eventStore']['keepDays'] = 30
         with self.record_restarts() as restarts:
             self.deploy()
         expect('each node restarted once while the other one ran', restarts.restarted_one_by_one(*PAIR), restarts)
@@ -166,7 +195,7 @@ class DeployedPair(SmallCluster):
 
     def recover_from_power_cut(self):
         self.cut_power()
-        self.start_services()
+        self.start_services(*PAIR)
         self.expect_running(*PAIR)
 
     def lose_task_server_count(self):
@@ -177,16 +206,19 @@ class DeployedPair(SmallCluster):
         self.cut_power()
         for path, content in files.items():
             path.write_bytes(content.replace(b'>AUTO<', b'>STANDALONE<'))
-        self.start_services()
+        # Only node2 waits for a second task server. As the standby receiver, it restarts first.
+        self.start_services('node1')
+        wait_for('node1 has started', lambda: self.hosts['node1'].has_logged(STARTED_MESSAGE))
+        self.start_services('node2')
         self.expect_running(*PAIR)
         for path, content in files.items():
             path.write_bytes(content)
 
         self.use_new_database_user('das4', 'fourth')
         with self.record_restarts() as restarts:
-            self.deploy()
-        waiting_node = restarts.events[0][0]
-        expect('the waiting node restarted twice while the other one ran', restarts.restarted_one_by_one(waiting_node, *PAIR), restarts)
+            output = self.deploy()
+        expect('node2 restarted twice while node1 ran', restarts.restarted_one_by_one('node2', *PAIR), restarts)
+        expect('the second start is reported', 'it needed a second start' in output, output)
         self.expect_running(*PAIR)
 
     def undo_all_deployments(self):
@@ -216,10 +248,10 @@ class DeployedPair(SmallCluster):
             if (host.home / 'wso2carbon.pid').exists():
                 (host.home / 'wso2carbon.pid').write_text('1\n')
 
-    def start_services(self):
-        """Starts each server as systemd would, with the command in the unit that `node.sh service --print` prints."""
+    def start_services(self, *nodes):
+        """Starts the servers as systemd would, with the command in the unit that `node.sh service --print` prints."""
         self.das_setup('bundle', self.plan_file, '--out', self.folder / 'bundles')
-        start_counts = {node['id']: self.hosts[node['id']].start_count() for node in self.plan['nodes']}
+        start_counts = {node: self.hosts[node].start_count() for node in nodes}
         for node in start_counts:
             host = self.hosts[node]
             with zipfile.ZipFile(self.folder / f'bundles/{node}.zip') as bundle:
@@ -239,6 +271,7 @@ class ImportedPair(SmallCluster):
         self.use_new_database_user('theirs', 'old password')
         self.set_up_by_hand()
         self.expect_running(*PAIR)
+        wait_for("Spark's executors run beside both servers", lambda: all(host.find_processes(EXECUTOR_CLASS) for host in self.pair))
         before = self.configurations()
         for host in self.hosts.values():
             host.run('useradd -p "*" -d /tmp visitor && echo "visitor ALL=(ALL) NOPASSWD: ALL" >/etc/sudoers.d/visitor')
@@ -249,7 +282,8 @@ class ImportedPair(SmallCluster):
         password, self.password = self.password, ''
         self.das_setup('diff', self.plan_file)  # An imported plan needs no password to show its changes.
         self.password = password
-        expect('the plan has both nodes', tuple(node['id'] for node in self.plan['nodes']) == PAIR, self.plan)
+        expect('the plan has both nodes with all roles',
+               [(node['id'], set(node['roles'])) for node in self.plan['nodes']] == [(node, set(ALL_ROLES)) for node in PAIR], self.plan)
         expect('no file has changed', self.configurations() == before)
         snapshots = b''.join(path.read_bytes() for path in self.folder.glob('cluster.snapshots/*'))
         expect('no password has left a node', snapshots and b'old password' not in snapshots and CUSTOM_SECRET not in snapshots)
@@ -294,6 +328,7 @@ class ImportedPair(SmallCluster):
     def set_up_by_hand(self):
         """Installs and starts a correct pair with custom additions and without any trace of DAS Setup."""
         self.set_nodes(*PAIR)
+        self.plan['deploymentSync'] = {'kind': 'none'}
         self.das_setup('databases', self.save_plan(), '--create', '--tables')
         self.das_setup('bundle', self.plan_file, '--full', '--out', self.folder / 'bundles')
         home = DEFAULT_HOME
@@ -322,7 +357,6 @@ class FirstHour(SmallCluster):
     """A new user deploys a pair with the window, and sends a test event. firsthour.cpp operates the window."""
 
     STEPS = ('deploy_with_the_window',)
-    NEEDS_EVENTS = True
 
     def deploy_with_the_window(self):
         self.use_new_database_user('wso2', 'first hour')

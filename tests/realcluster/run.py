@@ -63,7 +63,7 @@ def run_scenario(arguments):
     pack = arguments.folder / 'wso2das-3.1.0.zip'
     report(f'Testing {arguments.program}')
     report(f'Building the pack {"with" if arguments.stock.is_dir() else "without"} the original configuration files of DAS 3.1.0')
-    PackBuilder(store).build_pack(pack, arguments.stock, scenario.NEEDS_EVENTS)
+    PackBuilder(store).build_pack(pack, arguments.stock)
     report('Starting the hosts and services')
     cluster = scenario(arguments.program, store, pack, arguments.folder)
     for step in arguments.steps:

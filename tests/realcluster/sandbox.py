@@ -11,7 +11,6 @@ from hosts import JAVA_OPTIONS, read_log
 
 class Sandbox:
     STEPS = ('start_nodes', 'kill_program', 'interrupt_second_start')
-    NEEDS_EVENTS = False
 
     def __init__(self, program, store, pack, folder):
         subprocess.run(['ip', 'link', 'set', 'lo', 'up'], check=True)

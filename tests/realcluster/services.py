@@ -25,14 +25,22 @@ class Database:
         return run(*self.client, '--skip-column-names', '--execute', statements)
 
 
-def start_subversion(folder, user, password):
-    """Starts a Subversion server with an empty repository on this computer, and returns the URL of a folder in it."""
-    repository = folder / 'repository'
-    run('svnadmin', 'create', repository)
-    (repository / 'conf/svnserve.conf').write_text('[general]\nanon-access = none\npassword-db = passwd\n')
-    (repository / 'conf/passwd').write_text(f'[users]\n{user} = {password}\n')
-    run('svnserve', '--daemon', '--root', repository, '--listen-host', GATEWAY)
-    return f'svn://{GATEWAY}/das'
+class Subversion:
+    """A Subversion server on this computer. `url` is a folder in its repository, which is empty at first."""
+
+    def __init__(self, folder, user, password):
+        self.url = f'svn://{GATEWAY}/das'
+        self.repository = folder / 'repository'
+        run('svnadmin', 'create', self.repository)
+        (self.repository / 'conf/svnserve.conf').write_text('[general]\nanon-access = none\npassword-db = passwd\n')
+        (self.repository / 'conf/passwd').write_text(f'[users]\n{user} = {password}\n')
+        run('svnserve', '--daemon', '--root', self.repository, '--listen-host', GATEWAY)
+
+    def delay_large_commits(self, seconds):
+        """Makes each commit of more than 1,000 files take that much longer, as on a slow server."""
+        hook = self.repository / 'hooks/pre-commit'
+        hook.write_text(f'#!/bin/sh\nPATH=/usr/bin:/bin\n[ "$(svnlook changed -t "$2" "$1" | wc -l)" -le 1000 ] || sleep {seconds}\n')
+        hook.chmod(0o755)
 
 
 class HBase:

@@ -4,27 +4,23 @@ import os
 import re
 import shutil
 import signal
-import uuid
 from pathlib import Path
 
-from checks import Failure, expect, expect_eventually, wait_for
-from cluster import SVN_PASSWORD
-from events import ARTIFACT_FOLDER, EventCluster
+from checks import expect, expect_eventually, wait_for
+from events import EventCluster
 from hosts import DEFAULT_HOME, SERVER_USER, Host, read_log
+from pack import ARTIFACT_FOLDER
 from readme import follow_readme
-from services import HBase, start_subversion
+from services import HBase
+from spark import EXECUTOR_CLASS, LEADER_MESSAGE, executor_logs, fail_if_executors_keep_dying, run_queries
 
 RECEIVERS = ('receiver1', 'receiver2')
 ANALYZERS = ('analyzer1', 'analyzer2')
 INDEXERS = ('indexer1', 'indexer2')
-EXECUTOR_CLASS = 'org.apache.spark.executor.CoarseGrainedExecutorBackend'
-# Only the analyzer that was elected Spark leader logs this message.
-LEADER_MESSAGE = 'Started Spark CLIENT'
 # The number of events in each batch. The test sends one batch to each receiver URL in the generated clients.md. The sizes
 # differ, so that the totals reveal if one batch is counted in place of another.
 BATCH_SIZES = {'first': 500, 'second': 400, 'third': 300, 'fourth': 200}
-# Spark's default of 200 partitions would make each query take a minute.
-QUERY_SETUP = ('SET spark.sql.shuffle.partitions=4', 'CREATE TEMPORARY TABLE orders USING CarbonAnalytics OPTIONS (tableName "ORDERS")')
+DECLARE_ORDERS = 'CREATE TEMPORARY TABLE orders USING CarbonAnalytics OPTIONS (tableName "ORDERS")'
 DECLARE_TOTALS = ('CREATE TEMPORARY TABLE totals USING CarbonAnalytics '
                   'OPTIONS (tableName "TOTALS", schema "batch STRING, total LONG", primaryKeys "batch")')
 SELECT_TOTALS = "SELECT batch, count(*) FROM orders WHERE batch NOT LIKE 'probe%' GROUP BY batch"
@@ -43,13 +39,10 @@ class SevenNodes(EventCluster):
         hbase = HBase(folder, store).host
         self.plan['eventStore'].update(hbaseMaster=f'{hbase.name}:{HBase.MASTER_PORT}', zookeeperQuorum=[hbase.name])
         self.plan['hosts'] = {hbase.name: hbase.address}
-        sync = self.plan['deploymentSync']
-        sync['url'] = start_subversion(folder, sync['user'], SVN_PASSWORD)
-        sync['clientJars'] = [str(jar) for jar in sorted(store.fetched_jars.glob('*.jar')) if not jar.name.startswith('mysql-')]
+        self.use_subversion()
         for number, node in enumerate(self.plan['nodes'], 1):
             host = self.hosts[node['id']] = Host(folder, number, store.java, self.installation_folder(node['id']))
             node.update(ip=host.address, home=host.installation_folder)
-            host.run(f'install -d -o {SERVER_USER} /tmp/requests')
 
     @staticmethod
     def installation_folder(node):
@@ -112,14 +105,14 @@ class SevenNodes(EventCluster):
         leader, standby = self.analyzers_by_role()
 
         def count_events_and_find_idle_analyzers():
-            self.query(leader, *QUERY_SETUP, SELECT_TOTALS)
-            return [node for node in ANALYZERS if not any('from the HBase table ORDERS' in read_log(log) for log in self.executor_logs(node)[-1:])]
+            self.query(leader, DECLARE_ORDERS, SELECT_TOTALS)
+            return [node for node in ANALYZERS if not any('from the HBase table ORDERS' in read_log(log) for log in executor_logs(self.hosts[node])[-1:])]
 
         # Repeat the query until both analyzers have taken part, because Spark gives no task to an executor that is still
         # starting.
         expect_eventually('the executors of both analyzers read events from HBase', count_events_and_find_idle_analyzers, lambda idle: not idle)
         executors = self.executors()
-        self.query(standby, *QUERY_SETUP, DECLARE_TOTALS, f'INSERT OVERWRITE TABLE totals {SELECT_TOTALS}')
+        self.query(standby, DECLARE_ORDERS, DECLARE_TOTALS, f'INSERT OVERWRITE TABLE totals {SELECT_TOTALS}')
         totals = {record['batch']: record['total'] for record in self.records('TOTALS')}
         expect('the summary table has the size of each batch', totals == BATCH_SIZES, totals)
         expect('both executors are still running', all(executors.values()) and self.executors() == executors, (executors, self.executors()))
@@ -139,7 +132,7 @@ class SevenNodes(EventCluster):
                      if issue['severity'] == 'error' and (node == leader or any(name in issue['message'] for name in names))]
         expect('it reports this once, and not for each peer', reporters == [leader], status)
         expect_eventually(f'{standby} takes over from {leader}', lambda: self.hosts[standby].has_logged(LEADER_MESSAGE))
-        totals = dict(self.query(standby, *QUERY_SETUP, SELECT_TOTALS))
+        totals = dict(self.query(standby, DECLARE_ORDERS, SELECT_TOTALS))
         expect(f'{standby} counts the size of each batch', totals == BATCH_SIZES, totals)
 
     def kill_indexers(self):
@@ -162,21 +155,8 @@ class SevenNodes(EventCluster):
                  lambda: [peer for peer in self.servers() if not re.search(pattern, read_log(self.hosts[peer].log))], lambda peers: not peers)
 
     def query(self, node, *queries):
-        """Runs Spark queries with java/events/SparkConsole.java on the node, and returns the rows of the last one."""
-        path = self.hosts[node].root / 'tmp/requests' / uuid.uuid4().hex
-        path.write_text(json.dumps(queries))
-        path.chmod(0o644)
-        path.rename(path.with_suffix('.request'))
-
-        def has_responded():
-            self.fail_if_executors_keep_dying()  # Spark would wait for them forever.
-            return path.with_suffix('.response').exists()
-
-        wait_for(f'{node} responds to {queries}', has_responded)
-        response = json.loads(path.with_suffix('.response').read_text())
-        if 'error' in response:
-            raise Failure(f'{node} failed to execute {queries}:\n{response["error"]}')
-        return response.get('result')
+        """Runs Spark queries on the node, and returns the rows of the last one."""
+        return run_queries(self.hosts[node], *queries, check_progress=lambda: fail_if_executors_keep_dying(self.hosts[node] for node in ANALYZERS))
 
     def analyzers_by_role(self):
         """Returns the IDs of the leading analyzer and of the standby."""
@@ -187,19 +167,6 @@ class SevenNodes(EventCluster):
     def executors(self):
         """Returns the process IDs of Spark's executors by node ID."""
         return {node: self.hosts[node].find_processes(EXECUTOR_CLASS) for node in ANALYZERS}
-
-    def executor_logs(self, node):
-        """Returns the standard error files of all executors that the node has started for the newest Spark application, oldest first."""
-        applications = sorted(self.hosts[node].home.glob('work/app-*'))
-        return sorted(applications[-1].glob('*/stderr'), key=lambda log: int(log.parent.name)) if applications else []
-
-    def fail_if_executors_keep_dying(self):
-        for node in ANALYZERS:
-            logs = self.executor_logs(node)
-            if len(logs) > 2:
-                lines = [line[:300] for line in read_log(logs[-2]).splitlines() if not line.startswith('\t')]
-                raise Failure(f"Expected: Spark's executor on {node} stays alive\n"
-                              f'Observed: it has died {len(logs) - 1} times, last with this output:\n' + '\n'.join(lines[-20:]))
 
 
 class SevenNodesInOneFolder(SevenNodes):
