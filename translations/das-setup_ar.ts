@@ -1683,14 +1683,6 @@
         <translation>تعطّل معاملات URL التشفير، مع أن الخادم يدعمه</translation>
     </message>
     <message>
-        <source>Encrypted with %1; the driver also checks the certificate, which this test does not</source>
-        <translation>مشفر باستخدام %1؛ يتحقق برنامج التشغيل من الشهادة أيضًا، بخلاف هذا الاختبار</translation>
-    </message>
-    <message>
-        <source>Import it into Java&apos;s truststore on each node, or add verifyServerCertificate=false to the JDBC URL</source>
-        <translation>استوردها إلى مخزن ثقة Java على كل عقدة، أو أضف verifyServerCertificate=false إلى عنوان JDBC URL</translation>
-    </message>
-    <message>
         <source>Encrypted with %1; the certificate is not checked</source>
         <translation>مشفر باستخدام %1؛ دون التحقق من الشهادة</translation>
     </message>
@@ -4966,10 +4958,6 @@
         <translation>تعطّل معاملات URL التشفير</translation>
     </message>
     <message>
-        <source>Add sslrootcert with the CA certificate to the JDBC URL, or set sslmode=require</source>
-        <translation>أضف sslrootcert مع شهادة المرجع المصدق إلى عنوان JDBC URL، أو عيّن sslmode=require</translation>
-    </message>
-    <message>
         <source>%1 signed in</source>
         <translation>سجّل %1 الدخول</translation>
     </message>
@@ -5120,10 +5108,6 @@
     <message>
         <source>Cannot establish an encrypted connection to %1: %2</source>
         <translation>يتعذر إنشاء اتصال مشفر مع %1: %2</translation>
-    </message>
-    <message>
-        <source>Check the server&apos;s certificate and ssl_min_protocol_version</source>
-        <translation>تحقق من شهادة الخادم ومن ssl_min_protocol_version</translation>
     </message>
     <message>
         <source>%1 requests the password of %2 unencrypted. It was not sent</source>
@@ -5477,10 +5461,6 @@
             <numerusform>%n عقدة ليست في الخطة. هل تريد إيقاف خوادمها واستعادة الملفات الأصلية؟</numerusform>
             <numerusform>%n عقدة ليست في الخطة. هل تريد إيقاف خوادمها واستعادة الملفات الأصلية؟</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed.</source>
-        <translation>يفحص كل العقد أولًا، ثم يكوّنها كلها أو لا يكوّن أيًا منها. تُنشأ قواعد البيانات والجداول المفقودة. يعاد تشغيل الخوادم العاملة واحدًا تلو الآخر، وفقط إذا تغيرت ملفاتها. يوقف Ctrl-C العملية بعد الخطوة الحالية؛ ويستأنفها الأمر نفسه من حيث توقفت. رمز الخروج 1: فشلت إحدى العقد.</translation>
     </message>
     <message>
         <source>must not be a symbolic link; remove it</source>
@@ -6755,10 +6735,6 @@
         <translation>يتراجع عن آخر عملية نشر</translation>
     </message>
     <message>
-        <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed, or files were edited.</source>
-        <translation>شغّله مرة أخرى للتراجع عن عملية النشر التي قبلها. إذا عُدّلت ملفات منذ ذلك الحين، فلا يغيّر شيئًا. الخيارات --list و --force و --remove-restored مخصصة للمجلدات على هذا الحاسوب. رمز الخروج 1: فشلت إحدى العقد، أو عُدّلت ملفات.</translation>
-    </message>
-    <message>
         <source>Downloading the missing jars with Maven. This can take a few minutes.</source>
         <translation>جارٍ تنزيل ملفات jar المفقودة باستخدام Maven. قد يستغرق ذلك بضع دقائق.</translation>
     </message>
@@ -7121,14 +7097,6 @@
     <message>
         <source>&quot;%1&quot; is not a valid name for SSH</source>
         <translation>&quot;%1&quot; ليس اسمًا صالحًا لـ SSH</translation>
-    </message>
-    <message>
-        <source>It could be mistaken for an option or an Ansible template.</source>
-        <translation>قد يُفسَّر خطأً على أنه خيار أو قالب Ansible.</translation>
-    </message>
-    <message>
-        <source>Enter a name without spaces, braces or a leading hyphen</source>
-        <translation>أدخل اسمًا بلا مسافات أو أقواس معقوفة أو واصلة في أوله</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains a placeholder of a snapshot</source>
@@ -9740,6 +9708,198 @@
         <source>An earlier deployment was interrupted. Restore it first: choose &quot;Into DAS_HOME folders&quot; on the other tab</source>
         <translation>انقطعت عملية نشر سابقة. استعدها أولًا: اختر &quot;في مجلدات DAS_HOME&quot; في علامة التبويب الأخرى</translation>
     </message>
+    <message>
+        <source>Accepts a risk without a question. The names are: %1</source>
+        <translation>يقبل خطرًا دون سؤال. الأسماء هي: %1</translation>
+    </message>
+    <message>
+        <source>nothing was changed; use %1 to confirm</source>
+        <translation>لم يتغير شيء؛ استخدم %1 للتأكيد</translation>
+    </message>
+    <message>
+        <source>All changes were made, but the cluster is not working.</source>
+        <translation>أُجريت كل التغييرات، لكن العنقود لا يعمل.</translation>
+    </message>
+    <message>
+        <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation>يفحص كل العقد أولًا، ثم يكوّنها كلها أو لا يكوّن أيًا منها. تُنشأ قواعد البيانات والجداول المفقودة. يعاد تشغيل الخوادم العاملة واحدًا تلو الآخر، وفقط إذا تغيرت ملفاتها. يوقف Ctrl-C العملية بعد الخطوة الحالية؛ ويستأنفها الأمر نفسه من حيث توقفت. رمز الخروج 1: فشلت إحدى العقد، أو لا يعمل العنقود بعد ذلك.</translation>
+    </message>
+    <message>
+        <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
+        <translation>شغّله مرة أخرى للتراجع عن عملية النشر التي قبلها. إذا عُدّلت ملفات منذ ذلك الحين، فلا يغيّر شيئًا. الخيارات --list و --force و --remove-restored مخصصة للمجلدات على هذا الحاسوب. رمز الخروج 1: فشلت إحدى العقد أو لا تعمل بعد ذلك، أو عُدّلت ملفات.</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s scripts can fail after a restart; to prevent that, put this line into spark-defaults.conf: %1</source>
+        <translation>قد تفشل برامج Spark النصية بعد إعادة التشغيل؛ لمنع ذلك، ضع هذا السطر في spark-defaults.conf: %1</translation>
+    </message>
+    <message>
+        <source>Spark can hang on a host with few cores; to prevent that, put this line into spark-defaults.conf: %1</source>
+        <translation>قد يتجمد Spark على مضيف قليل الأنوية؛ لمنع ذلك، ضع هذا السطر في spark-defaults.conf: %1</translation>
+    </message>
+    <message>
+        <source>starts, and fills the Subversion repository; this can take several minutes</source>
+        <translation>تُشغَّل وتملأ مستودع Subversion؛ قد يستغرق ذلك عدة دقائق</translation>
+    </message>
+    <message>
+        <source>it needed a second start, because it kept waiting for the other task servers</source>
+        <translation>احتاجت إلى تشغيل ثانٍ لأنها ظلت تنتظر خوادم المهام الأخرى</translation>
+    </message>
+    <message>
+        <source>The plan sets registry/mount to &quot;replace&quot;. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. Remove that key from the plan to keep them.</source>
+        <translation>تعيّن الخطة registry/mount إلى &quot;replace&quot;. عندئذ يحذف الخادم الذي سبق أن عمل دون سجل الموارد المشترك لوحات معلوماته وإعداداته، ولا يستعيدها أي تراجع. أزل هذا المفتاح من الخطة للاحتفاظ بها.</translation>
+    </message>
+    <message>
+        <source>Delete the dashboards and settings in the local registries?</source>
+        <translation>هل تريد حذف لوحات المعلومات والإعدادات من سجلات الموارد المحلية؟</translation>
+    </message>
+    <message>
+        <source>Delete the dashboards and settings in the local registries</source>
+        <translation>حذف لوحات المعلومات والإعدادات من سجلات الموارد المحلية</translation>
+    </message>
+    <message>
+        <source>A server would run as root, so anyone who can deploy a script to it controls its host. To avoid this, let another user own the installation folder and run the server.</source>
+        <translation>سيعمل أحد الخوادم بصفة root، ولذلك يتحكم في مضيفه كل من يستطيع نشر برنامج نصي عليه. لتجنب ذلك، اجعل مستخدمًا آخر يملك مجلد التثبيت ويشغّل الخادم.</translation>
+    </message>
+    <message>
+        <source>Run servers as root?</source>
+        <translation>هل تريد تشغيل الخوادم بصفة root؟</translation>
+    </message>
+    <message>
+        <source>Run servers as root</source>
+        <translation>تشغيل الخوادم بصفة root</translation>
+    </message>
+    <message>
+        <source>Enter a user name of letters, digits, periods, underscores and hyphens, without a leading hyphen</source>
+        <translation>أدخل اسم مستخدم من الأحرف والأرقام والنقاط والشرطات السفلية والواصلات، بلا واصلة في أوله</translation>
+    </message>
+    <message>
+        <source>Choose a key file whose path has only printable characters</source>
+        <translation>اختر ملف مفتاح لا يحتوي مساره إلا على محارف قابلة للطباعة</translation>
+    </message>
+    <message>
+        <source>Enter the jump host as HOST or USER@HOST:PORT, with names of letters, digits, periods, underscores and hyphens. Separate several jump hosts with commas</source>
+        <translation>أدخل المضيف الوسيط بالصيغة HOST أو USER@HOST:PORT، بأسماء من الأحرف والأرقام والنقاط والشرطات السفلية والواصلات. افصل بين المضيفات الوسيطة المتعددة بفواصل</translation>
+    </message>
+    <message>
+        <source>Enter the IP address or the host name of the node</source>
+        <translation>أدخل عنوان IP للعقدة أو اسم مضيفها</translation>
+    </message>
+    <message>
+        <source>The password was not sent, because the JDBC URL demands a verified server, and this computer cannot read any certificate from %1</source>
+        <translation>لم تُرسل كلمة المرور لأن عنوان JDBC URL يشترط خادمًا جرى التحقق منه، ولا يستطيع هذا الحاسوب قراءة أي شهادة من %1</translation>
+    </message>
+    <message>
+        <source>Copy the certificate of the server&apos;s authority (CA) to this computer as a PEM or JKS file, and set the environment variable %1 to its path</source>
+        <translation>انسخ شهادة المرجع المصدق (CA) للخادم إلى هذا الحاسوب كملف PEM أو JKS، وعيّن متغير البيئة %1 إلى مساره</translation>
+    </message>
+    <message>
+        <source>Check the server&apos;s certificate and its TLS versions</source>
+        <translation>تحقق من شهادة الخادم ومن إصدارات TLS لديه</translation>
+    </message>
+    <message>
+        <source>The password was not sent, because the JDBC URL demands a verified server, and the certificate of %1 was rejected: %2</source>
+        <translation>لم تُرسل كلمة المرور لأن عنوان JDBC URL يشترط خادمًا جرى التحقق منه، وقد رُفضت شهادة %1: %2</translation>
+    </message>
+    <message>
+        <source>Make sure that this is your server, and that the plan has the host name of its certificate. For a private authority (CA), set the environment variable %1 to a PEM or JKS file with its root certificate</source>
+        <translation>تأكد من أن هذا خادمك، ومن أن الخطة تتضمن اسم المضيف الوارد في شهادته. إذا كان المرجع المصدق (CA) خاصًا، فعيّن متغير البيئة %1 إلى ملف PEM أو JKS يحتوي على شهادته الجذرية</translation>
+    </message>
+    <message>
+        <source>Encrypted with %1; this computer has verified the certificate</source>
+        <translation>مشفر باستخدام %1؛ وقد تحقق هذا الحاسوب من الشهادة</translation>
+    </message>
+    <message>
+        <source>The nodes must trust the certificate too, which was not tested</source>
+        <translation>يجب أن تثق العقد بالشهادة أيضًا، ولم يُختبر ذلك</translation>
+    </message>
+    <message>
+        <source>%2 now presents another certificate than the verified one. The password of %1 was not sent</source>
+        <translation>يقدّم %2 الآن شهادة غير التي جرى التحقق منها. لم تُرسل كلمة مرور %1</translation>
+    </message>
+    <message>
+        <source>Make sure that this is your server, and that its address leads to only one server</source>
+        <translation>تأكد من أن هذا خادمك، ومن أن عنوانه يؤدي إلى خادم واحد فقط</translation>
+    </message>
+    <message>
+        <source>This check did not send the password, because it cannot verify the server&apos;s certificate, and the JDBC URL does not turn that off</source>
+        <translation>لم يرسل هذا الفحص كلمة المرور لأنه لا يستطيع التحقق من شهادة الخادم، ولا يعطّل عنوان JDBC URL هذا التحقق</translation>
+    </message>
+    <message>
+        <source>The check Driver verifies the certificate and signs in. It requires Java on this computer, and the JDBC driver in the plan</source>
+        <translation>يتحقق فحص &quot;برنامج التشغيل&quot; من الشهادة ويسجّل الدخول. وهو يتطلب وجود Java على هذا الحاسوب، وبرنامج تشغيل JDBC في الخطة</translation>
+    </message>
+    <message>
+        <source>%1 did not start: %2</source>
+        <translation>لم يبدأ تشغيل %1: %2</translation>
+    </message>
+    <message>
+        <source>Its log is %1</source>
+        <translation>سجلها هو %1</translation>
+    </message>
+    <message>
+        <source>MariaDB has ended; its log is %1</source>
+        <translation>توقف MariaDB؛ سجله هو %1</translation>
+    </message>
+    <message>
+        <source>The Subversion server has ended; its log is %1</source>
+        <translation>توقف خادم Subversion؛ سجله هو %1</translation>
+    </message>
+    <message>
+        <source>node.sh has ended without giving a reason</source>
+        <translation>انتهى node.sh دون ذكر سبب</translation>
+    </message>
+    <message>
+        <source>%1 has run before: its dashboards will not appear in the shared registry</source>
+        <translation>سبق تشغيل %1: لن تظهر لوحات معلوماتها في سجل الموارد المشترك</translation>
+    </message>
+    <message>
+        <source>The server has stored its dashboards and some settings in its local registry. They are not copied.</source>
+        <translation>خزّن الخادم لوحات معلوماته وبعض الإعدادات في سجل موارده المحلي. وهي لا تُنسخ.</translation>
+    </message>
+    <message>
+        <source>Save the dashboards that you need, and add them again after the deployment</source>
+        <translation>احفظ لوحات المعلومات التي تحتاج إليها، وأضفها مرة أخرى بعد النشر</translation>
+    </message>
+    <message>
+        <source>DAS Setup passes only known characters to ssh, sudo and Ansible.</source>
+        <translation>لا يمرر DAS Setup إلى ssh و sudo و Ansible إلا المحارف المعروفة.</translation>
+    </message>
+    <message>
+        <source>Deploy the plan again. For an imported cluster, das-setup diff names the line to add to spark-defaults.conf</source>
+        <translation>انشر الخطة مرة أخرى. في العنقود المستورد، يذكر das-setup diff السطر الذي يجب إضافته إلى spark-defaults.conf</translation>
+    </message>
+    <message>
+        <source>Harmless: a web application was deployed again, and one of its threads still runs</source>
+        <translation>غير ضار: أعيد نشر تطبيق ويب، وما زال أحد خيوط تنفيذه يعمل</translation>
+    </message>
+    <message>
+        <source>Harmless: the server creates an HBase table when it first writes to it</source>
+        <translation>غير ضار: ينشئ الخادم جدول HBase عند أول كتابة فيه</translation>
+    </message>
+    <message>
+        <source>Set the earlier path in the plan again, then deploy</source>
+        <translation>أعد تعيين المسار السابق في الخطة، ثم انشر</translation>
+    </message>
+    <message>
+        <source>Spark could not create the folder of an executor</source>
+        <translation>تعذر على Spark إنشاء مجلد أحد المنفِّذات</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s executors cannot find the configuration, so every script fails</source>
+        <translation>لا تجد منفِّذات Spark التكوين، ولذلك تفشل كل البرامج النصية</translation>
+    </message>
+    <message>
+        <source>The server keeps the earlier target of a registry mount, and ignores the new one</source>
+        <translation>يحتفظ الخادم بالهدف السابق لنقطة تركيب في سجل الموارد، ويتجاهل الهدف الجديد</translation>
+    </message>
+    <message>
+        <source>This is common just after a restart, and other executors do the work. If it continues, let the server&apos;s user write to the folder &quot;work&quot;</source>
+        <translation>هذا شائع بعد إعادة التشغيل مباشرة، وتتولى منفِّذات أخرى العمل. إذا استمر، فاسمح لمستخدم الخادم بالكتابة في المجلد &quot;work&quot;</translation>
+    </message>
+    <message>
+        <source>This node&apos;s own folders conflict with those in Subversion, so it gets no applications</source>
+        <translation>تتعارض مجلدات هذه العقدة مع المجلدات الموجودة في Subversion، ولذلك لا تتلقى أي تطبيقات</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -10596,6 +10756,17 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::ConnectionTests</name>
+    <message>
+        <source>Outdated test result: %1</source>
+        <translation>نتيجة اختبار قديمة: %1</translation>
+    </message>
+    <message>
+        <source>Test the connection again</source>
+        <translation>اختبر الاتصال مرة أخرى</translation>
+    </message>
+</context>
+<context>
     <name>das::DatabaseModel</name>
     <message>
         <source>change of a database name</source>
@@ -11001,6 +11172,13 @@ before: %2</source>
     <message>
         <source>Progress</source>
         <translation>التقدم</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployRisks</name>
+    <message>
+        <source>Select &quot;%1&quot; to continue</source>
+        <translation>حدد &quot;%1&quot; للمتابعة</translation>
     </message>
 </context>
 <context>
@@ -12312,6 +12490,17 @@ before: %2</source>
             <numerusform>يتعذر تسجيل الدخول إلى %n عقد</numerusform>
             <numerusform>يتعذر تسجيل الدخول إلى %n عقدة</numerusform>
             <numerusform>يتعذر تسجيل الدخول إلى %n عقدة</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have warnings.</source>
+        <translation>
+            <numerusform>لا تحذيرات في العقد.</numerusform>
+            <numerusform>توجد تحذيرات في عقدة واحدة.</numerusform>
+            <numerusform>توجد تحذيرات في عقدتين.</numerusform>
+            <numerusform>توجد تحذيرات في %n عقد.</numerusform>
+            <numerusform>توجد تحذيرات في %n عقدة.</numerusform>
+            <numerusform>توجد تحذيرات في %n عقدة.</numerusform>
         </translation>
     </message>
 </context>
@@ -13899,6 +14088,10 @@ before: %2</source>
         <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
         <translation>إغلاق منافذ الأحداث بقاعدة جدار حماية أثناء إعادة تشغيل المستقبِل(&amp;P)</translation>
     </message>
+    <message>
+        <source>Check the nodes again. Nothing was changed</source>
+        <translation>افحص العقد مرة أخرى. لم يتغير شيء</translation>
+    </message>
 </context>
 <context>
     <name>das::StartPage</name>
@@ -14780,6 +14973,22 @@ before: %2</source>
     <message>
         <source>the failover time</source>
         <translation>مهلة تجاوز الفشل</translation>
+    </message>
+    <message>
+        <source>The BPMN dashboards call their own server</source>
+        <translation>تستدعي لوحات معلومات BPMN خادمها نفسه</translation>
+    </message>
+    <message>
+        <source>The BPMN dashboards sign in as the administrator</source>
+        <translation>تسجّل لوحات معلومات BPMN الدخول بصفة المسؤول</translation>
+    </message>
+    <message>
+        <source>The configuration folder, for Spark&apos;s executors</source>
+        <translation>مجلد التكوين، لمنفِّذات Spark</translation>
+    </message>
+    <message>
+        <source>With fewer threads, Spark&apos;s driver can hang</source>
+        <translation>مع خيوط تنفيذ أقل، قد يتجمد مشغّل Spark</translation>
     </message>
 </context>
 </TS>

@@ -1679,14 +1679,6 @@
         <translation>Die URL-Parameter deaktivieren die Verschlüsselung, die der Server unterstützt</translation>
     </message>
     <message>
-        <source>Encrypted with %1; the driver also checks the certificate, which this test does not</source>
-        <translation>Mit %1 verschlüsselt; anders als dieser Test prüft der Treiber auch das Zertifikat</translation>
-    </message>
-    <message>
-        <source>Import it into Java&apos;s truststore on each node, or add verifyServerCertificate=false to the JDBC URL</source>
-        <translation>Importieren Sie es auf jedem Knoten in den Truststore von Java oder fügen Sie der JDBC-URL verifyServerCertificate=false hinzu</translation>
-    </message>
-    <message>
         <source>Encrypted with %1; the certificate is not checked</source>
         <translation>Mit %1 verschlüsselt; das Zertifikat wird nicht geprüft</translation>
     </message>
@@ -4958,10 +4950,6 @@
         <translation>Die URL-Parameter deaktivieren die Verschlüsselung</translation>
     </message>
     <message>
-        <source>Add sslrootcert with the CA certificate to the JDBC URL, or set sslmode=require</source>
-        <translation>Fügen Sie der JDBC-URL sslrootcert mit dem CA-Zertifikat hinzu oder setzen Sie sslmode=require</translation>
-    </message>
-    <message>
         <source>%1 signed in</source>
         <translation>%1 hat sich angemeldet</translation>
     </message>
@@ -5112,10 +5100,6 @@
     <message>
         <source>Cannot establish an encrypted connection to %1: %2</source>
         <translation>Es kann keine verschlüsselte Verbindung zu %1 hergestellt werden: %2</translation>
-    </message>
-    <message>
-        <source>Check the server&apos;s certificate and ssl_min_protocol_version</source>
-        <translation>Prüfen Sie Zertifikat und ssl_min_protocol_version des Servers</translation>
     </message>
     <message>
         <source>%1 requests the password of %2 unencrypted. It was not sent</source>
@@ -5457,10 +5441,6 @@
             <numerusform>%n Knoten ist nicht im Plan enthalten. Seinen Server stoppen und die Originaldateien wiederherstellen?</numerusform>
             <numerusform>%n Knoten sind nicht im Plan enthalten. Ihre Server stoppen und die Originaldateien wiederherstellen?</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed.</source>
-        <translation>Der Befehl prüft zuerst alle Knoten und konfiguriert alle oder keinen. Fehlende Datenbanken und Tabellen werden erstellt. Laufende Server werden nacheinander neu gestartet, und nur, wenn sich ihre Dateien geändert haben. Strg+C hält nach dem aktuellen Schritt an; derselbe Befehl setzt dort fort. Exit-Code 1: Auf einem Knoten ist ein Fehler aufgetreten.</translation>
     </message>
     <message>
         <source>must not be a symbolic link; remove it</source>
@@ -6715,10 +6695,6 @@
         <translation>Macht die letzte Bereitstellung rückgängig</translation>
     </message>
     <message>
-        <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed, or files were edited.</source>
-        <translation>Führen Sie den Befehl erneut aus, um die Bereitstellung davor rückgängig zu machen. Wurden Dateien seitdem bearbeitet, ändert er nichts. Die Optionen --list, --force und --remove-restored gelten für Ordner auf diesem Computer. Exit-Code 1: Auf einem Knoten ist ein Fehler aufgetreten, oder Dateien wurden bearbeitet.</translation>
-    </message>
-    <message>
         <source>Downloading the missing jars with Maven. This can take a few minutes.</source>
         <translation>Die fehlenden JAR-Dateien werden mit Maven heruntergeladen. Dies kann einige Minuten dauern.</translation>
     </message>
@@ -7081,14 +7057,6 @@
     <message>
         <source>&quot;%1&quot; is not a valid name for SSH</source>
         <translation>„%1“ ist kein gültiger Name für SSH</translation>
-    </message>
-    <message>
-        <source>It could be mistaken for an option or an Ansible template.</source>
-        <translation>Er könnte mit einer Option oder einem Ansible-Template verwechselt werden.</translation>
-    </message>
-    <message>
-        <source>Enter a name without spaces, braces or a leading hyphen</source>
-        <translation>Geben Sie einen Namen ohne Leerzeichen, geschweifte Klammern und führenden Bindestrich ein</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains a placeholder of a snapshot</source>
@@ -9636,6 +9604,198 @@
         <source>An earlier deployment was interrupted. Restore it first: choose &quot;Into DAS_HOME folders&quot; on the other tab</source>
         <translation>Eine frühere Bereitstellung wurde unterbrochen. Stellen Sie zuerst den Stand davor wieder her: Wählen Sie auf der anderen Registerkarte „In DAS_HOME-Ordner“</translation>
     </message>
+    <message>
+        <source>Accepts a risk without a question. The names are: %1</source>
+        <translation>Akzeptiert ein Risiko ohne Rückfrage. Die Namen sind: %1</translation>
+    </message>
+    <message>
+        <source>nothing was changed; use %1 to confirm</source>
+        <translation>es wurde nichts geändert; bestätigen Sie mit %1</translation>
+    </message>
+    <message>
+        <source>All changes were made, but the cluster is not working.</source>
+        <translation>Alle Änderungen wurden vorgenommen, aber der Cluster funktioniert nicht.</translation>
+    </message>
+    <message>
+        <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation>Der Befehl prüft zuerst alle Knoten und konfiguriert alle oder keinen. Fehlende Datenbanken und Tabellen werden erstellt. Laufende Server werden nacheinander neu gestartet, und nur, wenn sich ihre Dateien geändert haben. Strg+C hält nach dem aktuellen Schritt an; derselbe Befehl setzt dort fort. Exit-Code 1: Auf einem Knoten ist ein Fehler aufgetreten, oder der Cluster funktioniert danach nicht.</translation>
+    </message>
+    <message>
+        <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
+        <translation>Führen Sie den Befehl erneut aus, um die Bereitstellung davor rückgängig zu machen. Wurden Dateien seitdem bearbeitet, ändert er nichts. Die Optionen --list, --force und --remove-restored gelten für Ordner auf diesem Computer. Exit-Code 1: Auf einem Knoten ist ein Fehler aufgetreten, ein Knoten funktioniert danach nicht, oder Dateien wurden bearbeitet.</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s scripts can fail after a restart; to prevent that, put this line into spark-defaults.conf: %1</source>
+        <translation>Die Skripte von Spark können nach einem Neustart fehlschlagen; um das zu verhindern, tragen Sie diese Zeile in spark-defaults.conf ein: %1</translation>
+    </message>
+    <message>
+        <source>Spark can hang on a host with few cores; to prevent that, put this line into spark-defaults.conf: %1</source>
+        <translation>Spark kann auf einem Host mit wenigen Kernen hängen bleiben; um das zu verhindern, tragen Sie diese Zeile in spark-defaults.conf ein: %1</translation>
+    </message>
+    <message>
+        <source>starts, and fills the Subversion repository; this can take several minutes</source>
+        <translation>startet und füllt das Subversion-Repository; das kann mehrere Minuten dauern</translation>
+    </message>
+    <message>
+        <source>it needed a second start, because it kept waiting for the other task servers</source>
+        <translation>ein zweiter Start war nötig, weil er dauerhaft auf die anderen Task-Server wartete</translation>
+    </message>
+    <message>
+        <source>The plan sets registry/mount to &quot;replace&quot;. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. Remove that key from the plan to keep them.</source>
+        <translation>Der Plan setzt registry/mount auf „replace“. Ein Server, der schon ohne die gemeinsame Registry gelaufen ist, löscht dann seine Dashboards und Einstellungen, und kein Rückgängigmachen stellt sie wieder her. Entfernen Sie diesen Schlüssel aus dem Plan, um sie zu behalten.</translation>
+    </message>
+    <message>
+        <source>Delete the dashboards and settings in the local registries?</source>
+        <translation>Dashboards und Einstellungen in den lokalen Registrys löschen?</translation>
+    </message>
+    <message>
+        <source>Delete the dashboards and settings in the local registries</source>
+        <translation>Dashboards und Einstellungen in den lokalen Registrys löschen</translation>
+    </message>
+    <message>
+        <source>A server would run as root, so anyone who can deploy a script to it controls its host. To avoid this, let another user own the installation folder and run the server.</source>
+        <translation>Ein Server würde als root laufen; wer darauf ein Skript bereitstellen kann, kontrolliert damit seinen Host. Um das zu vermeiden, machen Sie einen anderen Benutzer zum Eigentümer des Installationsordners und lassen Sie ihn den Server ausführen.</translation>
+    </message>
+    <message>
+        <source>Run servers as root?</source>
+        <translation>Server als root ausführen?</translation>
+    </message>
+    <message>
+        <source>Run servers as root</source>
+        <translation>Server als root ausführen</translation>
+    </message>
+    <message>
+        <source>Enter a user name of letters, digits, periods, underscores and hyphens, without a leading hyphen</source>
+        <translation>Geben Sie einen Benutzernamen aus Buchstaben, Ziffern, Punkten, Unterstrichen und Bindestrichen ein, ohne führenden Bindestrich</translation>
+    </message>
+    <message>
+        <source>Choose a key file whose path has only printable characters</source>
+        <translation>Wählen Sie eine Schlüsseldatei, deren Pfad nur druckbare Zeichen enthält</translation>
+    </message>
+    <message>
+        <source>Enter the jump host as HOST or USER@HOST:PORT, with names of letters, digits, periods, underscores and hyphens. Separate several jump hosts with commas</source>
+        <translation>Geben Sie den Jump-Host als HOST oder USER@HOST:PORT ein, mit Namen aus Buchstaben, Ziffern, Punkten, Unterstrichen und Bindestrichen. Trennen Sie mehrere Jump-Hosts durch Kommas</translation>
+    </message>
+    <message>
+        <source>Enter the IP address or the host name of the node</source>
+        <translation>Geben Sie die IP-Adresse oder den Hostnamen des Knotens ein</translation>
+    </message>
+    <message>
+        <source>The password was not sent, because the JDBC URL demands a verified server, and this computer cannot read any certificate from %1</source>
+        <translation>Das Passwort wurde nicht gesendet, weil die JDBC-URL einen verifizierten Server verlangt und dieser Computer aus %1 kein Zertifikat lesen kann</translation>
+    </message>
+    <message>
+        <source>Copy the certificate of the server&apos;s authority (CA) to this computer as a PEM or JKS file, and set the environment variable %1 to its path</source>
+        <translation>Kopieren Sie das Zertifikat der Zertifizierungsstelle (CA) des Servers als PEM- oder JKS-Datei auf diesen Computer und setzen Sie die Umgebungsvariable %1 auf deren Pfad</translation>
+    </message>
+    <message>
+        <source>Check the server&apos;s certificate and its TLS versions</source>
+        <translation>Prüfen Sie Zertifikat und TLS-Versionen des Servers</translation>
+    </message>
+    <message>
+        <source>The password was not sent, because the JDBC URL demands a verified server, and the certificate of %1 was rejected: %2</source>
+        <translation>Das Passwort wurde nicht gesendet, weil die JDBC-URL einen verifizierten Server verlangt und das Zertifikat von %1 abgelehnt wurde: %2</translation>
+    </message>
+    <message>
+        <source>Make sure that this is your server, and that the plan has the host name of its certificate. For a private authority (CA), set the environment variable %1 to a PEM or JKS file with its root certificate</source>
+        <translation>Stellen Sie sicher, dass dies Ihr Server ist und der Plan den Hostnamen aus seinem Zertifikat enthält. Setzen Sie bei einer privaten Zertifizierungsstelle (CA) die Umgebungsvariable %1 auf eine PEM- oder JKS-Datei mit deren Stammzertifikat</translation>
+    </message>
+    <message>
+        <source>Encrypted with %1; this computer has verified the certificate</source>
+        <translation>Mit %1 verschlüsselt; dieser Computer hat das Zertifikat verifiziert</translation>
+    </message>
+    <message>
+        <source>The nodes must trust the certificate too, which was not tested</source>
+        <translation>Auch die Knoten müssen dem Zertifikat vertrauen; das wurde nicht getestet</translation>
+    </message>
+    <message>
+        <source>%2 now presents another certificate than the verified one. The password of %1 was not sent</source>
+        <translation>%2 zeigt jetzt ein anderes als das verifizierte Zertifikat vor. Das Passwort von %1 wurde nicht gesendet</translation>
+    </message>
+    <message>
+        <source>Make sure that this is your server, and that its address leads to only one server</source>
+        <translation>Stellen Sie sicher, dass dies Ihr Server ist und seine Adresse nur zu einem einzigen Server führt</translation>
+    </message>
+    <message>
+        <source>This check did not send the password, because it cannot verify the server&apos;s certificate, and the JDBC URL does not turn that off</source>
+        <translation>Diese Prüfung hat das Passwort nicht gesendet, weil sie das Zertifikat des Servers nicht verifizieren kann und die JDBC-URL die Verifizierung nicht abschaltet</translation>
+    </message>
+    <message>
+        <source>The check Driver verifies the certificate and signs in. It requires Java on this computer, and the JDBC driver in the plan</source>
+        <translation>Die Prüfung „Treiber“ verifiziert das Zertifikat und meldet sich an. Sie erfordert Java auf diesem Computer und den JDBC-Treiber im Plan</translation>
+    </message>
+    <message>
+        <source>%1 did not start: %2</source>
+        <translation>%1 ist nicht gestartet: %2</translation>
+    </message>
+    <message>
+        <source>Its log is %1</source>
+        <translation>Sein Log ist %1</translation>
+    </message>
+    <message>
+        <source>MariaDB has ended; its log is %1</source>
+        <translation>MariaDB wurde beendet; das Log ist %1</translation>
+    </message>
+    <message>
+        <source>The Subversion server has ended; its log is %1</source>
+        <translation>Der Subversion-Server wurde beendet; sein Log ist %1</translation>
+    </message>
+    <message>
+        <source>node.sh has ended without giving a reason</source>
+        <translation>node.sh wurde ohne Angabe eines Grundes beendet</translation>
+    </message>
+    <message>
+        <source>%1 has run before: its dashboards will not appear in the shared registry</source>
+        <translation>%1 ist schon einmal gelaufen: Seine Dashboards werden nicht in der gemeinsamen Registry erscheinen</translation>
+    </message>
+    <message>
+        <source>The server has stored its dashboards and some settings in its local registry. They are not copied.</source>
+        <translation>Der Server hat seine Dashboards und einige Einstellungen in seiner lokalen Registry gespeichert. Sie werden nicht kopiert.</translation>
+    </message>
+    <message>
+        <source>Save the dashboards that you need, and add them again after the deployment</source>
+        <translation>Sichern Sie die benötigten Dashboards und fügen Sie sie nach der Bereitstellung wieder hinzu</translation>
+    </message>
+    <message>
+        <source>DAS Setup passes only known characters to ssh, sudo and Ansible.</source>
+        <translation>DAS Setup übergibt nur bekannte Zeichen an ssh, sudo und Ansible.</translation>
+    </message>
+    <message>
+        <source>Deploy the plan again. For an imported cluster, das-setup diff names the line to add to spark-defaults.conf</source>
+        <translation>Stellen Sie den Plan erneut bereit. Bei einem importierten Cluster nennt das-setup diff die Zeile, die in spark-defaults.conf einzutragen ist</translation>
+    </message>
+    <message>
+        <source>Harmless: a web application was deployed again, and one of its threads still runs</source>
+        <translation>Harmlos: Eine Webanwendung wurde erneut bereitgestellt, und einer ihrer Threads läuft noch</translation>
+    </message>
+    <message>
+        <source>Harmless: the server creates an HBase table when it first writes to it</source>
+        <translation>Harmlos: Der Server erstellt eine HBase-Tabelle, wenn er zum ersten Mal in sie schreibt</translation>
+    </message>
+    <message>
+        <source>Set the earlier path in the plan again, then deploy</source>
+        <translation>Tragen Sie wieder den früheren Pfad in den Plan ein und stellen Sie dann bereit</translation>
+    </message>
+    <message>
+        <source>Spark could not create the folder of an executor</source>
+        <translation>Spark konnte den Ordner eines Executors nicht erstellen</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s executors cannot find the configuration, so every script fails</source>
+        <translation>Die Executors von Spark finden die Konfiguration nicht, daher schlägt jedes Skript fehl</translation>
+    </message>
+    <message>
+        <source>The server keeps the earlier target of a registry mount, and ignores the new one</source>
+        <translation>Der Server behält das frühere Ziel eines Registry-Mounts bei und ignoriert das neue</translation>
+    </message>
+    <message>
+        <source>This is common just after a restart, and other executors do the work. If it continues, let the server&apos;s user write to the folder &quot;work&quot;</source>
+        <translation>Das kommt direkt nach einem Neustart häufig vor, und andere Executors übernehmen die Arbeit. Hält es an, geben Sie dem Benutzer des Servers Schreibrechte für den Ordner „work“</translation>
+    </message>
+    <message>
+        <source>This node&apos;s own folders conflict with those in Subversion, so it gets no applications</source>
+        <translation>Die eigenen Ordner dieses Knotens stehen im Konflikt mit denen in Subversion, daher erhält er keine Anwendungen</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -10432,6 +10592,17 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::ConnectionTests</name>
+    <message>
+        <source>Outdated test result: %1</source>
+        <translation>Veraltetes Testergebnis: %1</translation>
+    </message>
+    <message>
+        <source>Test the connection again</source>
+        <translation>Testen Sie die Verbindung erneut</translation>
+    </message>
+</context>
+<context>
     <name>das::DatabaseModel</name>
     <message>
         <source>change of a database name</source>
@@ -10809,6 +10980,13 @@ vorher: %2</translation>
     <message>
         <source>Progress</source>
         <translation>Fortschritt</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployRisks</name>
+    <message>
+        <source>Select &quot;%1&quot; to continue</source>
+        <translation>Wählen Sie „%1“ aus, um fortzufahren</translation>
     </message>
 </context>
 <context>
@@ -11988,6 +12166,13 @@ vorher: %2</translation>
         <translation>
             <numerusform>Anmeldung bei %n Knoten nicht möglich</numerusform>
             <numerusform>Anmeldung bei %n Knoten nicht möglich</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have warnings.</source>
+        <translation>
+            <numerusform>%n Knoten hat Warnungen.</numerusform>
+            <numerusform>%n Knoten haben Warnungen.</numerusform>
         </translation>
     </message>
 </context>
@@ -13475,6 +13660,10 @@ vorher: %2</translation>
         <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
         <translation>Ereignisports &amp;beim Neustart eines Receivers per Firewall-Regel schließen</translation>
     </message>
+    <message>
+        <source>Check the nodes again. Nothing was changed</source>
+        <translation>Prüfen Sie die Knoten erneut. Es wurde nichts geändert</translation>
+    </message>
 </context>
 <context>
     <name>das::StartPage</name>
@@ -14348,6 +14537,22 @@ vorher: %2</translation>
     <message>
         <source>the failover time</source>
         <translation>die Failover-Zeit</translation>
+    </message>
+    <message>
+        <source>The BPMN dashboards call their own server</source>
+        <translation>Die BPMN-Dashboards rufen ihren eigenen Server auf</translation>
+    </message>
+    <message>
+        <source>The BPMN dashboards sign in as the administrator</source>
+        <translation>Die BPMN-Dashboards melden sich als Administrator an</translation>
+    </message>
+    <message>
+        <source>The configuration folder, for Spark&apos;s executors</source>
+        <translation>Der Konfigurationsordner, für die Executors von Spark</translation>
+    </message>
+    <message>
+        <source>With fewer threads, Spark&apos;s driver can hang</source>
+        <translation>Mit weniger Threads kann der Spark-Driver hängen bleiben</translation>
     </message>
 </context>
 </TS>

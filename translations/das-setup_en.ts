@@ -624,6 +624,13 @@
             <numerusform>Cannot sign in to %n nodes</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n nodes have warnings.</source>
+        <translation>
+            <numerusform>%n node has warnings.</numerusform>
+            <numerusform>%n nodes have warnings.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::NodesPage</name>

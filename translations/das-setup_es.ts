@@ -1679,14 +1679,6 @@
         <translation>Los parámetros de URL desactivan el cifrado, que el servidor admite</translation>
     </message>
     <message>
-        <source>Encrypted with %1; the driver also checks the certificate, which this test does not</source>
-        <translation>Cifrada con %1; el controlador también comprueba el certificado, pero esta prueba no</translation>
-    </message>
-    <message>
-        <source>Import it into Java&apos;s truststore on each node, or add verifyServerCertificate=false to the JDBC URL</source>
-        <translation>Impórtelo en el truststore de Java de cada nodo o agregue verifyServerCertificate=false a la URL JDBC</translation>
-    </message>
-    <message>
         <source>Encrypted with %1; the certificate is not checked</source>
         <translation>Cifrada con %1; el certificado no se comprueba</translation>
     </message>
@@ -4958,10 +4950,6 @@
         <translation>Los parámetros de URL desactivan el cifrado</translation>
     </message>
     <message>
-        <source>Add sslrootcert with the CA certificate to the JDBC URL, or set sslmode=require</source>
-        <translation>Agregue sslrootcert con el certificado de la CA a la URL JDBC o establezca sslmode=require</translation>
-    </message>
-    <message>
         <source>%1 signed in</source>
         <translation>%1 inició sesión</translation>
     </message>
@@ -5112,10 +5100,6 @@
     <message>
         <source>Cannot establish an encrypted connection to %1: %2</source>
         <translation>No se puede establecer una conexión cifrada con %1: %2</translation>
-    </message>
-    <message>
-        <source>Check the server&apos;s certificate and ssl_min_protocol_version</source>
-        <translation>Compruebe el certificado del servidor y ssl_min_protocol_version</translation>
     </message>
     <message>
         <source>%1 requests the password of %2 unencrypted. It was not sent</source>
@@ -5457,10 +5441,6 @@
             <numerusform>%n nodo no está en el plan. ¿Detener su servidor y restaurar los archivos originales?</numerusform>
             <numerusform>%n nodos no están en el plan. ¿Detener sus servidores y restaurar los archivos originales?</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed.</source>
-        <translation>Primero comprueba todos los nodos y después configura todos o ninguno. Se crean las bases de datos y tablas que faltan. Los servidores en ejecución se reinician uno tras otro, y solo si sus archivos cambiaron. Ctrl-C detiene el proceso tras el paso actual; el mismo comando lo reanuda desde ahí. Código de salida 1: falló un nodo.</translation>
     </message>
     <message>
         <source>must not be a symbolic link; remove it</source>
@@ -6715,10 +6695,6 @@
         <translation>Deshace el último despliegue</translation>
     </message>
     <message>
-        <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed, or files were edited.</source>
-        <translation>Ejecútelo de nuevo para deshacer el despliegue anterior. Si se editaron archivos desde entonces, no cambia nada. Las opciones --list, --force y --remove-restored son para carpetas de este equipo. Código de salida 1: falló un nodo o se editaron archivos.</translation>
-    </message>
-    <message>
         <source>Downloading the missing jars with Maven. This can take a few minutes.</source>
         <translation>Descargando con Maven los jars que faltan. Puede tardar unos minutos.</translation>
     </message>
@@ -7081,14 +7057,6 @@
     <message>
         <source>&quot;%1&quot; is not a valid name for SSH</source>
         <translation>&quot;%1&quot; no es un nombre válido para SSH</translation>
-    </message>
-    <message>
-        <source>It could be mistaken for an option or an Ansible template.</source>
-        <translation>Podría confundirse con una opción o una plantilla de Ansible.</translation>
-    </message>
-    <message>
-        <source>Enter a name without spaces, braces or a leading hyphen</source>
-        <translation>Introduzca un nombre sin espacios, llaves ni guion inicial</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains a placeholder of a snapshot</source>
@@ -9636,6 +9604,198 @@
         <source>An earlier deployment was interrupted. Restore it first: choose &quot;Into DAS_HOME folders&quot; on the other tab</source>
         <translation>Se interrumpió un despliegue anterior. Restáurelo primero: elija &quot;En carpetas DAS_HOME&quot; en la otra pestaña</translation>
     </message>
+    <message>
+        <source>Accepts a risk without a question. The names are: %1</source>
+        <translation>Acepta un riesgo sin preguntar. Los nombres son: %1</translation>
+    </message>
+    <message>
+        <source>nothing was changed; use %1 to confirm</source>
+        <translation>no se cambió nada; use %1 para confirmar</translation>
+    </message>
+    <message>
+        <source>All changes were made, but the cluster is not working.</source>
+        <translation>Se hicieron todos los cambios, pero el clúster no funciona.</translation>
+    </message>
+    <message>
+        <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation>Primero comprueba todos los nodos y después configura todos o ninguno. Se crean las bases de datos y tablas que faltan. Los servidores en ejecución se reinician uno tras otro, y solo si sus archivos cambiaron. Ctrl-C detiene el proceso tras el paso actual; el mismo comando lo reanuda desde ahí. Código de salida 1: falló un nodo o el clúster no funciona después.</translation>
+    </message>
+    <message>
+        <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
+        <translation>Ejecútelo de nuevo para deshacer el despliegue anterior. Si se editaron archivos desde entonces, no cambia nada. Las opciones --list, --force y --remove-restored son para carpetas de este equipo. Código de salida 1: un nodo falló o no funciona después, o se editaron archivos.</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s scripts can fail after a restart; to prevent that, put this line into spark-defaults.conf: %1</source>
+        <translation>Los scripts de Spark pueden fallar tras un reinicio; para evitarlo, agregue esta línea a spark-defaults.conf: %1</translation>
+    </message>
+    <message>
+        <source>Spark can hang on a host with few cores; to prevent that, put this line into spark-defaults.conf: %1</source>
+        <translation>Spark puede bloquearse en un host con pocos núcleos; para evitarlo, agregue esta línea a spark-defaults.conf: %1</translation>
+    </message>
+    <message>
+        <source>starts, and fills the Subversion repository; this can take several minutes</source>
+        <translation>se inicia y llena el repositorio de Subversion; puede tardar varios minutos</translation>
+    </message>
+    <message>
+        <source>it needed a second start, because it kept waiting for the other task servers</source>
+        <translation>necesitó un segundo inicio porque seguía esperando a los demás servidores de tareas</translation>
+    </message>
+    <message>
+        <source>The plan sets registry/mount to &quot;replace&quot;. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. Remove that key from the plan to keep them.</source>
+        <translation>El plan establece registry/mount en &quot;replace&quot;. Un servidor que se haya ejecutado sin el registro compartido eliminará entonces sus paneles y su configuración, y deshacer no los restaura. Quite esa clave del plan para conservarlos.</translation>
+    </message>
+    <message>
+        <source>Delete the dashboards and settings in the local registries?</source>
+        <translation>¿Eliminar los paneles y la configuración de los registros locales?</translation>
+    </message>
+    <message>
+        <source>Delete the dashboards and settings in the local registries</source>
+        <translation>Eliminar los paneles y la configuración de los registros locales</translation>
+    </message>
+    <message>
+        <source>A server would run as root, so anyone who can deploy a script to it controls its host. To avoid this, let another user own the installation folder and run the server.</source>
+        <translation>Un servidor se ejecutaría como root, por lo que cualquiera que pueda desplegar un script en él controlaría su host. Para evitarlo, haga que otro usuario sea el propietario de la carpeta de instalación y ejecute el servidor.</translation>
+    </message>
+    <message>
+        <source>Run servers as root?</source>
+        <translation>¿Ejecutar los servidores como root?</translation>
+    </message>
+    <message>
+        <source>Run servers as root</source>
+        <translation>Ejecutar los servidores como root</translation>
+    </message>
+    <message>
+        <source>Enter a user name of letters, digits, periods, underscores and hyphens, without a leading hyphen</source>
+        <translation>Introduzca un nombre de usuario con letras, dígitos, puntos, guiones bajos y guiones, sin guion inicial</translation>
+    </message>
+    <message>
+        <source>Choose a key file whose path has only printable characters</source>
+        <translation>Elija un archivo de clave cuya ruta solo tenga caracteres imprimibles</translation>
+    </message>
+    <message>
+        <source>Enter the jump host as HOST or USER@HOST:PORT, with names of letters, digits, periods, underscores and hyphens. Separate several jump hosts with commas</source>
+        <translation>Introduzca el host de salto como HOST o USER@HOST:PORT, con nombres formados por letras, dígitos, puntos, guiones bajos y guiones. Separe varios hosts de salto con comas</translation>
+    </message>
+    <message>
+        <source>Enter the IP address or the host name of the node</source>
+        <translation>Introduzca la dirección IP o el nombre de host del nodo</translation>
+    </message>
+    <message>
+        <source>The password was not sent, because the JDBC URL demands a verified server, and this computer cannot read any certificate from %1</source>
+        <translation>La contraseña no se envió porque la URL JDBC exige un servidor verificado y este equipo no puede leer ningún certificado de %1</translation>
+    </message>
+    <message>
+        <source>Copy the certificate of the server&apos;s authority (CA) to this computer as a PEM or JKS file, and set the environment variable %1 to its path</source>
+        <translation>Copie el certificado de la autoridad (CA) del servidor a este equipo como archivo PEM o JKS y establezca la variable de entorno %1 en su ruta</translation>
+    </message>
+    <message>
+        <source>Check the server&apos;s certificate and its TLS versions</source>
+        <translation>Compruebe el certificado del servidor y sus versiones de TLS</translation>
+    </message>
+    <message>
+        <source>The password was not sent, because the JDBC URL demands a verified server, and the certificate of %1 was rejected: %2</source>
+        <translation>La contraseña no se envió porque la URL JDBC exige un servidor verificado y se rechazó el certificado de %1: %2</translation>
+    </message>
+    <message>
+        <source>Make sure that this is your server, and that the plan has the host name of its certificate. For a private authority (CA), set the environment variable %1 to a PEM or JKS file with its root certificate</source>
+        <translation>Asegúrese de que este es su servidor y de que el plan tiene el nombre de host de su certificado. Para una autoridad (CA) privada, establezca la variable de entorno %1 en un archivo PEM o JKS con su certificado raíz</translation>
+    </message>
+    <message>
+        <source>Encrypted with %1; this computer has verified the certificate</source>
+        <translation>Cifrada con %1; este equipo verificó el certificado</translation>
+    </message>
+    <message>
+        <source>The nodes must trust the certificate too, which was not tested</source>
+        <translation>Los nodos también deben confiar en el certificado, lo cual no se probó</translation>
+    </message>
+    <message>
+        <source>%2 now presents another certificate than the verified one. The password of %1 was not sent</source>
+        <translation>%2 presenta ahora un certificado distinto del verificado. La contraseña de %1 no se envió</translation>
+    </message>
+    <message>
+        <source>Make sure that this is your server, and that its address leads to only one server</source>
+        <translation>Asegúrese de que este es su servidor y de que su dirección lleva a un solo servidor</translation>
+    </message>
+    <message>
+        <source>This check did not send the password, because it cannot verify the server&apos;s certificate, and the JDBC URL does not turn that off</source>
+        <translation>Esta comprobación no envió la contraseña porque no puede verificar el certificado del servidor y la URL JDBC no desactiva esa verificación</translation>
+    </message>
+    <message>
+        <source>The check Driver verifies the certificate and signs in. It requires Java on this computer, and the JDBC driver in the plan</source>
+        <translation>La comprobación Controlador verifica el certificado e inicia sesión. Requiere Java en este equipo y el controlador JDBC en el plan</translation>
+    </message>
+    <message>
+        <source>%1 did not start: %2</source>
+        <translation>%1 no se inició: %2</translation>
+    </message>
+    <message>
+        <source>Its log is %1</source>
+        <translation>Su log es %1</translation>
+    </message>
+    <message>
+        <source>MariaDB has ended; its log is %1</source>
+        <translation>MariaDB terminó; su log es %1</translation>
+    </message>
+    <message>
+        <source>The Subversion server has ended; its log is %1</source>
+        <translation>El servidor de Subversion terminó; su log es %1</translation>
+    </message>
+    <message>
+        <source>node.sh has ended without giving a reason</source>
+        <translation>node.sh terminó sin indicar el motivo</translation>
+    </message>
+    <message>
+        <source>%1 has run before: its dashboards will not appear in the shared registry</source>
+        <translation>%1 ya se ejecutó antes: sus paneles no aparecerán en el registro compartido</translation>
+    </message>
+    <message>
+        <source>The server has stored its dashboards and some settings in its local registry. They are not copied.</source>
+        <translation>El servidor guardó sus paneles y parte de su configuración en su registro local. No se copian.</translation>
+    </message>
+    <message>
+        <source>Save the dashboards that you need, and add them again after the deployment</source>
+        <translation>Guarde los paneles que necesite y vuelva a agregarlos después del despliegue</translation>
+    </message>
+    <message>
+        <source>DAS Setup passes only known characters to ssh, sudo and Ansible.</source>
+        <translation>DAS Setup solo pasa caracteres conocidos a ssh, sudo y Ansible.</translation>
+    </message>
+    <message>
+        <source>Deploy the plan again. For an imported cluster, das-setup diff names the line to add to spark-defaults.conf</source>
+        <translation>Vuelva a desplegar el plan. En un clúster importado, das-setup diff indica la línea que debe agregar a spark-defaults.conf</translation>
+    </message>
+    <message>
+        <source>Harmless: a web application was deployed again, and one of its threads still runs</source>
+        <translation>Inofensivo: se volvió a desplegar una aplicación web y uno de sus hilos sigue en ejecución</translation>
+    </message>
+    <message>
+        <source>Harmless: the server creates an HBase table when it first writes to it</source>
+        <translation>Inofensivo: el servidor crea una tabla de HBase la primera vez que escribe en ella</translation>
+    </message>
+    <message>
+        <source>Set the earlier path in the plan again, then deploy</source>
+        <translation>Vuelva a establecer la ruta anterior en el plan y despliegue</translation>
+    </message>
+    <message>
+        <source>Spark could not create the folder of an executor</source>
+        <translation>Spark no pudo crear la carpeta de un ejecutor</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s executors cannot find the configuration, so every script fails</source>
+        <translation>Los ejecutores de Spark no encuentran la configuración, por lo que todos los scripts fallan</translation>
+    </message>
+    <message>
+        <source>The server keeps the earlier target of a registry mount, and ignores the new one</source>
+        <translation>El servidor conserva el destino anterior de un montaje del registro e ignora el nuevo</translation>
+    </message>
+    <message>
+        <source>This is common just after a restart, and other executors do the work. If it continues, let the server&apos;s user write to the folder &quot;work&quot;</source>
+        <translation>Es habitual justo después de un reinicio, y otros ejecutores hacen el trabajo. Si continúa, permita que el usuario del servidor escriba en la carpeta &quot;work&quot;</translation>
+    </message>
+    <message>
+        <source>This node&apos;s own folders conflict with those in Subversion, so it gets no applications</source>
+        <translation>Las carpetas propias de este nodo están en conflicto con las de Subversion, por lo que no recibe aplicaciones</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -10432,6 +10592,17 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::ConnectionTests</name>
+    <message>
+        <source>Outdated test result: %1</source>
+        <translation>Resultado de prueba obsoleto: %1</translation>
+    </message>
+    <message>
+        <source>Test the connection again</source>
+        <translation>Vuelva a probar la conexión</translation>
+    </message>
+</context>
+<context>
     <name>das::DatabaseModel</name>
     <message>
         <source>change of a database name</source>
@@ -10809,6 +10980,13 @@ antes: %2</translation>
     <message>
         <source>Progress</source>
         <translation>Progreso</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployRisks</name>
+    <message>
+        <source>Select &quot;%1&quot; to continue</source>
+        <translation>Seleccione &quot;%1&quot; para continuar</translation>
     </message>
 </context>
 <context>
@@ -11988,6 +12166,13 @@ antes: %2</translation>
         <translation>
             <numerusform>No se puede iniciar sesión en %n nodo</numerusform>
             <numerusform>No se puede iniciar sesión en %n nodos</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have warnings.</source>
+        <translation>
+            <numerusform>%n nodo tiene advertencias.</numerusform>
+            <numerusform>%n nodos tienen advertencias.</numerusform>
         </translation>
     </message>
 </context>
@@ -13475,6 +13660,10 @@ antes: %2</translation>
         <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
         <translation>Cerrar los puertos de eventos con &amp;una regla de firewall al reiniciar un receptor</translation>
     </message>
+    <message>
+        <source>Check the nodes again. Nothing was changed</source>
+        <translation>Vuelva a comprobar los nodos. No se cambió nada</translation>
+    </message>
 </context>
 <context>
     <name>das::StartPage</name>
@@ -14348,6 +14537,22 @@ antes: %2</translation>
     <message>
         <source>the failover time</source>
         <translation>el tiempo de conmutación</translation>
+    </message>
+    <message>
+        <source>The BPMN dashboards call their own server</source>
+        <translation>Los paneles de BPMN llaman a su propio servidor</translation>
+    </message>
+    <message>
+        <source>The BPMN dashboards sign in as the administrator</source>
+        <translation>Los paneles de BPMN inician sesión como administrador</translation>
+    </message>
+    <message>
+        <source>The configuration folder, for Spark&apos;s executors</source>
+        <translation>La carpeta de configuración, para los ejecutores de Spark</translation>
+    </message>
+    <message>
+        <source>With fewer threads, Spark&apos;s driver can hang</source>
+        <translation>Con menos hilos, el driver de Spark puede bloquearse</translation>
     </message>
 </context>
 </TS>

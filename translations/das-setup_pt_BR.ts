@@ -1679,14 +1679,6 @@
         <translation>Os parâmetros da URL desativam a criptografia, à qual o servidor oferece suporte</translation>
     </message>
     <message>
-        <source>Encrypted with %1; the driver also checks the certificate, which this test does not</source>
-        <translation>Criptografada com %1; o driver também verifica o certificado, o que este teste não faz</translation>
-    </message>
-    <message>
-        <source>Import it into Java&apos;s truststore on each node, or add verifyServerCertificate=false to the JDBC URL</source>
-        <translation>Importe-o no truststore do Java em cada nó ou adicione verifyServerCertificate=false à URL JDBC</translation>
-    </message>
-    <message>
         <source>Encrypted with %1; the certificate is not checked</source>
         <translation>Criptografada com %1; o certificado não é verificado</translation>
     </message>
@@ -4958,10 +4950,6 @@
         <translation>Os parâmetros da URL desativam a criptografia</translation>
     </message>
     <message>
-        <source>Add sslrootcert with the CA certificate to the JDBC URL, or set sslmode=require</source>
-        <translation>Adicione sslrootcert com o certificado da CA à URL JDBC ou defina sslmode=require</translation>
-    </message>
-    <message>
         <source>%1 signed in</source>
         <translation>%1 fez login</translation>
     </message>
@@ -5112,10 +5100,6 @@
     <message>
         <source>Cannot establish an encrypted connection to %1: %2</source>
         <translation>Não é possível estabelecer uma conexão criptografada com %1: %2</translation>
-    </message>
-    <message>
-        <source>Check the server&apos;s certificate and ssl_min_protocol_version</source>
-        <translation>Verifique o certificado e o ssl_min_protocol_version do servidor</translation>
     </message>
     <message>
         <source>%1 requests the password of %2 unencrypted. It was not sent</source>
@@ -5457,10 +5441,6 @@
             <numerusform>%n nó não está no plano. Parar seu servidor e restaurar os arquivos originais?</numerusform>
             <numerusform>%n nós não estão no plano. Parar seus servidores e restaurar os arquivos originais?</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed.</source>
-        <translation>Primeiro verifica todos os nós e depois configura todos ou nenhum. Os bancos de dados e as tabelas que faltam são criados. Os servidores em execução são reiniciados um após o outro, e somente se seus arquivos mudaram. Ctrl-C interrompe após a etapa atual; o mesmo comando retoma desse ponto. Código de saída 1: um nó falhou.</translation>
     </message>
     <message>
         <source>must not be a symbolic link; remove it</source>
@@ -6715,10 +6695,6 @@
         <translation>Desfaz a última implantação</translation>
     </message>
     <message>
-        <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed, or files were edited.</source>
-        <translation>Execute-o novamente para desfazer a implantação anterior. Se arquivos foram editados desde então, nada é alterado. As opções --list, --force e --remove-restored são para pastas deste computador. Código de saída 1: um nó falhou ou arquivos foram editados.</translation>
-    </message>
-    <message>
         <source>Downloading the missing jars with Maven. This can take a few minutes.</source>
         <translation>Baixando com o Maven os jars que faltam. Isso pode levar alguns minutos.</translation>
     </message>
@@ -7081,14 +7057,6 @@
     <message>
         <source>&quot;%1&quot; is not a valid name for SSH</source>
         <translation>&quot;%1&quot; não é um nome válido para SSH</translation>
-    </message>
-    <message>
-        <source>It could be mistaken for an option or an Ansible template.</source>
-        <translation>Ele poderia ser confundido com uma opção ou um template do Ansible.</translation>
-    </message>
-    <message>
-        <source>Enter a name without spaces, braces or a leading hyphen</source>
-        <translation>Informe um nome sem espaços, chaves ou hífen inicial</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains a placeholder of a snapshot</source>
@@ -9636,6 +9604,198 @@
         <source>An earlier deployment was interrupted. Restore it first: choose &quot;Into DAS_HOME folders&quot; on the other tab</source>
         <translation>Uma implantação anterior foi interrompida. Restaure-a primeiro: escolha &quot;Em pastas DAS_HOME&quot; na outra aba</translation>
     </message>
+    <message>
+        <source>Accepts a risk without a question. The names are: %1</source>
+        <translation>Aceita um risco sem perguntar. Os nomes são: %1</translation>
+    </message>
+    <message>
+        <source>nothing was changed; use %1 to confirm</source>
+        <translation>nada foi alterado; use %1 para confirmar</translation>
+    </message>
+    <message>
+        <source>All changes were made, but the cluster is not working.</source>
+        <translation>Todas as alterações foram feitas, mas o cluster não está funcionando.</translation>
+    </message>
+    <message>
+        <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation>Primeiro verifica todos os nós e depois configura todos ou nenhum. Os bancos de dados e as tabelas que faltam são criados. Os servidores em execução são reiniciados um após o outro, e somente se seus arquivos mudaram. Ctrl-C interrompe após a etapa atual; o mesmo comando retoma desse ponto. Código de saída 1: um nó falhou ou o cluster não funciona depois.</translation>
+    </message>
+    <message>
+        <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
+        <translation>Execute-o novamente para desfazer a implantação anterior. Se arquivos foram editados desde então, nada é alterado. As opções --list, --force e --remove-restored são para pastas deste computador. Código de saída 1: um nó falhou ou não funciona depois, ou arquivos foram editados.</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s scripts can fail after a restart; to prevent that, put this line into spark-defaults.conf: %1</source>
+        <translation>Os scripts do Spark podem falhar após uma reinicialização; para evitar isso, adicione esta linha a spark-defaults.conf: %1</translation>
+    </message>
+    <message>
+        <source>Spark can hang on a host with few cores; to prevent that, put this line into spark-defaults.conf: %1</source>
+        <translation>O Spark pode travar em um host com poucos núcleos; para evitar isso, adicione esta linha a spark-defaults.conf: %1</translation>
+    </message>
+    <message>
+        <source>starts, and fills the Subversion repository; this can take several minutes</source>
+        <translation>inicia e preenche o repositório Subversion; isso pode levar vários minutos</translation>
+    </message>
+    <message>
+        <source>it needed a second start, because it kept waiting for the other task servers</source>
+        <translation>precisou de uma segunda inicialização, pois continuava aguardando os outros servidores de tarefas</translation>
+    </message>
+    <message>
+        <source>The plan sets registry/mount to &quot;replace&quot;. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. Remove that key from the plan to keep them.</source>
+        <translation>O plano define registry/mount como &quot;replace&quot;. Com isso, um servidor que já foi executado sem o registro compartilhado exclui seus dashboards e configurações, e desfazer não os restaura. Remova essa chave do plano para mantê-los.</translation>
+    </message>
+    <message>
+        <source>Delete the dashboards and settings in the local registries?</source>
+        <translation>Excluir os dashboards e as configurações dos registros locais?</translation>
+    </message>
+    <message>
+        <source>Delete the dashboards and settings in the local registries</source>
+        <translation>Excluir os dashboards e as configurações dos registros locais</translation>
+    </message>
+    <message>
+        <source>A server would run as root, so anyone who can deploy a script to it controls its host. To avoid this, let another user own the installation folder and run the server.</source>
+        <translation>Um servidor seria executado como root, então qualquer pessoa que possa implantar um script nele controlaria o host. Para evitar isso, faça com que outro usuário seja o proprietário da pasta de instalação e execute o servidor.</translation>
+    </message>
+    <message>
+        <source>Run servers as root?</source>
+        <translation>Executar os servidores como root?</translation>
+    </message>
+    <message>
+        <source>Run servers as root</source>
+        <translation>Executar os servidores como root</translation>
+    </message>
+    <message>
+        <source>Enter a user name of letters, digits, periods, underscores and hyphens, without a leading hyphen</source>
+        <translation>Informe um nome de usuário com letras, dígitos, pontos, sublinhados e hifens, sem hífen inicial</translation>
+    </message>
+    <message>
+        <source>Choose a key file whose path has only printable characters</source>
+        <translation>Escolha um arquivo de chave cujo caminho tenha apenas caracteres imprimíveis</translation>
+    </message>
+    <message>
+        <source>Enter the jump host as HOST or USER@HOST:PORT, with names of letters, digits, periods, underscores and hyphens. Separate several jump hosts with commas</source>
+        <translation>Informe o jump host como HOST ou USER@HOST:PORT, com nomes formados por letras, dígitos, pontos, sublinhados e hifens. Separe vários jump hosts com vírgulas</translation>
+    </message>
+    <message>
+        <source>Enter the IP address or the host name of the node</source>
+        <translation>Informe o endereço IP ou o nome do host do nó</translation>
+    </message>
+    <message>
+        <source>The password was not sent, because the JDBC URL demands a verified server, and this computer cannot read any certificate from %1</source>
+        <translation>A senha não foi enviada, pois a URL JDBC exige um servidor verificado e este computador não consegue ler nenhum certificado de %1</translation>
+    </message>
+    <message>
+        <source>Copy the certificate of the server&apos;s authority (CA) to this computer as a PEM or JKS file, and set the environment variable %1 to its path</source>
+        <translation>Copie o certificado da autoridade certificadora (CA) do servidor para este computador como arquivo PEM ou JKS e defina a variável de ambiente %1 com o caminho dele</translation>
+    </message>
+    <message>
+        <source>Check the server&apos;s certificate and its TLS versions</source>
+        <translation>Verifique o certificado e as versões de TLS do servidor</translation>
+    </message>
+    <message>
+        <source>The password was not sent, because the JDBC URL demands a verified server, and the certificate of %1 was rejected: %2</source>
+        <translation>A senha não foi enviada, pois a URL JDBC exige um servidor verificado e o certificado de %1 foi rejeitado: %2</translation>
+    </message>
+    <message>
+        <source>Make sure that this is your server, and that the plan has the host name of its certificate. For a private authority (CA), set the environment variable %1 to a PEM or JKS file with its root certificate</source>
+        <translation>Confirme que este é o seu servidor e que o plano tem o nome de host do certificado dele. Para uma autoridade certificadora (CA) privada, defina a variável de ambiente %1 com um arquivo PEM ou JKS que contenha o certificado raiz dela</translation>
+    </message>
+    <message>
+        <source>Encrypted with %1; this computer has verified the certificate</source>
+        <translation>Criptografada com %1; este computador verificou o certificado</translation>
+    </message>
+    <message>
+        <source>The nodes must trust the certificate too, which was not tested</source>
+        <translation>Os nós também precisam confiar no certificado, o que não foi testado</translation>
+    </message>
+    <message>
+        <source>%2 now presents another certificate than the verified one. The password of %1 was not sent</source>
+        <translation>%2 agora apresenta um certificado diferente do verificado. A senha de %1 não foi enviada</translation>
+    </message>
+    <message>
+        <source>Make sure that this is your server, and that its address leads to only one server</source>
+        <translation>Confirme que este é o seu servidor e que o endereço dele leva a um único servidor</translation>
+    </message>
+    <message>
+        <source>This check did not send the password, because it cannot verify the server&apos;s certificate, and the JDBC URL does not turn that off</source>
+        <translation>Esta verificação não enviou a senha, pois não consegue verificar o certificado do servidor e a URL JDBC não desativa essa exigência</translation>
+    </message>
+    <message>
+        <source>The check Driver verifies the certificate and signs in. It requires Java on this computer, and the JDBC driver in the plan</source>
+        <translation>A verificação Driver verifica o certificado e faz login. Ela requer o Java neste computador e o driver JDBC no plano</translation>
+    </message>
+    <message>
+        <source>%1 did not start: %2</source>
+        <translation>%1 não iniciou: %2</translation>
+    </message>
+    <message>
+        <source>Its log is %1</source>
+        <translation>O log dele é %1</translation>
+    </message>
+    <message>
+        <source>MariaDB has ended; its log is %1</source>
+        <translation>O MariaDB foi encerrado; o log dele é %1</translation>
+    </message>
+    <message>
+        <source>The Subversion server has ended; its log is %1</source>
+        <translation>O servidor Subversion foi encerrado; o log dele é %1</translation>
+    </message>
+    <message>
+        <source>node.sh has ended without giving a reason</source>
+        <translation>node.sh foi encerrado sem informar o motivo</translation>
+    </message>
+    <message>
+        <source>%1 has run before: its dashboards will not appear in the shared registry</source>
+        <translation>%1 já foi executado antes: seus dashboards não aparecerão no registro compartilhado</translation>
+    </message>
+    <message>
+        <source>The server has stored its dashboards and some settings in its local registry. They are not copied.</source>
+        <translation>O servidor armazenou seus dashboards e algumas configurações no registro local. Eles não são copiados.</translation>
+    </message>
+    <message>
+        <source>Save the dashboards that you need, and add them again after the deployment</source>
+        <translation>Salve os dashboards de que precisa e adicione-os novamente após a implantação</translation>
+    </message>
+    <message>
+        <source>DAS Setup passes only known characters to ssh, sudo and Ansible.</source>
+        <translation>O DAS Setup passa apenas caracteres conhecidos para ssh, sudo e Ansible.</translation>
+    </message>
+    <message>
+        <source>Deploy the plan again. For an imported cluster, das-setup diff names the line to add to spark-defaults.conf</source>
+        <translation>Implante o plano novamente. Em um cluster importado, das-setup diff indica a linha a adicionar a spark-defaults.conf</translation>
+    </message>
+    <message>
+        <source>Harmless: a web application was deployed again, and one of its threads still runs</source>
+        <translation>Inofensivo: uma aplicação web foi implantada novamente, e uma de suas threads ainda está em execução</translation>
+    </message>
+    <message>
+        <source>Harmless: the server creates an HBase table when it first writes to it</source>
+        <translation>Inofensivo: o servidor cria uma tabela do HBase quando grava nela pela primeira vez</translation>
+    </message>
+    <message>
+        <source>Set the earlier path in the plan again, then deploy</source>
+        <translation>Defina novamente o caminho anterior no plano e implante</translation>
+    </message>
+    <message>
+        <source>Spark could not create the folder of an executor</source>
+        <translation>O Spark não conseguiu criar a pasta de um executor</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s executors cannot find the configuration, so every script fails</source>
+        <translation>Os executores do Spark não encontram a configuração, por isso todos os scripts falham</translation>
+    </message>
+    <message>
+        <source>The server keeps the earlier target of a registry mount, and ignores the new one</source>
+        <translation>O servidor mantém o destino anterior de uma montagem do registro e ignora o novo</translation>
+    </message>
+    <message>
+        <source>This is common just after a restart, and other executors do the work. If it continues, let the server&apos;s user write to the folder &quot;work&quot;</source>
+        <translation>Isso é comum logo após uma reinicialização, e outros executores fazem o trabalho. Se continuar, permita que o usuário do servidor grave na pasta &quot;work&quot;</translation>
+    </message>
+    <message>
+        <source>This node&apos;s own folders conflict with those in Subversion, so it gets no applications</source>
+        <translation>As pastas do próprio nó estão em conflito com as do Subversion, por isso ele não recebe aplicações</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -10432,6 +10592,17 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::ConnectionTests</name>
+    <message>
+        <source>Outdated test result: %1</source>
+        <translation>Resultado de teste desatualizado: %1</translation>
+    </message>
+    <message>
+        <source>Test the connection again</source>
+        <translation>Teste a conexão novamente</translation>
+    </message>
+</context>
+<context>
     <name>das::DatabaseModel</name>
     <message>
         <source>change of a database name</source>
@@ -10809,6 +10980,13 @@ antes: %2</translation>
     <message>
         <source>Progress</source>
         <translation>Progresso</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployRisks</name>
+    <message>
+        <source>Select &quot;%1&quot; to continue</source>
+        <translation>Selecione &quot;%1&quot; para continuar</translation>
     </message>
 </context>
 <context>
@@ -11988,6 +12166,13 @@ antes: %2</translation>
         <translation>
             <numerusform>Não é possível fazer login em %n nó</numerusform>
             <numerusform>Não é possível fazer login em %n nós</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have warnings.</source>
+        <translation>
+            <numerusform>%n nó tem avisos.</numerusform>
+            <numerusform>%n nós têm avisos.</numerusform>
         </translation>
     </message>
 </context>
@@ -13475,6 +13660,10 @@ antes: %2</translation>
         <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
         <translation>Fechar as portas de eventos no fire&amp;wall enquanto um receptor reinicia</translation>
     </message>
+    <message>
+        <source>Check the nodes again. Nothing was changed</source>
+        <translation>Verifique os nós novamente. Nada foi alterado</translation>
+    </message>
 </context>
 <context>
     <name>das::StartPage</name>
@@ -14348,6 +14537,22 @@ antes: %2</translation>
     <message>
         <source>the failover time</source>
         <translation>o tempo de failover</translation>
+    </message>
+    <message>
+        <source>The BPMN dashboards call their own server</source>
+        <translation>Os dashboards de BPMN chamam o próprio servidor</translation>
+    </message>
+    <message>
+        <source>The BPMN dashboards sign in as the administrator</source>
+        <translation>Os dashboards de BPMN entram como administrador</translation>
+    </message>
+    <message>
+        <source>The configuration folder, for Spark&apos;s executors</source>
+        <translation>A pasta de configuração, para os executores do Spark</translation>
+    </message>
+    <message>
+        <source>With fewer threads, Spark&apos;s driver can hang</source>
+        <translation>Com menos threads, o driver do Spark pode travar</translation>
     </message>
 </context>
 </TS>

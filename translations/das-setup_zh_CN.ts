@@ -1678,14 +1678,6 @@
         <translation>服务器支持加密，但 URL 参数将其停用了</translation>
     </message>
     <message>
-        <source>Encrypted with %1; the driver also checks the certificate, which this test does not</source>
-        <translation>已使用 %1 加密；驱动还会验证证书，而本测试不验证</translation>
-    </message>
-    <message>
-        <source>Import it into Java&apos;s truststore on each node, or add verifyServerCertificate=false to the JDBC URL</source>
-        <translation>请在每个节点上将其导入 Java 的信任库，或在 JDBC URL 中添加 verifyServerCertificate=false</translation>
-    </message>
-    <message>
         <source>Encrypted with %1; the certificate is not checked</source>
         <translation>已使用 %1 加密；不验证证书</translation>
     </message>
@@ -4956,10 +4948,6 @@
         <translation>URL 参数停用了加密</translation>
     </message>
     <message>
-        <source>Add sslrootcert with the CA certificate to the JDBC URL, or set sslmode=require</source>
-        <translation>请在 JDBC URL 中添加指向 CA 证书的 sslrootcert，或设置 sslmode=require</translation>
-    </message>
-    <message>
         <source>%1 signed in</source>
         <translation>%1 已登录</translation>
     </message>
@@ -5110,10 +5098,6 @@
     <message>
         <source>Cannot establish an encrypted connection to %1: %2</source>
         <translation>无法与 %1 建立加密连接：%2</translation>
-    </message>
-    <message>
-        <source>Check the server&apos;s certificate and ssl_min_protocol_version</source>
-        <translation>请检查服务器的证书和 ssl_min_protocol_version</translation>
     </message>
     <message>
         <source>%1 requests the password of %2 unencrypted. It was not sent</source>
@@ -5452,10 +5436,6 @@
         <translation>
             <numerusform>有 %n 个节点不在方案中。是否停止其服务器并还原原始文件？</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed.</source>
-        <translation>先检查所有节点，然后要么全部配置，要么全不配置。缺少的数据库和表会自动创建。正在运行的服务器仅在文件有更改时才逐个重启。按 Ctrl-C 可在当前步骤完成后停止；再次运行同一命令即可从该处继续。退出码 1：有节点失败。</translation>
     </message>
     <message>
         <source>must not be a symbolic link; remove it</source>
@@ -6705,10 +6685,6 @@
         <translation>撤销上次部署</translation>
     </message>
     <message>
-        <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed, or files were edited.</source>
-        <translation>再次运行可撤销更早的一次部署。如果文件此后被编辑过，则不做任何更改。选项 --list、--force 和 --remove-restored 用于本机上的目录。退出码 1：有节点失败，或文件被编辑过。</translation>
-    </message>
-    <message>
         <source>Downloading the missing jars with Maven. This can take a few minutes.</source>
         <translation>正在用 Maven 下载缺少的 jar。这可能需要几分钟。</translation>
     </message>
@@ -7071,14 +7047,6 @@
     <message>
         <source>&quot;%1&quot; is not a valid name for SSH</source>
         <translation>“%1”不是可用于 SSH 的有效名称</translation>
-    </message>
-    <message>
-        <source>It could be mistaken for an option or an Ansible template.</source>
-        <translation>它可能被误认为选项或 Ansible 模板。</translation>
-    </message>
-    <message>
-        <source>Enter a name without spaces, braces or a leading hyphen</source>
-        <translation>请输入不含空格和花括号、且不以连字符开头的名称</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains a placeholder of a snapshot</source>
@@ -9610,6 +9578,198 @@
         <source>An earlier deployment was interrupted. Restore it first: choose &quot;Into DAS_HOME folders&quot; on the other tab</source>
         <translation>之前的部署已中断。请先还原：在另一个选项卡中选择“写入 DAS_HOME 目录”</translation>
     </message>
+    <message>
+        <source>Accepts a risk without a question. The names are: %1</source>
+        <translation>不经询问直接接受某项风险。可用名称：%1</translation>
+    </message>
+    <message>
+        <source>nothing was changed; use %1 to confirm</source>
+        <translation>未做任何更改；请使用 %1 确认</translation>
+    </message>
+    <message>
+        <source>All changes were made, but the cluster is not working.</source>
+        <translation>所有更改均已完成，但集群未正常工作。</translation>
+    </message>
+    <message>
+        <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation>先检查所有节点，然后要么全部配置，要么全不配置。缺少的数据库和表会自动创建。正在运行的服务器仅在文件有更改时才逐个重启。按 Ctrl-C 可在当前步骤完成后停止；再次运行同一命令即可从该处继续。退出码 1：有节点失败，或集群在此之后未正常工作。</translation>
+    </message>
+    <message>
+        <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
+        <translation>再次运行可撤销更早的一次部署。如果文件此后被编辑过，则不做任何更改。选项 --list、--force 和 --remove-restored 用于本机上的目录。退出码 1：有节点失败或在此之后未正常工作，或文件被编辑过。</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s scripts can fail after a restart; to prevent that, put this line into spark-defaults.conf: %1</source>
+        <translation>Spark 的脚本在重启后可能失败；为避免此问题，请将此行加入 spark-defaults.conf：%1</translation>
+    </message>
+    <message>
+        <source>Spark can hang on a host with few cores; to prevent that, put this line into spark-defaults.conf: %1</source>
+        <translation>Spark 在核心数较少的主机上可能卡住；为避免此问题，请将此行加入 spark-defaults.conf：%1</translation>
+    </message>
+    <message>
+        <source>starts, and fills the Subversion repository; this can take several minutes</source>
+        <translation>将启动并填充 Subversion 仓库；这可能需要几分钟</translation>
+    </message>
+    <message>
+        <source>it needed a second start, because it kept waiting for the other task servers</source>
+        <translation>该节点一直在等待其他任务服务器，因此进行了第二次启动</translation>
+    </message>
+    <message>
+        <source>The plan sets registry/mount to &quot;replace&quot;. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. Remove that key from the plan to keep them.</source>
+        <translation>方案将 registry/mount 设为“replace”。曾在没有共享注册表的情况下运行过的服务器会因此删除其仪表板和设置，且无法通过撤销还原。如需保留，请从方案中移除该键。</translation>
+    </message>
+    <message>
+        <source>Delete the dashboards and settings in the local registries?</source>
+        <translation>删除本地注册表中的仪表板和设置？</translation>
+    </message>
+    <message>
+        <source>Delete the dashboards and settings in the local registries</source>
+        <translation>删除本地注册表中的仪表板和设置</translation>
+    </message>
+    <message>
+        <source>A server would run as root, so anyone who can deploy a script to it controls its host. To avoid this, let another user own the installation folder and run the server.</source>
+        <translation>有服务器将以 root 身份运行，因此任何能向其部署脚本的人都能控制其主机。为避免这种情况，请让其他用户拥有安装目录并运行服务器。</translation>
+    </message>
+    <message>
+        <source>Run servers as root?</source>
+        <translation>以 root 身份运行服务器？</translation>
+    </message>
+    <message>
+        <source>Run servers as root</source>
+        <translation>以 root 身份运行服务器</translation>
+    </message>
+    <message>
+        <source>Enter a user name of letters, digits, periods, underscores and hyphens, without a leading hyphen</source>
+        <translation>请输入由字母、数字、点、下划线和连字符组成且不以连字符开头的用户名</translation>
+    </message>
+    <message>
+        <source>Choose a key file whose path has only printable characters</source>
+        <translation>请选择路径中仅含可打印字符的密钥文件</translation>
+    </message>
+    <message>
+        <source>Enter the jump host as HOST or USER@HOST:PORT, with names of letters, digits, periods, underscores and hyphens. Separate several jump hosts with commas</source>
+        <translation>请按 HOST 或 USER@HOST:PORT 格式输入跳板机，名称由字母、数字、点、下划线和连字符组成。多个跳板机请用逗号分隔</translation>
+    </message>
+    <message>
+        <source>Enter the IP address or the host name of the node</source>
+        <translation>请输入节点的 IP 地址或主机名</translation>
+    </message>
+    <message>
+        <source>The password was not sent, because the JDBC URL demands a verified server, and this computer cannot read any certificate from %1</source>
+        <translation>密码未发送，因为 JDBC URL 要求服务器通过验证，而本机无法从 %1 读取任何证书</translation>
+    </message>
+    <message>
+        <source>Copy the certificate of the server&apos;s authority (CA) to this computer as a PEM or JKS file, and set the environment variable %1 to its path</source>
+        <translation>请将服务器的证书颁发机构（CA）的证书以 PEM 或 JKS 文件形式复制到本机，并将环境变量 %1 设为其路径</translation>
+    </message>
+    <message>
+        <source>Check the server&apos;s certificate and its TLS versions</source>
+        <translation>请检查服务器的证书及其 TLS 版本</translation>
+    </message>
+    <message>
+        <source>The password was not sent, because the JDBC URL demands a verified server, and the certificate of %1 was rejected: %2</source>
+        <translation>密码未发送，因为 JDBC URL 要求服务器通过验证，而 %1 的证书被拒绝：%2</translation>
+    </message>
+    <message>
+        <source>Make sure that this is your server, and that the plan has the host name of its certificate. For a private authority (CA), set the environment variable %1 to a PEM or JKS file with its root certificate</source>
+        <translation>请确认这是您的服务器，且方案中使用的是其证书中的主机名。对于私有证书颁发机构（CA），请将环境变量 %1 设为包含其根证书的 PEM 或 JKS 文件</translation>
+    </message>
+    <message>
+        <source>Encrypted with %1; this computer has verified the certificate</source>
+        <translation>已使用 %1 加密；本机已验证证书</translation>
+    </message>
+    <message>
+        <source>The nodes must trust the certificate too, which was not tested</source>
+        <translation>节点也必须信任该证书，这一点未经测试</translation>
+    </message>
+    <message>
+        <source>%2 now presents another certificate than the verified one. The password of %1 was not sent</source>
+        <translation>%2 现在出示的证书与已验证的证书不同。%1 的密码未发送</translation>
+    </message>
+    <message>
+        <source>Make sure that this is your server, and that its address leads to only one server</source>
+        <translation>请确认这是您的服务器，且其地址只指向一台服务器</translation>
+    </message>
+    <message>
+        <source>This check did not send the password, because it cannot verify the server&apos;s certificate, and the JDBC URL does not turn that off</source>
+        <translation>此项检查未发送密码，因为它无法验证服务器的证书，而 JDBC URL 未关闭该验证</translation>
+    </message>
+    <message>
+        <source>The check Driver verifies the certificate and signs in. It requires Java on this computer, and the JDBC driver in the plan</source>
+        <translation>“驱动”检查会验证证书并登录。它需要本机装有 Java，且方案中有 JDBC 驱动</translation>
+    </message>
+    <message>
+        <source>%1 did not start: %2</source>
+        <translation>%1 未能启动：%2</translation>
+    </message>
+    <message>
+        <source>Its log is %1</source>
+        <translation>其日志为 %1</translation>
+    </message>
+    <message>
+        <source>MariaDB has ended; its log is %1</source>
+        <translation>MariaDB 已退出；其日志为 %1</translation>
+    </message>
+    <message>
+        <source>The Subversion server has ended; its log is %1</source>
+        <translation>Subversion 服务器已退出；其日志为 %1</translation>
+    </message>
+    <message>
+        <source>node.sh has ended without giving a reason</source>
+        <translation>node.sh 已退出，未给出原因</translation>
+    </message>
+    <message>
+        <source>%1 has run before: its dashboards will not appear in the shared registry</source>
+        <translation>%1 曾经运行过：其仪表板不会出现在共享注册表中</translation>
+    </message>
+    <message>
+        <source>The server has stored its dashboards and some settings in its local registry. They are not copied.</source>
+        <translation>服务器已将其仪表板和部分设置存储在本地注册表中。这些内容不会被复制。</translation>
+    </message>
+    <message>
+        <source>Save the dashboards that you need, and add them again after the deployment</source>
+        <translation>请保存所需的仪表板，并在部署后重新添加</translation>
+    </message>
+    <message>
+        <source>DAS Setup passes only known characters to ssh, sudo and Ansible.</source>
+        <translation>DAS Setup 只向 ssh、sudo 和 Ansible 传递已知字符。</translation>
+    </message>
+    <message>
+        <source>Deploy the plan again. For an imported cluster, das-setup diff names the line to add to spark-defaults.conf</source>
+        <translation>请重新部署方案。对于导入的集群，das-setup diff 会给出需要加入 spark-defaults.conf 的行</translation>
+    </message>
+    <message>
+        <source>Harmless: a web application was deployed again, and one of its threads still runs</source>
+        <translation>无影响：某个 Web 应用已重新部署，而它的一个线程仍在运行</translation>
+    </message>
+    <message>
+        <source>Harmless: the server creates an HBase table when it first writes to it</source>
+        <translation>无影响：服务器会在首次写入某个 HBase 表时创建该表</translation>
+    </message>
+    <message>
+        <source>Set the earlier path in the plan again, then deploy</source>
+        <translation>请在方案中改回原先的路径，然后部署</translation>
+    </message>
+    <message>
+        <source>Spark could not create the folder of an executor</source>
+        <translation>Spark 无法创建某个 Executor 的目录</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s executors cannot find the configuration, so every script fails</source>
+        <translation>Spark 的 Executor 找不到配置，因此所有脚本都会失败</translation>
+    </message>
+    <message>
+        <source>The server keeps the earlier target of a registry mount, and ignores the new one</source>
+        <translation>服务器保留了注册表挂载原先的目标，并忽略新目标</translation>
+    </message>
+    <message>
+        <source>This is common just after a restart, and other executors do the work. If it continues, let the server&apos;s user write to the folder &quot;work&quot;</source>
+        <translation>这在刚重启后很常见，其他 Executor 会完成相应工作。如果持续出现，请允许服务器的用户写入“work”目录</translation>
+    </message>
+    <message>
+        <source>This node&apos;s own folders conflict with those in Subversion, so it gets no applications</source>
+        <translation>此节点自身的目录与 Subversion 中的目录冲突，因此无法获得任何应用</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -10391,6 +10551,17 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::ConnectionTests</name>
+    <message>
+        <source>Outdated test result: %1</source>
+        <translation>已过时的测试结果：%1</translation>
+    </message>
+    <message>
+        <source>Test the connection again</source>
+        <translation>请重新测试连接</translation>
+    </message>
+</context>
+<context>
     <name>das::DatabaseModel</name>
     <message>
         <source>change of a database name</source>
@@ -10761,6 +10932,13 @@ before: %2</source>
     <message>
         <source>Progress</source>
         <translation>进度</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployRisks</name>
+    <message>
+        <source>Select &quot;%1&quot; to continue</source>
+        <translation>请选中“%1”以继续</translation>
     </message>
 </context>
 <context>
@@ -11907,6 +12085,12 @@ before: %2</source>
         <source>Cannot sign in to %n nodes</source>
         <translation>
             <numerusform>无法登录 %n 个节点</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have warnings.</source>
+        <translation>
+            <numerusform>%n 个节点有警告。</numerusform>
         </translation>
     </message>
 </context>
@@ -13369,6 +13553,10 @@ before: %2</source>
         <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
         <translation>接收器重启期间用防火墙规则关闭事件端口(&amp;P)</translation>
     </message>
+    <message>
+        <source>Check the nodes again. Nothing was changed</source>
+        <translation>请重新检查节点。未做任何更改</translation>
+    </message>
 </context>
 <context>
     <name>das::StartPage</name>
@@ -14240,6 +14428,22 @@ before: %2</source>
     <message>
         <source>the failover time</source>
         <translation>故障转移时间</translation>
+    </message>
+    <message>
+        <source>The BPMN dashboards call their own server</source>
+        <translation>BPMN 仪表板调用其所在的服务器</translation>
+    </message>
+    <message>
+        <source>The BPMN dashboards sign in as the administrator</source>
+        <translation>BPMN 仪表板以管理员身份登录</translation>
+    </message>
+    <message>
+        <source>The configuration folder, for Spark&apos;s executors</source>
+        <translation>配置目录，供 Spark 的 Executor 使用</translation>
+    </message>
+    <message>
+        <source>With fewer threads, Spark&apos;s driver can hang</source>
+        <translation>线程更少时，Spark Driver 可能卡住</translation>
     </message>
 </context>
 </TS>
