@@ -1,3 +1,4 @@
+#include "profile/startline.h"
 #include "support/text.h"
 #include "validate/rules.h"
 #include "validate/ruletools.h"
@@ -153,6 +154,25 @@ void checkSvnCommitterIsReceiver(const RuleInput &input, Issues &issues)
         Text::tr("Receivers start first, so use one of them."), makeSvnCommitterFix(input.plan));
 }
 
+/// Reports a committing node that cannot start alone, so that the other nodes cannot wait for its
+/// first commit (facts: subversion, first commit).
+void checkSvnCommitterIsWellKnown(const RuleInput &input, Issues &issues)
+{
+    const QString &id = input.plan.deploymentSync.autoCommitNodeId;
+    const bool hasWellKnownMember =
+        std::ranges::any_of(input.plan.nodes, [&input](const NodePlan &node) {
+            return isWellKnownMember(input.plan, node);
+        });
+    if (usesSvn(input) && hasWellKnownMember && input.plan.node(id) != nullptr &&
+        firstCommitterId(input.plan).isEmpty())
+        issues.add(u"cluster/wellKnownMembers"_s,
+                   Text::tr("%1 commits and is not a well-known member").arg(id),
+                   Text::tr("It cannot start alone. In a new cluster, the nodes that start before "
+                            "its first commit may get no applications."),
+                   {Text::tr("Make all nodes well-known members"),
+                    [](ClusterPlan &plan) { plan.cluster.wellKnownMembers.reset(); }});
+}
+
 /// Reports a plan without SVN client libraries. Nothing is synchronized without them, and the
 /// server log does not state the cause (facts: subversion, client libraries).
 void checkMissingSvnJars(const RuleInput &input, Issues &issues)
@@ -188,6 +208,8 @@ constexpr Rule kSyncRules[] = {
      "subversion, synchronizer"},
     {"sync.commit-node.not-a-receiver", Severity::Warning, checkSvnCommitterIsReceiver,
      "subversion, synchronizer"},
+    {"sync.commit-node.not-well-known", Severity::Warning, checkSvnCommitterIsWellKnown,
+     "subversion, first commit"},
     {"sync.client-jars.missing", Severity::Hint, checkMissingSvnJars,
      "subversion, client libraries"},
     {"sync.client-jars.incomplete", Severity::Warning, checkIncompleteSvnJars,

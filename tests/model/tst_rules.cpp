@@ -188,7 +188,9 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
     });
     addRow("warning cluster.members.single nodes", [](ClusterPlan &plan) {
         plan.cluster.wellKnownMembers = Role::Dashboard;
-        plan.nodes.last().roles = Role::Indexer;
+        for (NodePlan &node : plan.nodes)
+            node.roles.setFlag(Role::Dashboard, node.id == plan.deploymentSync.autoCommitNodeId);
+        plan.nodes.removeIf([](const NodePlan &node) { return !node.roles; });
         plan.pattern = Pattern::Custom;
     });
     addRow("error cluster.vault.no-tool cluster/secureVault", [](ClusterPlan &plan) {
@@ -566,6 +568,8 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
            [](ClusterPlan &plan) { plan.deploymentSync.autoCommitNodeId = u"receiver9"_s; });
     addRow("warning sync.commit-node.not-a-receiver deploymentSync/autoCommitNode",
            [](ClusterPlan &plan) { plan.deploymentSync.autoCommitNodeId = u"indexer1"_s; });
+    addRow("warning sync.commit-node.not-well-known cluster/wellKnownMembers",
+           [](ClusterPlan &plan) { plan.cluster.wellKnownMembers = Role::Analyzer; });
     addRow("error ssh.port.range ssh/port", [](ClusterPlan &plan) { plan.ssh.port = 65536; });
     addRow("error ssh.name.invalid ssh/user",
            [](ClusterPlan &plan) { plan.ssh.user = u"-oProxyCommand=x"_s; });
