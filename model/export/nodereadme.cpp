@@ -113,26 +113,29 @@ QString startOrderListItem(const ClusterPlan &plan, const NodePlan &node)
     group.removeAll(node.id);
     QString text;
     if (!nodeIdsStartedEarlier.isEmpty()) {
-        text = u"- These nodes must be running first: %1."_s.arg(
+        text = u"These nodes must be running first: %1."_s.arg(
             abbreviatedNodeListMarkdown(nodeIdsStartedEarlier));
         if (!group.isEmpty())
             text += u" Start this node together with %1."_s.arg(abbreviatedNodeListMarkdown(group));
     } else if (group.isEmpty()) {
-        text = u"- This node starts first."_s;
+        text = u"This node starts first."_s;
     } else if (first == node.id) {
         text =
-            u"- This node starts first. Start %1 right after it, while it is still starting."_s.arg(
+            u"This node starts first. Start %1 right after it, while it is still starting."_s.arg(
                 abbreviatedNodeListMarkdown(group));
     } else {
         text =
-            u"- %1 starts first. Start this node right after it, while it is still starting."_s.arg(
+            u"%1 starts first. Start this node right after it, while it is still starting."_s.arg(
                 markdownInlineCode(first));
     }
-    return wrapMarkdown(text);
+    const QString committer = firstCommitterId(plan);
+    const bool differsInNewCluster = !committer.isEmpty() && plan.nodes.size() > 1 &&
+                                     (committer == node.id || nodeIdsStartedEarlier.isEmpty());
+    return wrapMarkdown((differsInNewCluster ? u"- At later starts: "_s : u"- "_s) + text);
 }
 
-/// Returns the list item that replaces the usual start order at the cluster's first start, or an
-/// empty string if the plan does not use Subversion (facts: subversion, first commit).
+/// Returns the list item about the start order of a new cluster, or an empty string if the plan
+/// does not use Subversion (facts: subversion, first commit).
 QString firstCommitListItem(const ClusterPlan &plan, const NodePlan &node)
 {
     const QString committer = firstCommitterId(plan);
@@ -199,7 +202,7 @@ QString beforeFirstStartSection(const ProductProfile &profile, const ClusterPlan
                                 const NodePlan &node, const NodeChanges &changes, bool hasHostNames)
 {
     QString text = u"\n## Before the first start\n\n"_s + requiredDatabasesMarkdown(plan, node) +
-                   startOrderListItem(plan, node) + firstCommitListItem(plan, node) +
+                   firstCommitListItem(plan, node) + startOrderListItem(plan, node) +
                    networkRequirementsText(profile, plan, node, hasHostNames);
     if (!changes.unchangedFiles && node.templateNodeId.isEmpty())
         text += missingJarsInstructions(profile, plan);

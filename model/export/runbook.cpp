@@ -361,8 +361,8 @@ QString startSection(const ProductProfile &profile, const ClusterPlan &plan,
         "a step has several nodes, use one terminal for each node, and do not wait for the "
         "command to finish before you start the next one, unless the step says so%1.\n"_s.arg(
             profile.traits.startupWaitsForPeers
-                ? u". A server finishes its start only after a second node with its role has "
-                  "joined"_s
+                ? u". A server usually finishes its start only after a second node with its role "
+                  "has joined"_s
                 : QString());
     if (const std::optional<Role> role = plan.cluster.wellKnownMembers)
         text += u"\n"

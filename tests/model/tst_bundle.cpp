@@ -289,7 +289,9 @@ private slots:
         };
         QVERIFY(
             readmeForNode(u"receiver1"_s).contains("This node starts first. Start `receiver2`"_L1));
-        QVERIFY(readmeForNode(u"receiver2"_s).contains("`receiver1` starts first."_L1));
+        QVERIFY(
+            readmeForNode(u"receiver2"_s)
+                .contains("gets no applications. - At later starts: `receiver1` starts first."_L1));
         const QString readme = readmeForNode(u"indexer2"_s);
         QVERIFY(readme.contains("running first: `receiver1`, `receiver2`, `analyzer1`, "
                                 "`analyzer2`. Start this node together with `indexer1`."_L1));
