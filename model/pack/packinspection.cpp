@@ -159,6 +159,8 @@ PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfi
     inspection.isPurgingOff = files.value(u"purging.enabled"_s).text != "true"_L1;
     const QString configRegistryInstanceId = files.value(u"registry.config.instance"_s).text;
     inspection.mountsConfigRegistry = !configRegistryInstanceId.isEmpty();
+    if (files.value(u"registry.mount.config.kind"_s).text == "virtual"_L1)
+        inspection.virtualConfigMountTarget = files.value(u"registry.mount.config.target"_s).text;
     inspection.usesOneRemoteInstanceForBothRegistries =
         inspection.mountsConfigRegistry &&
         configRegistryInstanceId == files.value(u"registry.governance.instance"_s).text;

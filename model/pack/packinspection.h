@@ -79,6 +79,8 @@ struct PackInspectionResult {
     bool isPurgingOff = false;
     /// True if registry.xml mounts /_system/config from a shared registry.
     bool mountsConfigRegistry = false;
+    /// The target path of that mount if the mount is virtual, and otherwise an empty string.
+    QString virtualConfigMountTarget;
     /// True if registry.xml uses a single <remoteInstance> element for both shared parts of WSO2's
     /// registry, /_system/config and /_system/governance.
     bool usesOneRemoteInstanceForBothRegistries = false;

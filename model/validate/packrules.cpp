@@ -280,6 +280,28 @@ void checkIgnoredConfigRegistryDatabase(const RuleInput &input, Issues &issues)
                    manualFix(Text::tr("Use separate databases only for a new cluster")));
 }
 
+/// Reports a new target for a virtual mount that a server has already recorded, and will not change
+/// (facts: registry, shared registry).
+void checkIgnoredConfigMountTarget(const RuleInput &input, Issues &issues)
+{
+    const QString &plannedTarget = input.plan.registry.configPath;
+    if (plannedTarget.isEmpty() || input.plan.registry.mount == RegistryMountMode::DiscardExisting)
+        return;
+    for (const InspectedProductFiles &pack : allInspectedProductFiles(input)) {
+        const QString &target = pack.contents.virtualConfigMountTarget;
+        if (!pack.isInstallationFolder() || !pack.contents.hasRun || target.isEmpty() ||
+            target == plannedTarget)
+            continue;
+        issues.add(u"registry/configPath"_s,
+                   Text::tr("Nodes that have run keep the path %1").arg(target),
+                   Text::tr("They ignore the new path, so they would not share their settings and "
+                            "dashboards with a new node."),
+                   {Text::tr("Use %1").arg(target),
+                    [target](ClusterPlan &plan) { plan.registry.configPath = target; }});
+        return;
+    }
+}
+
 /// Reports a server that has run on its local registry and now gets the shared one. Its dashboards
 /// are not copied there (facts: registry, shared registry).
 void checkLocalRegistryIsLeftBehind(const RuleInput &input, Issues &issues)
@@ -491,6 +513,8 @@ constexpr Rule kPackRules[] = {
     {"pack.quorum", Severity::Hint, checkQuorumServerMissingFromPlan, "clustering, split brain"},
     {"pack.mount", Severity::Warning, checkIgnoredConfigRegistryDatabase,
      "registry, changed mounts"},
+    {"pack.mount-target", Severity::Warning, checkIgnoredConfigMountTarget,
+     "registry, shared registry"},
     {"pack.local-registry", Severity::Warning, checkLocalRegistryIsLeftBehind,
      "registry, shared registry"},
     {"pack.purging", Severity::Hint, checkEventsAreNeverPurged, "event store, purging"},

@@ -496,6 +496,15 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
                inspection.mountsConfigRegistry = true;
                inspection.hasRun = true;
            });
+    addRow("another path for a virtual mount of a server that has run",
+           {u"warning pack.mount-target registry/configPath"_s}, u"/_system/old"_s,
+           [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
+               plan.registry.configPath = u"/_system/new"_s;
+               PackInspectionResult &inspection = addInspectionForNode(plan, packs, 0);
+               inspection.mountsConfigRegistry = true;
+               inspection.virtualConfigMountTarget = u"/_system/old"_s;
+               inspection.hasRun = true;
+           });
     addRow("a server that has run on its local registry",
            {u"warning pack.local-registry nodes/0/home"_s}, u"dashboards"_s,
            [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
