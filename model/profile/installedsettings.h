@@ -101,6 +101,7 @@ struct InstalledSettings {
     bool isEventPurgingEnabled = false;
     /// The regular expressions for the names of the tables that are purged if purging is on.
     QStringList purgedTables;
+    QString sparkSymbolicLink; ///< The value of carbon.das.symbolic.link in spark-defaults.conf.
     /// The value of spark.executor.extraJavaOptions in spark-defaults.conf. It is read only for
     /// products whose profile sets it.
     QString sparkExecutorOptions;

@@ -222,7 +222,8 @@ QString configurationFolderForSpark(const ProductProfile &profile, const Cluster
 }
 
 /// Adds the template variables for the settings that avoid faults of Spark. An imported node keeps
-/// its own values, because a plan that was just imported must change nothing.
+/// its own values, because a plan that was just imported must change nothing. Only a path
+/// through Spark's symbolic link follows that link.
 void addSparkVariables(TemplateVariables &variables, const QString &configurationFolder,
                        const InstalledSettings &installedSettings)
 {
@@ -236,6 +237,11 @@ void addSparkVariables(TemplateVariables &variables, const QString &configuratio
     else
         options += (options.isEmpty() ? QString() : u" "_s) + plannedOption;
     variables.texts[u"spark.executorOptions"_s] = options;
+    const bool leadsThroughLink = !installedSettings.sparkSymbolicLink.isEmpty() &&
+                                  installedOption.captured().endsWith(
+                                      u'=' + installedSettings.sparkSymbolicLink + u"/conf"_s);
+    variables.flags[u"spark.keepsExecutorOptions"_s] =
+        variables.satisfies(u"node.isImported"_s) && !leadsThroughLink;
     variables.flags[u"spark.hasConfigurationFolder"_s] = installedOption.hasMatch();
     variables.flags[u"spark.hasDispatcherThreads"_s] = installedSettings.hasSparkDispatcherThreads;
 }

@@ -93,6 +93,16 @@ private slots:
         QCOMPARE(sparkValues(homes, kDispatcherThreadsKey), QStringList{u"16"_s});
     }
 
+    void configuration_folder_follows_the_link_in_a_plan_without_a_pack()
+    {
+        InMemoryHomes homes(pairPlan(u"wso2ei-6.1.0"_s));
+        homes.plan.source.clear();
+        homes.plan.spark.symbolicLink = u"/opt/link"_s;
+        homes.deploy();
+        QCOMPARE(sparkValues(homes, kExecutorOptionsKey),
+                 QStringList{u"-Dcarbon.config.dir.path=/opt/link/conf"_s});
+    }
+
     void imported_node_keeps_its_file_and_is_told_the_missing_lines()
     {
         InMemoryHomes homes(pairPlan(u"wso2ei-6.1.0"_s));

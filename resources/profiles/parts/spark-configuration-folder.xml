@@ -3,6 +3,6 @@
 <part>
     <file path="${product.configuration}/analytics/spark/spark-defaults.conf" kind="properties" when="node.runsSpark !cluster.isStandalone">
         <uncomment id="spark.executorOptions" at="spark.executor.extraJavaOptions" value="${spark.executorOptions}"
-                   when="!node.isImported" why="The configuration folder, for Spark's executors"/>
+                   when="!spark.keepsExecutorOptions" why="The configuration folder, for Spark's executors"/>
     </file>
 </part>
