@@ -9900,6 +9900,26 @@
         <source>This node&apos;s own folders conflict with those in Subversion, so it gets no applications</source>
         <translation>تتعارض مجلدات هذه العقدة مع المجلدات الموجودة في Subversion، ولذلك لا تتلقى أي تطبيقات</translation>
     </message>
+    <message>
+        <source>Nodes that have run keep the path %1</source>
+        <translation>العقد التي سبق تشغيلها تُبقي المسار %1</translation>
+    </message>
+    <message>
+        <source>They ignore the new path, so they would not share their settings and dashboards with a new node.</source>
+        <translation>تتجاهل هذه العقد المسار الجديد، لذا لن تشارك إعداداتها ولوحات معلوماتها مع عقدة جديدة.</translation>
+    </message>
+    <message>
+        <source>%1 commits and is not a well-known member</source>
+        <translation>تتولى %1 الإيداع وهي ليست عضوًا معروفًا</translation>
+    </message>
+    <message>
+        <source>It cannot start alone. In a new cluster, the nodes that start before its first commit may get no applications.</source>
+        <translation>لا يمكنها البدء وحدها. في عنقود جديد، قد لا تحصل العقد التي تبدأ قبل إيداعها الأول على أي تطبيقات.</translation>
+    </message>
+    <message>
+        <source>Make all nodes well-known members</source>
+        <translation>اجعل كل العقد أعضاء معروفين</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

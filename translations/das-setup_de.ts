@@ -9796,6 +9796,26 @@
         <source>This node&apos;s own folders conflict with those in Subversion, so it gets no applications</source>
         <translation>Die eigenen Ordner dieses Knotens stehen im Konflikt mit denen in Subversion, daher erhält er keine Anwendungen</translation>
     </message>
+    <message>
+        <source>Nodes that have run keep the path %1</source>
+        <translation>Bereits gelaufene Knoten behalten den Pfad %1</translation>
+    </message>
+    <message>
+        <source>They ignore the new path, so they would not share their settings and dashboards with a new node.</source>
+        <translation>Sie ignorieren den neuen Pfad und würden daher ihre Einstellungen und Dashboards nicht mit einem neuen Knoten teilen.</translation>
+    </message>
+    <message>
+        <source>%1 commits and is not a well-known member</source>
+        <translation>%1 committet und ist kein WKA-Mitglied</translation>
+    </message>
+    <message>
+        <source>It cannot start alone. In a new cluster, the nodes that start before its first commit may get no applications.</source>
+        <translation>Dieser Knoten kann nicht allein starten. In einem neuen Cluster erhalten Knoten, die vor seinem ersten Commit starten, möglicherweise keine Anwendungen.</translation>
+    </message>
+    <message>
+        <source>Make all nodes well-known members</source>
+        <translation>Alle Knoten zu WKA-Mitgliedern machen</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

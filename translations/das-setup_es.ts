@@ -9796,6 +9796,26 @@
         <source>This node&apos;s own folders conflict with those in Subversion, so it gets no applications</source>
         <translation>Las carpetas propias de este nodo están en conflicto con las de Subversion, por lo que no recibe aplicaciones</translation>
     </message>
+    <message>
+        <source>Nodes that have run keep the path %1</source>
+        <translation>Los nodos que ya se ejecutaron mantienen la ruta %1</translation>
+    </message>
+    <message>
+        <source>They ignore the new path, so they would not share their settings and dashboards with a new node.</source>
+        <translation>Ignoran la ruta nueva, así que no compartirían sus ajustes ni sus paneles con un nodo nuevo.</translation>
+    </message>
+    <message>
+        <source>%1 commits and is not a well-known member</source>
+        <translation>%1 hace commit y no es un miembro conocido</translation>
+    </message>
+    <message>
+        <source>It cannot start alone. In a new cluster, the nodes that start before its first commit may get no applications.</source>
+        <translation>No puede iniciarse solo. En un clúster nuevo, los nodos que se inicien antes de su primer commit pueden quedarse sin aplicaciones.</translation>
+    </message>
+    <message>
+        <source>Make all nodes well-known members</source>
+        <translation>Convertir todos los nodos en miembros conocidos</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -9796,6 +9796,26 @@
         <source>This node&apos;s own folders conflict with those in Subversion, so it gets no applications</source>
         <translation>As pastas do próprio nó estão em conflito com as do Subversion, por isso ele não recebe aplicações</translation>
     </message>
+    <message>
+        <source>Nodes that have run keep the path %1</source>
+        <translation>Os nós que já foram executados mantêm o caminho %1</translation>
+    </message>
+    <message>
+        <source>They ignore the new path, so they would not share their settings and dashboards with a new node.</source>
+        <translation>Eles ignoram o novo caminho, por isso não compartilhariam suas configurações e painéis com um novo nó.</translation>
+    </message>
+    <message>
+        <source>%1 commits and is not a well-known member</source>
+        <translation>%1 faz commit e não é um membro conhecido (WKA)</translation>
+    </message>
+    <message>
+        <source>It cannot start alone. In a new cluster, the nodes that start before its first commit may get no applications.</source>
+        <translation>Ele não pode iniciar sozinho. Em um cluster novo, os nós que iniciarem antes do primeiro commit dele podem ficar sem aplicações.</translation>
+    </message>
+    <message>
+        <source>Make all nodes well-known members</source>
+        <translation>Tornar todos os nós membros conhecidos (WKA)</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -9770,6 +9770,26 @@
         <source>This node&apos;s own folders conflict with those in Subversion, so it gets no applications</source>
         <translation>此节点自身的目录与 Subversion 中的目录冲突，因此无法获得任何应用</translation>
     </message>
+    <message>
+        <source>Nodes that have run keep the path %1</source>
+        <translation>运行过的节点仍使用路径 %1</translation>
+    </message>
+    <message>
+        <source>They ignore the new path, so they would not share their settings and dashboards with a new node.</source>
+        <translation>它们会忽略新路径，因此不会与新节点共享设置和仪表板。</translation>
+    </message>
+    <message>
+        <source>%1 commits and is not a well-known member</source>
+        <translation>%1 负责提交，但不是已知成员</translation>
+    </message>
+    <message>
+        <source>It cannot start alone. In a new cluster, the nodes that start before its first commit may get no applications.</source>
+        <translation>它无法单独启动。在新集群中，先于其首次提交启动的节点可能得不到任何应用程序。</translation>
+    </message>
+    <message>
+        <source>Make all nodes well-known members</source>
+        <translation>将所有节点设为已知成员</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
