@@ -14,6 +14,16 @@ std::array<std::span<const LogCheck>, 4> allLogChecks()
     return {startupChecks(), memberChecks(), indexChecks(), roleChecks()};
 }
 
+/// Returns true if `error` says that Spark has no master, but a running node has elected its own
+/// master since (facts: spark, failover).
+bool isEndedByElectedSparkMaster(const LoggedError &error, const LogCheckInput &input)
+{
+    return error.known != nullptr && error.known->id == "spark.no-master"_L1 &&
+           input.anyNodeMatches([](const LogCheckInput &node) {
+               return !node.isDown() && node.facts().sparkMasterElectedLine.isKnown();
+           });
+}
+
 void addLoggedErrors(const LogCheckInput &input, const QList<LoggedError> &errors,
                      bool isAnyNodeDown)
 {
@@ -34,6 +44,8 @@ void addLoggedErrors(const LogCheckInput &input, const QList<LoggedError> &error
     else if (!input.isDown())
         times.now = std::max(times.now, input.newestLogTime - kMaxTimeZoneDifferenceSeconds);
     for (const LoggedError &error : errors) {
+        if (isEndedByElectedSparkMaster(error, input))
+            continue;
         // Skip errors that merely result from another node's outage. The node that is down gets the
         // issue instead.
         if (error.kind() != ErrorKind::Outage || !isAnyNodeDown)

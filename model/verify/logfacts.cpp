@@ -236,6 +236,7 @@ const LogLinePattern kLogLinePatterns[] = {
 
     {kSparkLogger, "Starting SPARK in the LOCAL mode", &LogFacts::sparkLocalModeLine},
     {kSparkLogger, "Started SPARK MASTER in (\\S+)", &LogFacts::sparkMasterStartedLine},
+    {kSparkLogger, "Elected as the Spark Leader", &LogFacts::sparkMasterElectedLine},
     {kSparkLogger, "Started SPARK WORKER in (\\S+)", &LogFacts::sparkWorkerStartedLine},
     {kSparkLogger, "Started Spark CLIENT in the cluster", &LogFacts::sparkClientStartedLine},
     {kSparkLogger, "Started Spark CLIENT in the cluster", nullptr, clearSparkOutageErrors},

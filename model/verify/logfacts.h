@@ -69,6 +69,9 @@ struct LogFacts {
     LogFact sparkLocalModeLine;
     /// The log line "Started SPARK MASTER". Its value is the URL "spark://host:port".
     LogFact sparkMasterStartedLine;
+    /// The log line "Elected as the Spark Leader". That master stays elected until its server
+    /// stops.
+    LogFact sparkMasterElectedLine;
     LogFact sparkWorkerStartedLine;
     /// The log line "Started Spark CLIENT". Only the analyzer node that is elected as Spark's
     /// leader logs it.

@@ -146,6 +146,26 @@ private slots:
         QCOMPARE(missingMembers(verdicts, u"receiver1"_s), QStringList{u"dashboard"_s});
     }
 
+    void missing_spark_master_is_reported_until_a_running_node_is_elected()
+    {
+        const QString logger = u"a.SparkAnalyticsExecutor"_s;
+        LogCluster cluster(sevenNodePlan());
+        const auto isReported = [&cluster] {
+            return errorsAndWarnings(verdictsFromLogs(sevenNodePlan(), cluster))
+                .contains(u"analyzer2 spark.no-master"_s);
+        };
+        cluster.startAll();
+        cluster.add(u"analyzer1"_s, u"INFO"_s, logger, u"Elected as the Spark Leader"_s);
+        cluster.stop(u"analyzer1"_s);
+        cluster.add(u"analyzer2"_s, u"ERROR"_s, logger,
+                    u"No Spark master is available in the cluster to be elected as the leader"_s);
+        QVERIFY(isReported());
+        cluster.start(u"analyzer1"_s);
+        QVERIFY(isReported());
+        cluster.add(u"analyzer1"_s, u"INFO"_s, logger, u"Elected as the Spark Leader"_s);
+        QVERIFY(!isReported());
+    }
+
     void message_sent_by_one_node_and_received_by_another_proves_membership()
     {
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
