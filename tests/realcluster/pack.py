@@ -13,6 +13,7 @@ CONF = 'repository/conf/'
 ARTIFACT_FOLDER = 'repository/deployment/server'
 PLUGINS = 'repository/components/plugins/'
 DROPINS = 'repository/components/dropins/'
+BUNDLE_LIST = 'repository/components/default/configuration/org.eclipse.equinox.simpleconfigurator/bundles.info'
 MANIFEST = 'META-INF/MANIFEST.MF'
 SAMPLE_PACK = HERE.parent.parent / 'resources/samplepack/wso2das-3.0.0'
 SVN_CLIENT_ADAPTER = Path('/usr/share/java/svnClientAdapter.jar')
@@ -42,6 +43,10 @@ PRODUCT_LOG_LEVELS = {'org.apache.spark': 'WARN', 'org.spark-project': 'WARN', '
 
 # The deployment folder of a genuine pack has about this many files, most of them in the portal.
 ARTIFACT_COUNT = 1100
+
+# The largest bundles are in the folder "plugins", as in a genuine pack, because a new node copies all of "dropins" from its peer.
+# There, Spark's executors find a jar only by a name that the product knows. Each entry has the bundle's version and that name.
+LARGE_BUNDLES = {'spark': ('1.6.2', 'spark-core'), 'hbase': ('1.2.1', 'hbase-client')}
 
 # Regular expressions and their replacements, by file. They make the files of kernel 4.5 behave like those of DAS 3.1.0.
 KERNEL_EDITS = {
@@ -155,6 +160,9 @@ class PackBuilder:
         bundles = self._server_bundles() | self._event_bundles()
         original_files = {name: content for name, content in read_folder(stock, CONF + '**/*').items() if not name.startswith(KERNEL_SPECIFIC)}
         files = self._edited_kernel() | self._analytics_configuration() | original_files | generate_artifacts()
+        for name, (version, product_name) in LARGE_BUNDLES.items():
+            files[f'{PLUGINS}{product_name}_{version}.jar'] = bundles.pop(f'{name}.jar')
+            files[BUNDLE_LIST] += f'{name},{version},../plugins/{product_name}_{version}.jar,4,true\n'.encode()
         files |= {DROPINS + name: content for name, content in bundles.items()}
         path.write_bytes(make_zip({TOP_FOLDER + name: content for name, content in files.items()}))
 
