@@ -74,6 +74,8 @@ private slots:
 
     void both_nodes_are_deployed_and_join_the_cluster()
     {
+        // The user has named no owner, so the new folders in /opt belong to root.
+        m_keyboardUser.simulatedUser().click(u"acceptRiskCheck-root"_s);
         QVERIFY2(driver().isNextEnabled(), qPrintable(driver().reason()));
         driver().next();
         QTRY_VERIFY_WITH_TIMEOUT(!driver().wizard().isNavigationBlocked(), kDeploymentTimeoutMs);
