@@ -35,9 +35,10 @@ void inspectCurrentAndPreviousFolders(DeploymentRun &run)
             run.inspector.setPreviousInstallationFolder(known.id, known.home);
         return hasOtherInstallationFolder;
     };
-    const QList<DeploymentRecord> pastDeployments = deploymentRecords(run.work.plan);
-    for (auto record = pastDeployments.crbegin(); record != pastDeployments.crend(); ++record) {
-        for (const NodePlan &node : record->plan.nodes)
+    QList<DeploymentRecord> pastDeployments = deploymentRecords(run.work.plan);
+    std::ranges::reverse(pastDeployments);
+    for (const DeploymentRecord &record : std::as_const(pastDeployments)) {
+        for (const NodePlan &node : record.plan.nodes)
             registerPreviousFolder({node.id, node.ip, node.home});
     }
     run.inspect(run.nodeIds());

@@ -84,7 +84,7 @@ QString databaseRequirements(const ProductProfile &profile, const ClusterPlan &p
                 QString::number(kConnectionsPerPool),
                 poolCount > databases ? u", plus as many for the index data"_s : QString(),
                 QString::number(plan.nodes.size()), connectionLimitText) +
-            QString::number(poolCount * kConnectionsPerPool * plan.nodes.size()) +
+            QString::number(plan.nodes.size() * poolCount * kConnectionsPerPool) +
             u". Spark on the analyzers needs some more connections.\n"_s;
     }
     return lines;

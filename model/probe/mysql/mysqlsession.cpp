@@ -19,8 +19,8 @@ namespace das {
 namespace {
 
 /// The size limit of a query result, which protects against a server that sends endless rows.
-constexpr qsizetype kMaxResultBytes = 8 * 1024 * 1024;
-constexpr unsigned long kMaxPacketLength = 1024 * 1024;
+constexpr qsizetype kMaxResultBytes = qsizetype(8) * 1024 * 1024;
+constexpr unsigned long kMaxPacketLength = 1024UL * 1024;
 /// The authentication plugins that never send a readable password over an unencrypted connection.
 constexpr const char *kAllowedAuthPlugins =
     "mysql_native_password,caching_sha2_password,sha256_password,client_ed25519";

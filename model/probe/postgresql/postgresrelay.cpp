@@ -11,7 +11,7 @@ namespace {
 /// The limit for the data relayed in each direction, which stops a server that sends endless data.
 constexpr qint64 kMaxRelayedBytes = qint64(256) * 1024 * 1024;
 /// The longest message that is accepted during the sign-in, in bytes.
-constexpr qsizetype kMaxRelayedPacketLength = 16 * 1024;
+constexpr qsizetype kMaxRelayedPacketLength = qsizetype(16) * 1024;
 
 constexpr int kAuthOkCode = int(PostgresAuthMethod::NoPassword);
 constexpr int kAuthScramCode = int(PostgresAuthMethod::Scram);
