@@ -181,9 +181,9 @@ Result<PendingChanges> computeNodePendingChanges(NodeChanges bundle, NodePlan no
     // bundle sets that password, enable `hasCustomAdminPassword` so that the change is reported.
     ClusterPlan plan = work.plan;
     plan.security.hasCustomAdminPassword |= std::ranges::any_of(bundle.files, setsAdminPassword);
-    // It also leaves existing mounts unchanged. A bundle that starts from the product pack replaces
-    // the deleting mounts that version 2.0 wrote. Report that edit too, because it needs no
-    // restart.
+    // A plan without a mount mode leaves existing registry mounts unchanged. But a bundle that
+    // starts from the product pack replaces the deleting mounts that version 2.0 wrote. Report that
+    // edit too, because it needs no restart.
     if (!bundle.unchangedFiles && !plan.registry.mount)
         plan.registry.mount = RegistryMountMode::HideExisting;
     const Result<NodeChanges> edits =
