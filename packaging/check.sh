@@ -89,7 +89,7 @@ build_with() {
 
 # Runs the model's tests with the address and undefined-behaviour sanitizers.
 sanitizers() {
-    build_with asan das_unit_tests
+    build_with asan model_tests
     ctest --preset asan -L unit -LE "slow|broad" -j "$(nproc)"
 }
 
@@ -103,7 +103,7 @@ fuzz() { sh packaging/fuzz.sh; }
 
 # Runs the tests that use several threads with the thread sanitizer.
 threads() {
-    build_with tsan das_thread_tests
+    build_with tsan das_quick_tests
     ctest --preset tsan -j "$(nproc)" -L threads
 }
 
@@ -126,7 +126,7 @@ run style
 # The step "cluster" starts seven real servers, which need the whole machine, so it runs alone.
 run cluster
 # The steps "packages" and "slow" leave the processor partly idle, so build the sanitizer tests meanwhile.
-build_with asan das_unit_tests >build/ahead.log 2>&1 &
+build_with asan model_tests >build/ahead.log 2>&1 &
 run packages hosts slow
 wait $! || { cat build/ahead.log; exit 1; }
 run sanitizers lint

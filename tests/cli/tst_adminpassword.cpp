@@ -3,12 +3,15 @@
 #include "profile/profilecatalog.h"
 #include "support/localpair.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QTest>
 
-using namespace das;
-using namespace das::test;
 using namespace Qt::StringLiterals;
+
+namespace das::tst_adminpassword {
+
+using namespace test;
 
 namespace {
 
@@ -209,5 +212,8 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(TestAdminPassword)
+const test::Registration<TestAdminPassword> registration;
+
+} // namespace das::tst_adminpassword
+
 #include "tst_adminpassword.moc"

@@ -4,6 +4,7 @@
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/serverprocess.h"
+#include "support/testmain.h"
 
 #include <QDirIterator>
 #include <QTemporaryDir>
@@ -11,7 +12,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_ansiblecommand {
 
 using test::CliRun;
 using test::runCliCommand;
@@ -99,7 +100,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestAnsibleCommand> registration;
 
-QTEST_GUILESS_MAIN(das::TestAnsibleCommand)
+} // namespace das::tst_ansiblecommand
+
 #include "tst_ansiblecommand.moc"

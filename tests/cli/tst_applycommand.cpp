@@ -5,6 +5,7 @@
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/standinserver.h"
+#include "support/testmain.h"
 #include "support/treesnapshot.h"
 
 #include <QJsonArray>
@@ -19,7 +20,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_applycommand {
 
 using test::CliRun;
 using test::runCliCommand;
@@ -524,7 +525,8 @@ private:
     test::FolderSnapshot m_filesAtTestStart;
 };
 
-} // namespace das
+const test::Registration<TestApplyCommand> registration;
 
-QTEST_GUILESS_MAIN(das::TestApplyCommand)
+} // namespace das::tst_applycommand
+
 #include "tst_applycommand.moc"

@@ -6,6 +6,7 @@
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 
 #include <QDirIterator>
 #include <QJsonArray>
@@ -18,7 +19,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_bundlecommand {
 
 using test::CliRun;
 using test::runCliCommand;
@@ -477,7 +478,8 @@ private:
     QString m_planFile;
 };
 
-} // namespace das
+const test::Registration<TestBundleCommand> registration;
 
-QTEST_GUILESS_MAIN(das::TestBundleCommand)
+} // namespace das::tst_bundlecommand
+
 #include "tst_bundlecommand.moc"

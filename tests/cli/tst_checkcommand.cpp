@@ -3,6 +3,7 @@
 #include "plan/sampleplan.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
+#include "support/testmain.h"
 
 #include <QFile>
 #include <QJsonArray>
@@ -11,8 +12,9 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-using namespace das;
 using namespace Qt::StringLiterals;
+
+namespace das::tst_checkcommand {
 
 namespace {
 
@@ -242,5 +244,8 @@ void TestCheckCommand::explain_command_describes_every_validation_rule()
     QVERIFY(explainUnknownRuleRun.err.contains("das-setup explain"));
 }
 
-QTEST_GUILESS_MAIN(TestCheckCommand)
+const test::Registration<TestCheckCommand> registration;
+
+} // namespace das::tst_checkcommand
+
 #include "tst_checkcommand.moc"

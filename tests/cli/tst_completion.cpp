@@ -2,10 +2,13 @@
 #include "support/clirun.h"
 #include "support/programdocs.h"
 #include "support/serverprocess.h"
+#include "support/testmain.h"
 
-using namespace das;
-using namespace das::test;
 using namespace Qt::StringLiterals;
+
+namespace das::tst_completion {
+
+using namespace test;
 
 namespace {
 
@@ -158,5 +161,8 @@ void TestCompletion::zsh_completes_option_values()
     QVERIFY(!QFile::exists(folder.filePath(u"folder/owned"_s)));
 }
 
-QTEST_GUILESS_MAIN(TestCompletion)
+const test::Registration<TestCompletion> registration;
+
+} // namespace das::tst_completion
+
 #include "tst_completion.moc"

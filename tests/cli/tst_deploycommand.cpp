@@ -11,6 +11,7 @@
 #include "support/samplehomes.h"
 #include "support/serverprocess.h"
 #include "support/standinjava.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QScopeGuard>
@@ -18,7 +19,7 @@
 
 #include <sys/stat.h>
 
-namespace das {
+namespace das::tst_deploycommand {
 
 namespace {
 
@@ -485,7 +486,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestDeployCommand> registration;
 
-QTEST_GUILESS_MAIN(das::TestDeployCommand)
+} // namespace das::tst_deploycommand
+
 #include "tst_deploycommand.moc"

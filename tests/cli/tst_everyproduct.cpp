@@ -6,6 +6,7 @@
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/standinpack.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QProcess>
@@ -14,7 +15,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_everyproduct {
 
 using test::CliRun;
 using test::runCliCommand;
@@ -141,7 +142,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestEveryProduct> registration;
 
-QTEST_GUILESS_MAIN(das::TestEveryProduct)
+} // namespace das::tst_everyproduct
+
 #include "tst_everyproduct.moc"

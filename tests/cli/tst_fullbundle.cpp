@@ -8,6 +8,7 @@
 #include "support/resultmacros.h"
 #include "support/sanitizers.h"
 #include "support/standinpack.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QDirIterator>
@@ -21,7 +22,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_fullbundle {
 
 using test::CliRun;
 using test::runCliCommand;
@@ -189,7 +190,8 @@ private:
     std::unique_ptr<QTemporaryDir> m_folder;
 };
 
-} // namespace das
+const test::Registration<TestFullBundle> registration;
 
-QTEST_GUILESS_MAIN(das::TestFullBundle)
+} // namespace das::tst_fullbundle
+
 #include "tst_fullbundle.moc"

@@ -9,6 +9,7 @@
 #include "support/resultmacros.h"
 #include "support/standinpack.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 #include "support/treesnapshot.h"
 
 #include <QCryptographicHash>
@@ -22,7 +23,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_goldens {
 
 using test::CliRun;
 using test::runCliCommand;
@@ -301,7 +302,8 @@ private slots:
     void skips_if_the_real_product_packs_are_missing() { DAS_NEEDS_PRODUCT_PACKS(); }
 };
 
-} // namespace das
+const test::Registration<TestGoldens> registration;
 
-QTEST_GUILESS_MAIN(das::TestGoldens)
+} // namespace das::tst_goldens
+
 #include "tst_goldens.moc"

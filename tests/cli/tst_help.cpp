@@ -3,12 +3,15 @@
 #include "support/clirun.h"
 #include "support/programdocs.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 
 #include <QTranslator>
 
-using namespace das;
-using namespace das::test;
 using namespace Qt::StringLiterals;
+
+namespace das::tst_help {
+
+using namespace test;
 
 namespace {
 
@@ -277,5 +280,8 @@ void TestHelp::every_example_is_a_valid_command()
                  qPrintable(commandLine + u": "_s + commandLineError(commandLine)));
 }
 
-QTEST_GUILESS_MAIN(TestHelp)
+const test::Registration<TestHelp> registration;
+
+} // namespace das::tst_help
+
 #include "tst_help.moc"

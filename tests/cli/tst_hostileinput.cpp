@@ -5,6 +5,7 @@
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/sanitizers.h"
+#include "support/testmain.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -18,7 +19,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_hostileinput {
 
 using test::CliRun;
 using test::runCliCommand;
@@ -380,7 +381,8 @@ private:
     long m_initialPeakMemoryKib = 0;
 };
 
-} // namespace das
+const test::Registration<TestHostileInput> registration;
 
-QTEST_GUILESS_MAIN(das::TestHostileInput)
+} // namespace das::tst_hostileinput
+
 #include "tst_hostileinput.moc"

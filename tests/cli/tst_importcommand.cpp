@@ -7,6 +7,7 @@
 #include "support/resultmacros.h"
 #include "support/standinpack.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QJsonArray>
@@ -18,7 +19,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_importcommand {
 
 using test::CliRun;
 using test::runCliCommand;
@@ -243,7 +244,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestImportCommand> registration;
 
-QTEST_GUILESS_MAIN(das::TestImportCommand)
+} // namespace das::tst_importcommand
+
 #include "tst_importcommand.moc"

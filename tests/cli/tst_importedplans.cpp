@@ -2,14 +2,17 @@
 #include "plan/databaseservers.h"
 #include "plan/secrets.h"
 #include "support/localpair.h"
+#include "support/testmain.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QTest>
 
-using namespace das;
-using namespace das::test;
 using namespace Qt::StringLiterals;
+
+namespace das::tst_importedplans {
+
+using namespace test;
 
 namespace {
 
@@ -157,5 +160,8 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(TestImportedPlans)
+const test::Registration<TestImportedPlans> registration;
+
+} // namespace das::tst_importedplans
+
 #include "tst_importedplans.moc"

@@ -11,6 +11,7 @@
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 #include "support/treesnapshot.h"
 
 #include <QCryptographicHash>
@@ -24,7 +25,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_keyscommand {
 
 using test::CliRun;
 using test::runCliCommand;
@@ -634,7 +635,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestKeysCommand> registration;
 
-QTEST_GUILESS_MAIN(das::TestKeysCommand)
+} // namespace das::tst_keyscommand
+
 #include "tst_keyscommand.moc"

@@ -2,12 +2,13 @@
 // Debian's packages.
 #include "support/serverprocess.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
 #include <QTest>
 
-namespace das {
+namespace das::tst_othersystems {
 
 using namespace Qt::StringLiterals;
 
@@ -183,7 +184,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestOtherSystems> registration;
 
-QTEST_GUILESS_MAIN(das::TestOtherSystems)
+} // namespace das::tst_othersystems
+
 #include "tst_othersystems.moc"

@@ -6,6 +6,7 @@
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/standinserver.h"
+#include "support/testmain.h"
 #include "support/treesnapshot.h"
 
 #include <QDir>
@@ -17,7 +18,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_packupdate {
 
 using test::CliRun;
 using test::runCliCommand;
@@ -440,7 +441,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestPackUpdate> registration;
 
-QTEST_GUILESS_MAIN(das::TestPackUpdate)
+} // namespace das::tst_packupdate
+
 #include "tst_packupdate.moc"

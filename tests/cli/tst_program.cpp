@@ -2,6 +2,7 @@
 #include "plan/sampleplan.h"
 #include "plan/secrets.h"
 #include "support/fileio.h"
+#include "support/testmain.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
@@ -14,7 +15,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_program {
 
 namespace {
 
@@ -153,7 +154,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestProgram> registration;
 
-QTEST_GUILESS_MAIN(das::TestProgram)
+} // namespace das::tst_program
+
 #include "tst_program.moc"

@@ -4,6 +4,7 @@
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
+#include "support/testmain.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -11,7 +12,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_reportcommand {
 
 /// Tests the HTML report that `das-setup report` writes for handing over a cluster.
 class TestReportCommand : public QObject {
@@ -90,7 +91,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestReportCommand> registration;
 
-QTEST_GUILESS_MAIN(das::TestReportCommand)
+} // namespace das::tst_reportcommand
+
 #include "tst_reportcommand.moc"

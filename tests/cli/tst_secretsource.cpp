@@ -2,14 +2,16 @@
 #include "plan/secrets.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
 
 #include <sstream>
 
-using namespace das;
 using namespace Qt::StringLiterals;
+
+namespace das::tst_secretsource {
 
 class TestSecretSource : public QObject {
     Q_OBJECT
@@ -196,5 +198,8 @@ void TestSecretSource::invalid_file_is_refused()
                   u"absent: cannot be read"_s);
 }
 
-QTEST_GUILESS_MAIN(TestSecretSource)
+const test::Registration<TestSecretSource> registration;
+
+} // namespace das::tst_secretsource
+
 #include "tst_secretsource.moc"

@@ -1,22 +1,17 @@
 // Tests packaging/skipped.sh, which lists the skipped tests at the end of packaging/test.sh.
 #include "support/stock.h"
+#include "support/testmain.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
 #include <QTest>
 
-namespace das {
-
 using namespace Qt::StringLiterals;
 
-namespace {
+namespace das::tst_example {
 
-/// If this variable is set, the program runs ExampleTest instead of its own tests.
-constexpr char kExampleVariable[] = "DAS_RUN_EXAMPLE_TEST";
-
-} // namespace
-
-/// Produces the real output of Qt Test for each way in which a test can be skipped.
+/// Produces the real output of Qt Test for each way in which a test can be skipped. Only
+/// TestSkippedList runs this test.
 class ExampleTest : public QObject {
     Q_OBJECT
 
@@ -34,6 +29,12 @@ private slots:
     }
     void skips_every_data_row() { QSKIP("only root (user 0) can mount"); }
 };
+
+const test::Registration<ExampleTest> registration;
+
+} // namespace das::tst_example
+
+namespace das::tst_skippedlist {
 
 class TestSkippedList : public QObject {
     Q_OBJECT
@@ -65,13 +66,12 @@ private:
         QFile tests(folder.filePath(u"CTestTestfile.cmake"_s));
         if (!tests.open(QIODevice::WriteOnly))
             return {};
-        tests.write(u"add_test(tst_example [[%1]] %2)\n"_s
+        tests.write(u"add_test(tst_example [[%1]] tst_example %2)\n"_s
                         .arg(QCoreApplication::applicationFilePath(), function)
                         .toUtf8());
         tests.close();
 
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-        environment.insert(QLatin1StringView(kExampleVariable), u"1"_s);
         environment.insert(u"DAS_SETUP_STOCK"_s, folder.filePath(u"missing"_s));
         environment.remove(u"CI"_s);
         QProcess shell;
@@ -85,17 +85,8 @@ private:
     }
 };
 
-} // namespace das
+const test::Registration<TestSkippedList> registration;
 
-int main(int argc, char **argv)
-{
-    const QCoreApplication application(argc, argv);
-    if (qEnvironmentVariableIsSet(das::kExampleVariable)) {
-        das::ExampleTest example;
-        return QTest::qExec(&example, argc, argv);
-    }
-    das::TestSkippedList test;
-    return QTest::qExec(&test, argc, argv);
-}
+} // namespace das::tst_skippedlist
 
 #include "tst_skippedlist.moc"

@@ -15,6 +15,7 @@
 #include "support/standinpack.h"
 #include "support/standinserver.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 #include "support/treesnapshot.h"
 
 #include <QProcess>
@@ -24,7 +25,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_snapshots {
 
 using test::CliRun;
 using test::runCliCommand;
@@ -974,7 +975,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestSnapshots> registration;
 
-QTEST_GUILESS_MAIN(das::TestSnapshots)
+} // namespace das::tst_snapshots
+
 #include "tst_snapshots.moc"

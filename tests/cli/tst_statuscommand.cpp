@@ -7,6 +7,7 @@
 #include "support/fileio.h"
 #include "support/logcluster.h"
 #include "support/standinserver.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QJsonArray>
@@ -18,7 +19,7 @@
 
 #include <csignal>
 
-namespace das {
+namespace das::tst_statuscommand {
 
 namespace {
 
@@ -365,7 +366,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestStatusCommand> registration;
 
-QTEST_GUILESS_MAIN(das::TestStatusCommand)
+} // namespace das::tst_statuscommand
+
 #include "tst_statuscommand.moc"

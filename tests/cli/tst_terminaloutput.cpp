@@ -5,6 +5,7 @@
 #include "support/oneline.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QJsonArray>
@@ -15,7 +16,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_terminaloutput {
 
 using test::CliRun;
 using test::runCliCommand;
@@ -168,7 +169,8 @@ private:
     ClusterPlan m_plan;
 };
 
-} // namespace das
+const test::Registration<TestTerminalOutput> registration;
 
-QTEST_GUILESS_MAIN(das::TestTerminalOutput)
+} // namespace das::tst_terminaloutput
+
 #include "tst_terminaloutput.moc"

@@ -6,6 +6,7 @@
 #include "support/logcluster.h"
 #include "support/resultmacros.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -18,7 +19,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_verifycommand {
 
 using test::CliRun;
 using test::LogCluster;
@@ -323,7 +324,8 @@ private:
     std::optional<LogCluster> m_cluster;
 };
 
-} // namespace das
+const test::Registration<TestVerifyCommand> registration;
 
-QTEST_GUILESS_MAIN(das::TestVerifyCommand)
+} // namespace das::tst_verifycommand
+
 #include "tst_verifycommand.moc"

@@ -10,6 +10,7 @@
 #include "support/samplehomes.h"
 #include "support/serverprocess.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 
 #include <yaml-cpp/yaml.h>
 
@@ -22,7 +23,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_ansibleexport {
 
 namespace {
 
@@ -343,7 +344,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestAnsibleExport> registration;
 
-QTEST_GUILESS_MAIN(das::TestAnsibleExport)
+} // namespace das::tst_ansibleexport
+
 #include "tst_ansibleexport.moc"

@@ -1,5 +1,6 @@
 #include "support/bundlescriptfixture.h"
 #include "support/serverprocess.h"
+#include "support/testmain.h"
 
 #include <QRegularExpression>
 #include <QStorageInfo>
@@ -10,7 +11,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_applyfaults {
 
 using test::BundleScriptFixture;
 using test::FolderSnapshot;
@@ -322,7 +323,8 @@ private:
     FolderSnapshot m_installedFiles;
 };
 
-} // namespace das
+const test::Registration<TestApplyFaults> registration;
 
-QTEST_GUILESS_MAIN(das::TestApplyFaults)
+} // namespace das::tst_applyfaults
+
 #include "tst_applyfaults.moc"

@@ -1,11 +1,12 @@
 #include "support/bundlescriptfixture.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_applyjournal {
 
 using test::BundleScriptFixture;
 using test::FolderSnapshot;
@@ -241,7 +242,8 @@ private:
     FolderSnapshot m_originalFiles;
 };
 
-} // namespace das
+const test::Registration<TestApplyJournal> registration;
 
-QTEST_GUILESS_MAIN(das::TestApplyJournal)
+} // namespace das::tst_applyjournal
+
 #include "tst_applyjournal.moc"

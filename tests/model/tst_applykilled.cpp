@@ -3,6 +3,7 @@
 #include "support/faultpoints.h"
 #include "support/resultmacros.h"
 #include "support/sanitizers.h"
+#include "support/testmain.h"
 #include "support/treesnapshot.h"
 
 #include <QDir>
@@ -14,7 +15,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_applykilled {
 
 using test::FolderSnapshot;
 using test::InjectedFault;
@@ -293,7 +294,8 @@ private:
     QString m_firstFileDifference;
 };
 
-} // namespace das
+const test::Registration<TestApplyKilled> registration;
 
-QTEST_GUILESS_MAIN(das::TestApplyKilled)
+} // namespace das::tst_applykilled
+
 #include "tst_applykilled.moc"

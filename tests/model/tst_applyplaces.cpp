@@ -2,6 +2,7 @@
 #include "apply/restorehomes.h"
 #include "support/resultmacros.h"
 #include "support/serverprocess.h"
+#include "support/testmain.h"
 #include "support/treesnapshot.h"
 
 #include <QDir>
@@ -14,7 +15,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_applyplaces {
 
 namespace {
 
@@ -166,7 +167,8 @@ private:
     std::unique_ptr<QTemporaryDir> m_folder;
 };
 
-} // namespace das
+const test::Registration<TestApplyPlaces> registration;
 
-QTEST_GUILESS_MAIN(das::TestApplyPlaces)
+} // namespace das::tst_applyplaces
+
 #include "tst_applyplaces.moc"

@@ -2,13 +2,14 @@
 #include "plan/sparklinks.h"
 #include "support/bundlescriptfixture.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QDirIterator>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_applyscript {
 
 using test::BundleScriptFixture;
 using test::ScriptRun;
@@ -539,7 +540,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestApplyScript> registration;
 
-QTEST_GUILESS_MAIN(das::TestApplyScript)
+} // namespace das::tst_applyscript
+
 #include "tst_applyscript.moc"

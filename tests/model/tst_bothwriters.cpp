@@ -2,6 +2,7 @@
 #include "apply/restorehomes.h"
 #include "pack/packsource.h"
 #include "support/bundlescriptfixture.h"
+#include "support/testmain.h"
 
 #include <QTest>
 
@@ -11,7 +12,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_bothwriters {
 
 using test::BundleScriptFixture;
 using test::FolderSnapshot;
@@ -225,7 +226,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestBothWriters> registration;
 
-QTEST_GUILESS_MAIN(das::TestBothWriters)
+} // namespace das::tst_bothwriters
+
 #include "tst_bothwriters.moc"

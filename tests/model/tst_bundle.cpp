@@ -12,6 +12,7 @@
 #include "profile/startline.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QJsonArray>
@@ -26,7 +27,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_bundle {
 
 namespace {
 
@@ -480,7 +481,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestBundle> registration;
 
-QTEST_GUILESS_MAIN(das::TestBundle)
+} // namespace das::tst_bundle
+
 #include "tst_bundle.moc"

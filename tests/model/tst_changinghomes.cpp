@@ -1,12 +1,13 @@
 #include "support/editedhomes.h"
 #include "support/guideplan.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QTest>
 
 #include <algorithm>
 
-namespace das {
+namespace das::tst_changinghomes {
 
 using test::InMemoryHomes;
 
@@ -151,7 +152,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestChangingHomes> registration;
 
-QTEST_GUILESS_MAIN(das::TestChangingHomes)
+} // namespace das::tst_changinghomes
+
 #include "tst_changinghomes.moc"

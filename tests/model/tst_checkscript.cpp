@@ -1,5 +1,6 @@
 #include "support/bundlescriptfixture.h"
 #include "support/standinserver.h"
+#include "support/testmain.h"
 
 #include <QScopeGuard>
 #include <QSysInfo>
@@ -8,7 +9,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_checkscript {
 
 using test::BundleScriptFixture;
 using test::ScriptRun;
@@ -381,7 +382,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestCheckScript> registration;
 
-QTEST_GUILESS_MAIN(das::TestCheckScript)
+} // namespace das::tst_checkscript
+
 #include "tst_checkscript.moc"

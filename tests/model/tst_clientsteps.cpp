@@ -6,6 +6,7 @@
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/serverprocess.h"
+#include "support/testmain.h"
 
 #include <QProcess>
 #include <QRegularExpression>
@@ -14,7 +15,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_clientsteps {
 
 namespace {
 
@@ -261,7 +262,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestClientSteps> registration;
 
-QTEST_GUILESS_MAIN(das::TestClientSteps)
+} // namespace das::tst_clientsteps
+
 #include "tst_clientsteps.moc"

@@ -1,11 +1,13 @@
 #include "probe/clockdifference.h"
 
+#include "support/testmain.h"
+
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-namespace das {
+namespace das::tst_clockdifference {
 
 class TestClockDifference : public QObject {
     Q_OBJECT
@@ -66,7 +68,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestClockDifference> registration;
 
-QTEST_GUILESS_MAIN(das::TestClockDifference)
+} // namespace das::tst_clockdifference
+
 #include "tst_clockdifference.moc"

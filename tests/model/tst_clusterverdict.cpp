@@ -1,6 +1,7 @@
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/logcluster.h"
+#include "support/testmain.h"
 #include "verify/clusterverdict.h"
 
 #include <QSet>
@@ -8,7 +9,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_clusterverdict {
 
 using namespace std::chrono_literals;
 using test::LogCluster;
@@ -760,7 +761,8 @@ private:
     QSet<QString> m_reportedIssueIds;
 };
 
-} // namespace das
+const test::Registration<TestClusterVerdict> registration;
 
-QTEST_GUILESS_MAIN(das::TestClusterVerdict)
+} // namespace das::tst_clusterverdict
+
 #include "tst_clusterverdict.moc"

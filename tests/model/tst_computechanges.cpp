@@ -5,6 +5,7 @@
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/standinpack.h"
+#include "support/testmain.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -13,7 +14,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_computechanges {
 
 namespace {
 
@@ -364,7 +365,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestComputeChanges> registration;
 
-QTEST_GUILESS_MAIN(das::TestComputeChanges)
+} // namespace das::tst_computechanges
+
 #include "tst_computechanges.moc"

@@ -8,13 +8,14 @@
 #include "support/overlaypack.h"
 #include "support/resultmacros.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 #include "validate/validate.h"
 
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_databasetypes {
 
 namespace {
 
@@ -254,7 +255,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestDatabaseTypes> registration;
 
-QTEST_GUILESS_MAIN(das::TestDatabaseTypes)
+} // namespace das::tst_databasetypes
+
 #include "tst_databasetypes.moc"

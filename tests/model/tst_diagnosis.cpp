@@ -3,10 +3,11 @@
 #include "profile/ports.h"
 #include "profile/profilecatalog.h"
 #include "support/logcluster.h"
+#include "support/testmain.h"
 
 #include <QTest>
 
-namespace das {
+namespace das::tst_diagnosis {
 
 namespace {
 
@@ -201,7 +202,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestDiagnosis> registration;
 
-QTEST_GUILESS_MAIN(das::TestDiagnosis)
+} // namespace das::tst_diagnosis
+
 #include "tst_diagnosis.moc"

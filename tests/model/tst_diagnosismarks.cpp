@@ -2,10 +2,11 @@
 
 #include "deploy/progressmarks.h"
 #include "plan/sampleplan.h"
+#include "support/testmain.h"
 
 #include <QTest>
 
-namespace das {
+namespace das::tst_diagnosismarks {
 
 namespace {
 
@@ -115,7 +116,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestDiagnosisMarks> registration;
 
-QTEST_GUILESS_MAIN(das::TestDiagnosisMarks)
+} // namespace das::tst_diagnosismarks
+
 #include "tst_diagnosismarks.moc"

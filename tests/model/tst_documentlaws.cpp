@@ -4,6 +4,7 @@
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 
 #include <QDirIterator>
 #include <QRegularExpression>
@@ -14,7 +15,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_documentlaws {
 
 namespace {
 
@@ -249,7 +250,8 @@ private:
     qsizetype m_propertyKeyCount = 0;
 };
 
-} // namespace das
+const test::Registration<TestDocumentLaws> registration;
 
-QTEST_GUILESS_MAIN(das::TestDocumentLaws)
+} // namespace das::tst_documentlaws
+
 #include "tst_documentlaws.moc"

@@ -2,6 +2,7 @@
 #include "plan/planvalues.h"
 #include "profile/profilecatalog.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 #include "validate/validate.h"
 
 #include <QDirIterator>
@@ -13,7 +14,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_documents {
 
 namespace {
 
@@ -202,7 +203,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestDocuments> registration;
 
-QTEST_GUILESS_MAIN(das::TestDocuments)
+} // namespace das::tst_documents
+
 #include "tst_documents.moc"

@@ -3,6 +3,7 @@
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QProcess>
@@ -11,7 +12,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_editcases {
 
 namespace {
 
@@ -85,7 +86,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestEditCases> registration;
 
-QTEST_GUILESS_MAIN(das::TestEditCases)
+} // namespace das::tst_editcases
+
 #include "tst_editcases.moc"

@@ -1,5 +1,6 @@
 #include "profile/productfacts.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 #include "validate/rulefacts.h"
 #include "validate/validate.h"
 
@@ -11,7 +12,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_facts {
 
 namespace {
 
@@ -109,7 +110,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestFacts> registration;
 
-QTEST_GUILESS_MAIN(das::TestFacts)
+} // namespace das::tst_facts
+
 #include "tst_facts.moc"

@@ -1,5 +1,6 @@
 #include "support/fileio.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QTemporaryDir>
@@ -13,7 +14,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_fileio {
 
 class TestFileIo : public QObject {
     Q_OBJECT
@@ -165,7 +166,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestFileIo> registration;
 
-QTEST_GUILESS_MAIN(das::TestFileIo)
+} // namespace das::tst_fileio
+
 #include "tst_fileio.moc"

@@ -7,6 +7,7 @@
 #include "support/packzip.h"
 #include "support/resultmacros.h"
 #include "support/serverprocess.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QDirIterator>
@@ -25,7 +26,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_fullpack {
 
 namespace {
 
@@ -423,7 +424,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestFullPack> registration;
 
-QTEST_GUILESS_MAIN(das::TestFullPack)
+} // namespace das::tst_fullpack
+
 #include "tst_fullpack.moc"

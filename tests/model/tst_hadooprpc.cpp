@@ -1,11 +1,12 @@
 #include "probe/hadoop/hadooprpc.h"
 #include "support/hbasedata.h"
+#include "support/testmain.h"
 
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_hadooprpc {
 
 using namespace test;
 
@@ -137,7 +138,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestHadoopRpc> registration;
 
-QTEST_GUILESS_MAIN(das::TestHadoopRpc)
+} // namespace das::tst_hadooprpc
+
 #include "tst_hadooprpc.moc"

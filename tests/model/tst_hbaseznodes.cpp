@@ -1,11 +1,12 @@
 #include "probe/hadoop/hbaseznodes.h"
 #include "support/hbasedata.h"
+#include "support/testmain.h"
 
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_hbaseznodes {
 
 using namespace test;
 
@@ -106,7 +107,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestHBaseZnodes> registration;
 
-QTEST_GUILESS_MAIN(das::TestHBaseZnodes)
+} // namespace das::tst_hbaseznodes
+
 #include "tst_hbaseznodes.moc"

@@ -2,6 +2,7 @@
 #include "profile/profilereader.h"
 #include "support/resultmacros.h"
 #include "support/sanitizers.h"
+#include "support/testmain.h"
 
 #include <QStringConverter>
 #include <QTemporaryDir>
@@ -12,7 +13,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_hostiledocuments {
 
 namespace {
 
@@ -286,7 +287,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestHostileDocuments> registration;
 
-QTEST_GUILESS_MAIN(das::TestHostileDocuments)
+} // namespace das::tst_hostiledocuments
+
 #include "tst_hostiledocuments.moc"

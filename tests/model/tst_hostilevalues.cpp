@@ -10,6 +10,7 @@
 #include "support/resultmacros.h"
 #include "support/serverprocess.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 #include "validate/validate.h"
 
 #include <QDir>
@@ -22,7 +23,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_hostilevalues {
 
 using test::HostileValue;
 using test::kHarmlessValue;
@@ -249,7 +250,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestHostileValues> registration;
 
-QTEST_GUILESS_MAIN(das::TestHostileValues)
+} // namespace das::tst_hostilevalues
+
 #include "tst_hostilevalues.moc"

@@ -7,6 +7,7 @@
 #include "support/proberun.h"
 #include "support/serverprocess.h"
 #include "support/standinserver.h"
+#include "support/testmain.h"
 #include "support/threadsanitizer.h"
 
 #include <QFile>
@@ -20,7 +21,7 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-namespace das {
+namespace das::tst_hostsprobe {
 
 namespace {
 
@@ -168,7 +169,8 @@ private:
     test::NetworkSandbox m_network;
 };
 
-} // namespace das
+const test::Registration<TestHostsProbe> registration;
 
-QTEST_GUILESS_MAIN(das::TestHostsProbe)
+} // namespace das::tst_hostsprobe
+
 #include "tst_hostsprobe.moc"

@@ -7,6 +7,7 @@
 #include "support/guideplan.h"
 #include "support/languages.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QFileInfo>
 #include <QRegularExpression>
@@ -16,7 +17,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_importhomes {
 
 using test::EditedPack;
 using test::InMemoryHomes;
@@ -705,7 +706,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestImportHomes> registration;
 
-QTEST_GUILESS_MAIN(das::TestImportHomes)
+} // namespace das::tst_importhomes
+
 #include "tst_importhomes.moc"

@@ -9,6 +9,7 @@
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/standinpack.h"
+#include "support/testmain.h"
 #include "validate/validate.h"
 
 #include <QScopeGuard>
@@ -16,7 +17,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_jars {
 
 namespace {
 
@@ -338,7 +339,8 @@ private:
     std::unique_ptr<QTemporaryDir> m_folder;
 };
 
-} // namespace das
+const test::Registration<TestJars> registration;
 
-QTEST_GUILESS_MAIN(das::TestJars)
+} // namespace das::tst_jars
+
 #include "tst_jars.moc"

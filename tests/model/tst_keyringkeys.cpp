@@ -1,12 +1,13 @@
 #include "keyring/keyringkeys.h"
 
 #include "plan/databases.h"
+#include "support/testmain.h"
 
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_keyringkeys {
 
 class TestKeyringKeys : public QObject {
     Q_OBJECT
@@ -100,7 +101,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestKeyringKeys> registration;
 
-QTEST_GUILESS_MAIN(das::TestKeyringKeys)
+} // namespace das::tst_keyringkeys
+
 #include "tst_keyringkeys.moc"

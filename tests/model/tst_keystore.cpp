@@ -1,6 +1,7 @@
 #include "pack/keystore.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
@@ -8,7 +9,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_keystore {
 
 /// Tests the keystore reader with files that Java's keytool creates.
 class TestKeystore : public QObject {
@@ -83,7 +84,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestKeystore> registration;
 
-QTEST_GUILESS_MAIN(das::TestKeystore)
+} // namespace das::tst_keystore
+
 #include "tst_keystore.moc"

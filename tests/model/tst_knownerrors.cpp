@@ -1,5 +1,6 @@
 #include "support/logcluster.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 #include "verify/knownerrors.h"
 #include "verify/logfacts.h"
 #include "verify/nodelog.h"
@@ -9,7 +10,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_knownerrors {
 
 namespace {
 
@@ -749,7 +750,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestKnownErrors> registration;
 
-QTEST_GUILESS_MAIN(das::TestKnownErrors)
+} // namespace das::tst_knownerrors
+
 #include "tst_knownerrors.moc"

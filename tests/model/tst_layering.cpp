@@ -1,4 +1,5 @@
 #include "support/stock.h"
+#include "support/testmain.h"
 
 #include <QDirIterator>
 #include <QFile>
@@ -7,7 +8,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_layering {
 
 namespace {
 
@@ -95,7 +96,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestLayering> registration;
 
-QTEST_GUILESS_MAIN(das::TestLayering)
+} // namespace das::tst_layering
+
 #include "tst_layering.moc"

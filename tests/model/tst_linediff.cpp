@@ -1,6 +1,7 @@
 #include "change/linediff.h"
 #include "document/secretvalues.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QFile>
@@ -10,7 +11,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_linediff {
 
 namespace {
 
@@ -249,7 +250,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestLineDiff> registration;
 
-QTEST_GUILESS_MAIN(das::TestLineDiff)
+} // namespace das::tst_linediff
+
 #include "tst_linediff.moc"

@@ -1,12 +1,13 @@
 #include "apply/applyhomes.h"
 #include "apply/restorehomes.h"
 #include "support/bundlescriptfixture.h"
+#include "support/testmain.h"
 
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_linksinhomes {
 
 using test::BundleScriptFixture;
 
@@ -103,7 +104,8 @@ private:
     test::FolderSnapshot m_originalFilesOutsideHome;
 };
 
-} // namespace das
+const test::Registration<TestLinksInHomes> registration;
 
-QTEST_GUILESS_MAIN(das::TestLinksInHomes)
+} // namespace das::tst_linksinhomes
+
 #include "tst_linksinhomes.moc"

@@ -1,4 +1,5 @@
 #include "support/logcluster.h"
+#include "support/testmain.h"
 #include "verify/logreader.h"
 
 #include <QRegularExpression>
@@ -6,7 +7,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_logreader {
 
 using test::logLine;
 
@@ -252,7 +253,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestLogReader> registration;
 
-QTEST_GUILESS_MAIN(das::TestLogReader)
+} // namespace das::tst_logreader
+
 #include "tst_logreader.moc"

@@ -3,12 +3,13 @@
 #include "probe/mysql/mysqlsignin.h"
 #include "probe/mysql/mysqltls.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_mysqlparsers {
 
 namespace {
 
@@ -271,7 +272,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestMysqlParsers> registration;
 
-QTEST_GUILESS_MAIN(das::TestMysqlParsers)
+} // namespace das::tst_mysqlparsers
+
 #include "tst_mysqlparsers.moc"

@@ -2,12 +2,13 @@
 #include "probe/mysql/mysqlserver.h"
 #include "probe/mysql/mysqltls.h"
 #include "profile/profilecatalog.h"
+#include "support/testmain.h"
 
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_mysqlverdicts {
 
 namespace {
 
@@ -449,7 +450,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestMysqlVerdicts> registration;
 
-QTEST_GUILESS_MAIN(das::TestMysqlVerdicts)
+} // namespace das::tst_mysqlverdicts
+
 #include "tst_mysqlverdicts.moc"

@@ -1,8 +1,10 @@
 #include "cluster/clusterstate.h"
 
+#include "support/testmain.h"
+
 #include <QTest>
 
-namespace das {
+namespace das::tst_nodehistory {
 
 namespace {
 
@@ -99,7 +101,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestNodeHistory> registration;
 
-QTEST_GUILESS_MAIN(das::TestNodeHistory)
+} // namespace das::tst_nodehistory
+
 #include "tst_nodehistory.moc"

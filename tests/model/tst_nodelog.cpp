@@ -3,6 +3,7 @@
 #include "support/resultmacros.h"
 #include "support/sanitizers.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 #include "verify/nodelog.h"
 
 #include <QDir>
@@ -14,7 +15,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_nodelog {
 
 namespace {
 
@@ -418,7 +419,8 @@ private:
     std::unique_ptr<QTemporaryDir> m_folder;
 };
 
-} // namespace das
+const test::Registration<TestNodeLog> registration;
 
-QTEST_GUILESS_MAIN(das::TestNodeLog)
+} // namespace das::tst_nodelog
+
 #include "tst_nodelog.moc"

@@ -1,10 +1,12 @@
 #include "support/bundlescriptfixture.h"
 
+#include "support/testmain.h"
+
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_nodescript {
 
 using test::BundleScriptFixture;
 using test::FolderSnapshot;
@@ -201,7 +203,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestNodeScript> registration;
 
-QTEST_GUILESS_MAIN(das::TestNodeScript)
+} // namespace das::tst_nodescript
+
 #include "tst_nodescript.moc"

@@ -1,11 +1,13 @@
 #include "support/oneline.h"
 
+#include "support/testmain.h"
+
 #include <QJsonDocument>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_oneline {
 
 namespace {
 
@@ -59,7 +61,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestOneLine> registration;
 
-QTEST_GUILESS_MAIN(das::TestOneLine)
+} // namespace das::tst_oneline
+
 #include "tst_oneline.moc"

@@ -4,6 +4,7 @@
 #include "support/resultmacros.h"
 #include "support/standinpack.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -12,7 +13,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_packproduct {
 
 namespace {
 
@@ -233,7 +234,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestPackProduct> registration;
 
-QTEST_GUILESS_MAIN(das::TestPackProduct)
+} // namespace das::tst_packproduct
+
 #include "tst_packproduct.moc"

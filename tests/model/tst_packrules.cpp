@@ -10,6 +10,7 @@
 #include "support/resultmacros.h"
 #include "support/standinserver.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 #include "validate/validate.h"
 
 #include <QSet>
@@ -18,8 +19,9 @@
 
 #include <functional>
 
-using namespace das;
 using namespace Qt::StringLiterals;
+
+namespace das::tst_packrules {
 
 using InputMutation = std::function<void(ClusterPlan &, PackInspectionResults &)>;
 
@@ -665,5 +667,8 @@ void TestPackRules::jars_in_the_pack_remove_the_missing_jar_hints()
              hints);
 }
 
-QTEST_GUILESS_MAIN(TestPackRules)
+const test::Registration<TestPackRules> registration;
+
+} // namespace das::tst_packrules
+
 #include "tst_packrules.moc"

@@ -2,6 +2,7 @@
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QProcess>
@@ -13,7 +14,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_packsource {
 
 namespace {
 
@@ -388,7 +389,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestPackSource> registration;
 
-QTEST_GUILESS_MAIN(das::TestPackSource)
+} // namespace das::tst_packsource
+
 #include "tst_packsource.moc"

@@ -1,12 +1,13 @@
 #include "support/editedhomes.h"
 #include "support/guideplan.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_peercomparison {
 
 using test::InMemoryHomes;
 
@@ -138,7 +139,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestPeerComparison> registration;
 
-QTEST_GUILESS_MAIN(das::TestPeerComparison)
+} // namespace das::tst_peercomparison
+
 #include "tst_peercomparison.moc"

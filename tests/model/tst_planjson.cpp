@@ -6,11 +6,13 @@
 #include "support/guideplan.h"
 #include "support/resultmacros.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 
 #include <QJsonArray>
 
-using namespace das;
 using namespace Qt::StringLiterals;
+
+namespace das::tst_planjson {
 
 namespace {
 
@@ -412,5 +414,8 @@ void TestPlanJson::byte_order_mark_is_accepted()
     QVERIFY_ERROR(planFromJson("\xEF\xBB\xBF[\n}", u"x.dasplan"_s), u"x.dasplan:2: "_s);
 }
 
-QTEST_GUILESS_MAIN(TestPlanJson)
+const test::Registration<TestPlanJson> registration;
+
+} // namespace das::tst_planjson
+
 #include "tst_planjson.moc"

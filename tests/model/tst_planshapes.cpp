@@ -2,6 +2,7 @@
 
 #include "plan/sampleplan.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -9,7 +10,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_planshapes {
 
 namespace {
 
@@ -236,7 +237,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestPlanShapes> registration;
 
-QTEST_GUILESS_MAIN(das::TestPlanShapes)
+} // namespace das::tst_planshapes
+
 #include "tst_planshapes.moc"

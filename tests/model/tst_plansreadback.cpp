@@ -4,6 +4,7 @@
 #include "support/guideplan.h"
 #include "support/randomplans.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -13,7 +14,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_plansreadback {
 
 using test::InMemoryHomes;
 
@@ -383,7 +384,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestPlansReadBack> registration;
 
-QTEST_GUILESS_MAIN(das::TestPlansReadBack)
+} // namespace das::tst_plansreadback
+
 #include "tst_plansreadback.moc"

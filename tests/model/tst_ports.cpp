@@ -6,6 +6,7 @@
 #include "support/clirun.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 #include "validate/validate.h"
 
 #include <QJsonArray>
@@ -17,8 +18,9 @@
 
 #include <functional>
 
-using namespace das;
 using namespace Qt::StringLiterals;
+
+namespace das::tst_ports {
 
 using PlanMutation = std::function<void(ClusterPlan &)>;
 
@@ -364,5 +366,8 @@ void TestPorts::two_ha_receivers_cannot_share_a_host_before_das_3_1()
     }
 }
 
-QTEST_GUILESS_MAIN(TestPorts)
+const test::Registration<TestPorts> registration;
+
+} // namespace das::tst_ports
+
 #include "tst_ports.moc"

@@ -1,6 +1,7 @@
 #include "probe/proberunner.h"
 #include "probe/probesocket.h"
 #include "support/faultserver.h"
+#include "support/testmain.h"
 
 #include <QElapsedTimer>
 #include <QTest>
@@ -8,7 +9,7 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-namespace das {
+namespace das::tst_proberunner {
 
 namespace {
 
@@ -99,7 +100,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestProbeRunner> registration;
 
-QTEST_GUILESS_MAIN(das::TestProbeRunner)
+} // namespace das::tst_proberunner
+
 #include "tst_proberunner.moc"

@@ -1,5 +1,6 @@
 #include "probe/probesocket.h"
 #include "support/faultserver.h"
+#include "support/testmain.h"
 
 #include <QElapsedTimer>
 #include <QTcpServer>
@@ -8,7 +9,7 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-namespace das {
+namespace das::tst_probesocket {
 
 using test::Fault;
 
@@ -132,7 +133,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestProbeSocket> registration;
 
-QTEST_GUILESS_MAIN(das::TestProbeSocket)
+} // namespace das::tst_probesocket
+
 #include "tst_probesocket.moc"

@@ -2,13 +2,14 @@
 
 #include "plan/sampleplan.h"
 #include "probe/probescope.h"
+#include "support/testmain.h"
 #include "topology/services.h"
 
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_probestate {
 
 namespace {
 
@@ -253,7 +254,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestProbeState> registration;
 
-QTEST_GUILESS_MAIN(das::TestProbeState)
+} // namespace das::tst_probestate
+
 #include "tst_probestate.moc"

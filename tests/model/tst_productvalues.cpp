@@ -7,6 +7,7 @@
 #include "support/resultmacros.h"
 #include "support/standinpack.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 #include "support/valuetable.h"
 
 #include <QRegularExpression>
@@ -16,9 +17,11 @@
 #include <algorithm>
 #include <vector>
 
-using namespace das;
-using namespace das::test;
 using namespace Qt::StringLiterals;
+
+namespace das::tst_productvalues {
+
+using namespace test;
 
 namespace {
 
@@ -434,5 +437,8 @@ void TestProductValues::verifyFileInvariants(const FileChange &file)
     }
 }
 
-QTEST_GUILESS_MAIN(TestProductValues)
+const test::Registration<TestProductValues> registration;
+
+} // namespace das::tst_productvalues
+
 #include "tst_productvalues.moc"

@@ -1,12 +1,13 @@
 #include "profile/profilecatalog.h"
 #include "profile/profilereader.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_profiles {
 
 namespace {
 
@@ -147,7 +148,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestProfiles> registration;
 
-QTEST_GUILESS_MAIN(das::TestProfiles)
+} // namespace das::tst_profiles
+
 #include "tst_profiles.moc"

@@ -2,13 +2,14 @@
 #include "support/editedhomes.h"
 #include "support/guideplan.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_publicname {
 
 using test::InMemoryHomes;
 
@@ -135,7 +136,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestPublicName> registration;
 
-QTEST_GUILESS_MAIN(das::TestPublicName)
+} // namespace das::tst_publicname
+
 #include "tst_publicname.moc"

@@ -3,12 +3,13 @@
 #include "support/editedhomes.h"
 #include "support/guideplan.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_purging {
 
 using test::InMemoryHomes;
 
@@ -166,7 +167,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestPurging> registration;
 
-QTEST_GUILESS_MAIN(das::TestPurging)
+} // namespace das::tst_purging
+
 #include "tst_purging.moc"

@@ -3,6 +3,7 @@
 #include "apply/restorehomes.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 #include "support/treesnapshot.h"
 
 #include <QDir>
@@ -18,7 +19,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_restore {
 
 /// Deploys to two installation folders several times, and undoes the deployments.
 class TestRestore : public QObject {
@@ -159,7 +160,8 @@ private:
     std::unique_ptr<QTemporaryDir> m_folder;
 };
 
-} // namespace das
+const test::Registration<TestRestore> registration;
 
-QTEST_GUILESS_MAIN(das::TestRestore)
+} // namespace das::tst_restore
+
 #include "tst_restore.moc"

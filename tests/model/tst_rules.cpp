@@ -2,6 +2,7 @@
 #include "plan/planvalues.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
+#include "support/testmain.h"
 #include "validate/validate.h"
 
 #include <QSet>
@@ -9,8 +10,9 @@
 
 #include <functional>
 
-using namespace das;
 using namespace Qt::StringLiterals;
+
+namespace das::tst_rules {
 
 using PlanMutation = std::function<void(ClusterPlan &)>;
 
@@ -795,5 +797,8 @@ void TestRules::fixes_separate_the_ports_of_nodes_on_one_host()
     QCOMPARE(plan.nodes[0].portOffset, 0);
 }
 
-QTEST_GUILESS_MAIN(TestRules)
+const test::Registration<TestRules> registration;
+
+} // namespace das::tst_rules
+
 #include "tst_rules.moc"

@@ -1,5 +1,6 @@
 #include "remote/runfolder.h"
 #include "support/fileio.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QTest>
@@ -10,7 +11,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_runfolder {
 
 class TestRunFolder : public QObject {
     Q_OBJECT
@@ -77,7 +78,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestRunFolder> registration;
 
-QTEST_GUILESS_MAIN(das::TestRunFolder)
+} // namespace das::tst_runfolder
+
 #include "tst_runfolder.moc"

@@ -1,6 +1,7 @@
 #include "export/samplepackzip.h"
 #include "pack/packproduct.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QFile>
 #include <QTemporaryDir>
@@ -8,7 +9,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_samplepackzip {
 
 class TestSamplePackZip : public QObject {
     Q_OBJECT
@@ -47,7 +48,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestSamplePackZip> registration;
 
-QTEST_GUILESS_MAIN(das::TestSamplePackZip)
+} // namespace das::tst_samplepackzip
+
 #include "tst_samplepackzip.moc"

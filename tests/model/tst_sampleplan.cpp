@@ -1,10 +1,13 @@
 #include "plan/sampleplan.h"
 
+#include "support/testmain.h"
+
 #include <QTest>
 #include <QUrl>
 
-using namespace das;
 using namespace Qt::StringLiterals;
+
+namespace das::tst_sampleplan {
 
 class TestSamplePlan : public QObject {
     Q_OBJECT
@@ -134,5 +137,8 @@ void TestSamplePlan::samples_name_only_hosts_reserved_for_documentation()
                  qPrintable(host));
 }
 
-QTEST_GUILESS_MAIN(TestSamplePlan)
+const test::Registration<TestSamplePlan> registration;
+
+} // namespace das::tst_sampleplan
+
 #include "tst_sampleplan.moc"

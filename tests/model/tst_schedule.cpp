@@ -1,8 +1,10 @@
 #include "deploy/schedule.h"
 
+#include "support/testmain.h"
+
 #include <QTest>
 
-namespace das {
+namespace das::tst_schedule {
 
 namespace {
 
@@ -309,7 +311,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestSchedule> registration;
 
-QTEST_GUILESS_MAIN(das::TestSchedule)
+} // namespace das::tst_schedule
+
 #include "tst_schedule.moc"

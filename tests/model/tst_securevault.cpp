@@ -10,13 +10,14 @@
 #include "support/overlaypack.h"
 #include "support/resultmacros.h"
 #include "support/standinpack.h"
+#include "support/testmain.h"
 #include "support/valuetable.h"
 
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_securevault {
 
 namespace {
 
@@ -461,7 +462,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestSecureVault> registration;
 
-QTEST_GUILESS_MAIN(das::TestSecureVault)
+} // namespace das::tst_securevault
+
 #include "tst_securevault.moc"

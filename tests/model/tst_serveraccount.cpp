@@ -1,11 +1,12 @@
 #include "support/bundlescriptfixture.h"
 #include "support/standinserver.h"
+#include "support/testmain.h"
 
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_serveraccount {
 
 using test::BundleScriptFixture;
 using test::ScriptRun;
@@ -113,7 +114,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestServerAccount> registration;
 
-QTEST_GUILESS_MAIN(das::TestServerAccount)
+} // namespace das::tst_serveraccount
+
 #include "tst_serveraccount.moc"

@@ -1,11 +1,13 @@
 #include "support/shellquote.h"
 
+#include "support/testmain.h"
+
 #include <QProcess>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_shellquote {
 
 class TestShellQuote : public QObject {
     Q_OBJECT
@@ -41,7 +43,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestShellQuote> registration;
 
-QTEST_GUILESS_MAIN(das::TestShellQuote)
+} // namespace das::tst_shellquote
+
 #include "tst_shellquote.moc"

@@ -1,11 +1,12 @@
 #include "document/planedit.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_sourcetext {
 
 namespace {
 
@@ -164,7 +165,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestSourceText> registration;
 
-QTEST_GUILESS_MAIN(das::TestSourceText)
+} // namespace das::tst_sourcetext
+
 #include "tst_sourcetext.moc"

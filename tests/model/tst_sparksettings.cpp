@@ -1,12 +1,13 @@
 #include "support/editedhomes.h"
 #include "support/guideplan.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_sparksettings {
 
 using test::InMemoryHomes;
 
@@ -120,7 +121,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestSparkSettings> registration;
 
-QTEST_GUILESS_MAIN(das::TestSparkSettings)
+} // namespace das::tst_sparksettings
+
 #include "tst_sparksettings.moc"

@@ -1,12 +1,14 @@
 #include "remote/sshprocess.h"
 
+#include "support/testmain.h"
+
 #include <QTest>
 
 #include <cerrno>
 #include <sys/wait.h>
 #include <unistd.h>
 
-namespace das {
+namespace das::tst_sshprocess {
 
 using namespace Qt::StringLiterals;
 
@@ -35,7 +37,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestSshProcess> registration;
 
-QTEST_GUILESS_MAIN(das::TestSshProcess)
+} // namespace das::tst_sshprocess
+
 #include "tst_sshprocess.moc"

@@ -2,11 +2,12 @@
 #include "remote/sshconfig.h"
 #include "remote/sshrefusal.h"
 #include "support/fileio.h"
+#include "support/testmain.h"
 
 #include <QTemporaryDir>
 #include <QTest>
 
-namespace das {
+namespace das::tst_sshsettings {
 
 /// Tests the parts of the SSH layer that need no connection.
 class TestSshSettings : public QObject {
@@ -108,7 +109,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestSshSettings> registration;
 
-QTEST_GUILESS_MAIN(das::TestSshSettings)
+} // namespace das::tst_sshsettings
+
 #include "tst_sshsettings.moc"

@@ -2,13 +2,14 @@
 #include "profile/profilecatalog.h"
 #include "profile/startline.h"
 #include "profile/templatevariables.h"
+#include "support/testmain.h"
 
 #include <QHash>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_startline {
 
 namespace {
 
@@ -201,7 +202,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestStartLine> registration;
 
-QTEST_GUILESS_MAIN(das::TestStartLine)
+} // namespace das::tst_startline
+
 #include "tst_startline.moc"

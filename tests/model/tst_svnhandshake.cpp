@@ -1,10 +1,12 @@
 #include "probe/svn/svnhandshake.h"
 
+#include "support/testmain.h"
+
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_svnhandshake {
 
 class TestSvnHandshake : public QObject {
     Q_OBJECT
@@ -103,7 +105,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestSvnHandshake> registration;
 
-QTEST_GUILESS_MAIN(das::TestSvnHandshake)
+} // namespace das::tst_svnhandshake
+
 #include "tst_svnhandshake.moc"

@@ -4,6 +4,7 @@
 #include "support/clirun.h"
 #include "support/samplehomes.h"
 #include "support/standinreceiver.h"
+#include "support/testmain.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -16,7 +17,7 @@
 
 #include <map>
 
-namespace das {
+namespace das::tst_testevent {
 
 using namespace std::chrono_literals;
 
@@ -418,7 +419,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestTestEvent> registration;
 
-QTEST_GUILESS_MAIN(das::TestTestEvent)
+} // namespace das::tst_testevent
+
 #include "tst_testevent.moc"

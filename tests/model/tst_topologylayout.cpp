@@ -1,5 +1,6 @@
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
+#include "support/testmain.h"
 #include "topology/services.h"
 #include "topology/textmeasure.h"
 #include "topology/topologylayout.h"
@@ -9,7 +10,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_topologylayout {
 
 namespace {
 
@@ -424,7 +425,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestTopologyLayout> registration;
 
-QTEST_GUILESS_MAIN(das::TestTopologyLayout)
+} // namespace das::tst_topologylayout
+
 #include "tst_topologylayout.moc"

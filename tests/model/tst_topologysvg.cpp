@@ -1,5 +1,6 @@
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
+#include "support/testmain.h"
 #include "topology/topologylayout.h"
 #include "topology/topologysvg.h"
 
@@ -10,7 +11,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_topologysvg {
 
 namespace {
 
@@ -146,7 +147,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestTopologySvg> registration;
 
-QTEST_GUILESS_MAIN(das::TestTopologySvg)
+} // namespace das::tst_topologysvg
+
 #include "tst_topologysvg.moc"

@@ -6,11 +6,12 @@
 #include "profile/profilecatalog.h"
 #include "support/languages.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 
 #include <QDomDocument>
 #include <QTest>
 
-namespace das {
+namespace das::tst_translations {
 
 using namespace Qt::StringLiterals;
 
@@ -295,7 +296,8 @@ private:
     }
 };
 
-} // namespace das
+const test::Registration<TestTranslations> registration;
 
-QTEST_GUILESS_MAIN(das::TestTranslations)
+} // namespace das::tst_translations
+
 #include "tst_translations.moc"

@@ -3,13 +3,14 @@
 #include "pack/unpack.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QTemporaryDir>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_unpack {
 
 namespace {
 
@@ -66,7 +67,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestUnpack> registration;
 
-QTEST_GUILESS_MAIN(das::TestUnpack)
+} // namespace das::tst_unpack
+
 #include "tst_unpack.moc"

@@ -4,6 +4,7 @@
 #include "support/editedhomes.h"
 #include "support/guideplan.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 #include "validate/validate.h"
 
 #include <QTest>
@@ -12,7 +13,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_unusualhomes {
 
 using test::InMemoryHomes;
 
@@ -646,7 +647,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestUnusualHomes> registration;
 
-QTEST_GUILESS_MAIN(das::TestUnusualHomes)
+} // namespace das::tst_unusualhomes
+
 #include "tst_unusualhomes.moc"

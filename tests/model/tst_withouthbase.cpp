@@ -5,6 +5,7 @@
 #include "support/overlaypack.h"
 #include "support/resultmacros.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 #include "support/valuetable.h"
 #include "validate/validate.h"
 
@@ -12,9 +13,11 @@
 
 #include <algorithm>
 
-using namespace das;
-using namespace das::test;
 using namespace Qt::StringLiterals;
+
+namespace das::tst_withouthbase {
+
+using namespace test;
 
 namespace {
 
@@ -167,5 +170,8 @@ void TestWithoutHBase::every_record_store_uses_mysql()
     }
 }
 
-QTEST_GUILESS_MAIN(TestWithoutHBase)
+const test::Registration<TestWithoutHBase> registration;
+
+} // namespace das::tst_withouthbase
+
 #include "tst_withouthbase.moc"

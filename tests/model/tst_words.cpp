@@ -1,12 +1,13 @@
 // Tests that user-visible texts and type names use the project's standard terms instead of obsolete
 // ones. Public names, such as commands, options, keys, IDs and file names, are exempt.
 #include "support/stock.h"
+#include "support/testmain.h"
 
 #include <QDirIterator>
 #include <QRegularExpression>
 #include <QTest>
 
-namespace das {
+namespace das::tst_words {
 
 using namespace Qt::StringLiterals;
 
@@ -154,7 +155,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestWords> registration;
 
-QTEST_GUILESS_MAIN(das::TestWords)
+} // namespace das::tst_words
+
 #include "tst_words.moc"

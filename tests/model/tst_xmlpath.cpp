@@ -1,12 +1,13 @@
 #include "document/xmlindex.h"
 #include "document/xmlpath.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_xmlpath {
 
 class TestXmlPath : public QObject {
     Q_OBJECT
@@ -104,7 +105,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestXmlPath> registration;
 
-QTEST_GUILESS_MAIN(das::TestXmlPath)
+} // namespace das::tst_xmlpath
+
 #include "tst_xmlpath.moc"

@@ -2,6 +2,7 @@
 #include "pack/packsource.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
@@ -11,7 +12,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_zipwriter {
 
 namespace {
 
@@ -116,7 +117,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestZipWriter> registration;
 
-QTEST_GUILESS_MAIN(das::TestZipWriter)
+} // namespace das::tst_zipwriter
+
 #include "tst_zipwriter.moc"

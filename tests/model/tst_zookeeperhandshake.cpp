@@ -1,10 +1,12 @@
 #include "probe/hadoop/zookeeperhandshake.h"
 
+#include "support/testmain.h"
+
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_zookeeperhandshake {
 
 namespace {
 
@@ -107,7 +109,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestZooKeeperHandshake> registration;
 
-QTEST_GUILESS_MAIN(das::TestZooKeeperHandshake)
+} // namespace das::tst_zookeeperhandshake
+
 #include "tst_zookeeperhandshake.moc"

@@ -355,7 +355,7 @@ class ImportedPair(SmallCluster):
 
 
 class FirstHour(SmallCluster):
-    """A new user deploys a pair with the window, and sends a test event. firsthour.cpp operates the window."""
+    """A new user deploys a pair with the window, and sends a test event. tst_firsthour.cpp operates the window."""
 
     STEPS = ('deploy_with_the_window',)
 
@@ -364,7 +364,8 @@ class FirstHour(SmallCluster):
         (self.folder / 'ssh_config').write_text(f'IdentityFile {self.folder}/key\nUserKnownHostsFile {self.folder}/known\n')
         run('mount', '--bind', self.folder / 'ssh_config', '/etc/ssh/ssh_config')
         tests = self.program.parent.parent / 'tests'  # The program also saves its screenshots there.
-        result = subprocess.run([tests / 'firsthour'], cwd=tests, text=True, check=False, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+        result = subprocess.run([tests / 'slow_tests', 'tst_firsthour'], cwd=tests, text=True, check=False,
+                                stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                                 env={'PATH': os.environ['PATH'], 'LC_ALL': 'C.UTF-8', 'QT_QPA_PLATFORM': 'offscreen',
                                      'QTEST_FUNCTION_TIMEOUT': '900000', 'DBUS_SESSION_BUS_ADDRESS': 'disabled:', 'DAS_PACK': str(self.pack),
                                      'DAS_DATABASE_HOST': GATEWAY, 'DAS_DATABASE_PASSWORD': self.password,

@@ -8,6 +8,7 @@
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/sshcluster.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QProcess>
@@ -20,7 +21,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_ansible {
 
 namespace {
 
@@ -333,7 +334,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestAnsible> registration;
 
-QTEST_GUILESS_MAIN(das::TestAnsible)
+} // namespace das::tst_ansible
+
 #include "tst_ansible.moc"

@@ -10,6 +10,7 @@
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/sshcluster.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QProcess>
@@ -21,7 +22,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_clusterlifecycle {
 
 /// Tests the maintenance of a running cluster: changed passwords, added, replaced and removed
 /// nodes, and a reboot. Each node has its own SSH server.
@@ -317,7 +318,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestClusterLifecycle> registration;
 
-QTEST_GUILESS_MAIN(das::TestClusterLifecycle)
+} // namespace das::tst_clusterlifecycle
+
 #include "tst_clusterlifecycle.moc"

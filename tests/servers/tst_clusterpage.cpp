@@ -14,6 +14,7 @@
 #include "support/serverprocess.h"
 #include "support/standinjava.h"
 #include "support/standinreceiver.h"
+#include "support/testmain.h"
 #include "support/wizarddriver.h"
 #include "topology/topologystate.h"
 #include "widgets/elidedlabel.h"
@@ -33,7 +34,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_clusterpage {
 
 namespace {
 
@@ -383,7 +384,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestClusterPage, QApplication> registration;
 
-QTEST_MAIN(das::TestClusterPage)
+} // namespace das::tst_clusterpage
+
 #include "tst_clusterpage.moc"

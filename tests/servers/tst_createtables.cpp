@@ -6,12 +6,13 @@
 #include "support/mariadbserver.h"
 #include "support/postgresprocess.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_createtables {
 
 namespace {
 
@@ -231,7 +232,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestCreateTables> registration;
 
-QTEST_GUILESS_MAIN(das::TestCreateTables)
+} // namespace das::tst_createtables
+
 #include "tst_createtables.moc"

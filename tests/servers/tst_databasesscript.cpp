@@ -6,6 +6,7 @@
 #include "support/mariadbserver.h"
 #include "support/postgresprocess.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QProcess>
@@ -14,7 +15,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_databasesscript {
 
 /// Runs the generated script databases.sh against real database servers.
 class TestDatabasesScript : public QObject {
@@ -118,7 +119,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestDatabasesScript> registration;
 
-QTEST_GUILESS_MAIN(das::TestDatabasesScript)
+} // namespace das::tst_databasesscript
+
 #include "tst_databasesscript.moc"

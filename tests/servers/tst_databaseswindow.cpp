@@ -7,14 +7,16 @@
 #include "support/resultmacros.h"
 #include "support/simulateduser.h"
 #include "support/standinpack.h"
+#include "support/testmain.h"
 
+#include <QApplication>
 #include <QCheckBox>
 #include <QDir>
 #include <QPushButton>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_databaseswindow {
 
 /// Operates the Databases page on a real MariaDB server.
 class TestDatabasesWindow : public QObject {
@@ -112,7 +114,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestDatabasesWindow, QApplication> registration;
 
-QTEST_MAIN(das::TestDatabasesWindow)
+} // namespace das::tst_databaseswindow
+
 #include "tst_databaseswindow.moc"

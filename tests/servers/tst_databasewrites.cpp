@@ -9,6 +9,7 @@
 #include "support/postgresprocess.h"
 #include "support/proberun.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QTest>
 #include <QVersionNumber>
@@ -18,7 +19,7 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-namespace das {
+namespace das::tst_databasewrites {
 
 namespace {
 
@@ -354,7 +355,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestDatabaseWrites> registration;
 
-QTEST_GUILESS_MAIN(das::TestDatabaseWrites)
+} // namespace das::tst_databasewrites
+
 #include "tst_databasewrites.moc"

@@ -14,6 +14,7 @@
 #include "support/samplehomes.h"
 #include "support/sshcluster.h"
 #include "support/stock.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QProcess>
@@ -25,7 +26,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_deployment {
 
 /// Deploys the sample cluster with das-setup. Each node has its own SSH server on this computer.
 class TestDeployment : public QObject {
@@ -252,7 +253,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestDeployment> registration;
 
-QTEST_GUILESS_MAIN(das::TestDeployment)
+} // namespace das::tst_deployment
+
 #include "tst_deployment.moc"

@@ -1,6 +1,7 @@
 #include "support/bundlescriptfixture.h"
 #include "support/networksandbox.h"
 #include "support/serverprocess.h"
+#include "support/testmain.h"
 
 #include <QTcpServer>
 #include <QTcpSocket>
@@ -10,7 +11,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_eventports {
 
 using test::BundleScriptFixture;
 
@@ -239,7 +240,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestEventPorts> registration;
 
-QTEST_GUILESS_MAIN(das::TestEventPorts)
+} // namespace das::tst_eventports
+
 #include "tst_eventports.moc"

@@ -7,6 +7,7 @@
 #include "support/serverprocess.h"
 #include "support/sshcluster.h"
 #include "support/svnservers.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QTest>
@@ -15,7 +16,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_firstcommit {
 
 /// Tests that no node starts before the first commit to Subversion has ended (facts: subversion,
 /// first commit). The simulated servers synchronize with a real Subversion server.
@@ -142,7 +143,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestFirstCommit> registration;
 
-QTEST_GUILESS_MAIN(das::TestFirstCommit)
+} // namespace das::tst_firstcommit
+
 #include "tst_firstcommit.moc"

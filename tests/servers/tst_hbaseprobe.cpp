@@ -3,6 +3,7 @@
 #include "support/faultrows.h"
 #include "support/hbasedata.h"
 #include "support/proberun.h"
+#include "support/testmain.h"
 #include "support/zookeeperserver.h"
 
 #include <QElapsedTimer>
@@ -11,7 +12,7 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-namespace das {
+namespace das::tst_hbaseprobe {
 
 using test::Fault;
 using test::FaultServer;
@@ -358,7 +359,8 @@ private:
     FaultServer m_secondRegionServer{Fault::None, test::hbaseRpcResponse()};
 };
 
-} // namespace das
+const test::Registration<TestHBaseProbe> registration;
 
-QTEST_GUILESS_MAIN(das::TestHBaseProbe)
+} // namespace das::tst_hbaseprobe
+
 #include "tst_hbaseprobe.moc"

@@ -5,6 +5,7 @@
 #include "support/faultrows.h"
 #include "support/proberun.h"
 #include "support/serverprocess.h"
+#include "support/testmain.h"
 
 #include <QElapsedTimer>
 #include <QTest>
@@ -12,7 +13,7 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-namespace das {
+namespace das::tst_hdfsprobe {
 
 using test::FakeNameNode;
 using test::Fault;
@@ -250,7 +251,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestHdfsProbe> registration;
 
-QTEST_GUILESS_MAIN(das::TestHdfsProbe)
+} // namespace das::tst_hdfsprobe
+
 #include "tst_hdfsprobe.moc"

@@ -2,6 +2,7 @@
 #include "support/keyringsession.h"
 #include "support/serverprocess.h"
 #include "support/silentkeyring.h"
+#include "support/testmain.h"
 
 #include <QElapsedTimer>
 #include <QTest>
@@ -9,7 +10,7 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-namespace das {
+namespace das::tst_keyring {
 
 namespace {
 
@@ -118,8 +119,9 @@ void TestKeyring::without_libsecret_nothing_is_written_in_plain_text()
     environment.insert(u"LD_LIBRARY_PATH"_s, libraryFolder.path());
     QProcess processWithoutLibsecret;
     processWithoutLibsecret.setProcessEnvironment(environment);
-    processWithoutLibsecret.start(QCoreApplication::applicationFilePath(),
-                                  {u"bus_without_a_keyring_service_reports_no_keyring"_s});
+    processWithoutLibsecret.start(
+        QCoreApplication::applicationFilePath(),
+        {u"tst_keyring"_s, u"bus_without_a_keyring_service_reports_no_keyring"_s});
     QVERIFY(processWithoutLibsecret.waitForFinished());
     QVERIFY2(processWithoutLibsecret.exitCode() == 0,
              processWithoutLibsecret.readAllStandardOutput().constData());
@@ -196,7 +198,8 @@ void TestKeyring::cleanupTestCase()
              QStringList());
 }
 
-} // namespace das
+const test::Registration<TestKeyring> registration;
 
-QTEST_GUILESS_MAIN(das::TestKeyring)
+} // namespace das::tst_keyring
+
 #include "tst_keyring.moc"

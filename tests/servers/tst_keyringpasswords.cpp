@@ -2,6 +2,7 @@
 #include "support/keyringsession.h"
 #include "support/serverprocess.h"
 #include "support/silentkeyring.h"
+#include "support/testmain.h"
 
 #include <QElapsedTimer>
 #include <QTest>
@@ -9,7 +10,7 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-namespace das {
+namespace das::tst_keyringpasswords {
 
 namespace {
 
@@ -169,7 +170,8 @@ void TestKeyringPasswords::cleanupTestCase()
     QCOMPARE(test::filesContaining("of the ring", m_session.path(u"."_s)), QStringList());
 }
 
-} // namespace das
+const test::Registration<TestKeyringPasswords> registration;
 
-QTEST_GUILESS_MAIN(das::TestKeyringPasswords)
+} // namespace das::tst_keyringpasswords
+
 #include "tst_keyringpasswords.moc"

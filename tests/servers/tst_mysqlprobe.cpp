@@ -12,6 +12,7 @@
 #include "support/mariadbserver.h"
 #include "support/proberun.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
 #include <QElapsedTimer>
 #include <QFile>
@@ -23,7 +24,7 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-namespace das {
+namespace das::tst_mysqlprobe {
 
 using test::Fault;
 using test::FaultServer;
@@ -584,7 +585,8 @@ private:
     bool m_isServerRunning = false;
 };
 
-} // namespace das
+const test::Registration<TestMysqlProbe> registration;
 
-QTEST_GUILESS_MAIN(das::TestMysqlProbe)
+} // namespace das::tst_mysqlprobe
+
 #include "tst_mysqlprobe.moc"

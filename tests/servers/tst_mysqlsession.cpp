@@ -4,6 +4,7 @@
 #include "profile/profilecatalog.h"
 #include "support/proberun.h"
 #include "support/scriptedserver.h"
+#include "support/testmain.h"
 
 #include <QElapsedTimer>
 #include <QTest>
@@ -11,7 +12,7 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-namespace das {
+namespace das::tst_mysqlsession {
 
 using test::ScriptedServer;
 
@@ -289,7 +290,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestMysqlSession> registration;
 
-QTEST_GUILESS_MAIN(das::TestMysqlSession)
+} // namespace das::tst_mysqlsession
+
 #include "tst_mysqlsession.moc"

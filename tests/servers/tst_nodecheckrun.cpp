@@ -6,6 +6,7 @@
 #include "support/networksandbox.h"
 #include "support/resultmacros.h"
 #include "support/sshcluster.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QTcpServer>
@@ -15,7 +16,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_nodecheckrun {
 
 /// Tests `das-setup deploy --check`, which verifies the host key and lets node.sh check whether the
 /// node is ready, without changing it. The node runs on this computer.
@@ -118,7 +119,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestNodeCheckRun> registration;
 
-QTEST_GUILESS_MAIN(das::TestNodeCheckRun)
+} // namespace das::tst_nodecheckrun
+
 #include "tst_nodecheckrun.moc"

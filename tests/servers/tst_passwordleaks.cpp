@@ -8,6 +8,7 @@
 #include "support/samplehomes.h"
 #include "support/sanitizers.h"
 #include "support/svnservers.h"
+#include "support/testmain.h"
 
 #include <QDirIterator>
 #include <QJsonDocument>
@@ -21,7 +22,7 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-namespace das {
+namespace das::tst_passwordleaks {
 
 using test::PasswordLeakChecker;
 using test::TracedRun;
@@ -424,7 +425,8 @@ void TestPasswordLeaks::every_command_was_tested_for_leaks()
         QVERIFY2(testedCommands.contains(match.captured(1)), qPrintable(match.captured(1)));
 }
 
-} // namespace das
+const test::Registration<TestPasswordLeaks> registration;
 
-QTEST_GUILESS_MAIN(das::TestPasswordLeaks)
+} // namespace das::tst_passwordleaks
+
 #include "tst_passwordleaks.moc"

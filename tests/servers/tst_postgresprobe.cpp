@@ -13,6 +13,7 @@
 #include "support/proberun.h"
 #include "support/resultmacros.h"
 #include "support/scriptedserver.h"
+#include "support/testmain.h"
 
 #include <QElapsedTimer>
 #include <QJsonArray>
@@ -22,7 +23,7 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-namespace das {
+namespace das::tst_postgresprobe {
 
 using test::Fault;
 using test::FaultServer;
@@ -669,7 +670,8 @@ private:
     Secrets m_secrets;
 };
 
-} // namespace das
+const test::Registration<TestPostgresProbe> registration;
 
-QTEST_GUILESS_MAIN(das::TestPostgresProbe)
+} // namespace das::tst_postgresprobe
+
 #include "tst_postgresprobe.moc"

@@ -12,6 +12,7 @@
 #include "support/mariadbserver.h"
 #include "support/resultmacros.h"
 #include "support/svnservers.h"
+#include "support/testmain.h"
 #include "support/zookeeperserver.h"
 
 #include <QJsonArray>
@@ -22,7 +23,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_probecommand {
 
 using test::CliRun;
 using test::runCliCommand;
@@ -291,7 +292,8 @@ private:
     bool m_isRunning = false;
 };
 
-} // namespace das
+const test::Registration<TestProbeCommand> registration;
 
-QTEST_GUILESS_MAIN(das::TestProbeCommand)
+} // namespace das::tst_probecommand
+
 #include "tst_probecommand.moc"

@@ -4,6 +4,7 @@
 #include "profile/profilecatalog.h"
 #include "support/faultserver.h"
 #include "support/proberun.h"
+#include "support/testmain.h"
 
 #include <QElapsedTimer>
 #include <QTest>
@@ -13,7 +14,7 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-namespace das {
+namespace das::tst_probefaults {
 
 using test::Fault;
 
@@ -168,7 +169,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestProbeFaults> registration;
 
-QTEST_GUILESS_MAIN(das::TestProbeFaults)
+} // namespace das::tst_probefaults
+
 #include "tst_probefaults.moc"

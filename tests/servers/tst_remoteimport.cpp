@@ -10,8 +10,10 @@
 #include "support/simulateduser.h"
 #include "support/sshcluster.h"
 #include "support/standinserver.h"
+#include "support/testmain.h"
 #include "support/wizarddriver.h"
 
+#include <QApplication>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -21,7 +23,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_remoteimport {
 
 /// Imports a cluster of three nodes that was set up without DAS Setup. Each node has its own SSH
 /// server.
@@ -200,7 +202,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestRemoteImport, QApplication> registration;
 
-QTEST_MAIN(das::TestRemoteImport)
+} // namespace das::tst_remoteimport
+
 #include "tst_remoteimport.moc"

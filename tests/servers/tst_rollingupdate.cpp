@@ -6,6 +6,7 @@
 #include "support/networksandbox.h"
 #include "support/resultmacros.h"
 #include "support/sshcluster.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QTest>
@@ -14,7 +15,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_rollingupdate {
 
 /// Updates the product pack of a running cluster over SSH. Root deploys, and another user owns the
 /// installation folders.
@@ -152,7 +153,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestRollingUpdate> registration;
 
-QTEST_GUILESS_MAIN(das::TestRollingUpdate)
+} // namespace das::tst_rollingupdate
+
 #include "tst_rollingupdate.moc"

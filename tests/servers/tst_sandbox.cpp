@@ -4,6 +4,7 @@
 #include "support/packzip.h"
 #include "support/resultmacros.h"
 #include "support/serverprocess.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QJsonArray>
@@ -17,7 +18,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_sandbox {
 
 namespace {
 
@@ -220,7 +221,8 @@ printf 'Starting WSO2 Carbon...\n1\n2\n... 121 more\n' >repository/logs/wso2carb
     }
 };
 
-} // namespace das
+const test::Registration<TestSandbox> registration;
 
-QTEST_GUILESS_MAIN(das::TestSandbox)
+} // namespace das::tst_sandbox
+
 #include "tst_sandbox.moc"

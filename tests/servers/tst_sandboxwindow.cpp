@@ -6,14 +6,16 @@
 #include "steps/stepstatus.h"
 #include "support/serverprocess.h"
 #include "support/simulateduser.h"
+#include "support/testmain.h"
 
+#include <QApplication>
 #include <QDir>
 #include <QLabel>
 #include <QScopeGuard>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_sandboxwindow {
 
 namespace {
 
@@ -119,7 +121,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestSandboxWindow, QApplication> registration;
 
-QTEST_MAIN(das::TestSandboxWindow)
+} // namespace das::tst_sandboxwindow
+
 #include "tst_sandboxwindow.moc"

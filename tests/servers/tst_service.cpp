@@ -8,6 +8,7 @@
 #include "support/standinjava.h"
 #include "support/stock.h"
 #include "support/systemdcontainer.h"
+#include "support/testmain.h"
 
 #include <QDir>
 #include <QTest>
@@ -17,7 +18,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_service {
 
 namespace {
 
@@ -246,7 +247,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestService> registration;
 
-QTEST_GUILESS_MAIN(das::TestService)
+} // namespace das::tst_service
+
 #include "tst_service.moc"

@@ -1,12 +1,13 @@
 #include "remote/sshsession.h"
 #include "support/fileio.h"
 #include "support/sshserver.h"
+#include "support/testmain.h"
 
 #include <QDeadlineTimer>
 #include <QScopeGuard>
 #include <QTest>
 
-namespace das {
+namespace das::tst_sshsession {
 
 /// Runs scripts through a real SSH server whose login prints a greeting.
 class TestSshSession : public QObject {
@@ -199,7 +200,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestSshSession> registration;
 
-QTEST_GUILESS_MAIN(das::TestSshSession)
+} // namespace das::tst_sshsession
+
 #include "tst_sshsession.moc"

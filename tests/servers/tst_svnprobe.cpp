@@ -4,6 +4,7 @@
 #include "support/scriptedserver.h"
 #include "support/serverprocess.h"
 #include "support/svnservers.h"
+#include "support/testmain.h"
 #include "support/truncatingproxy.h"
 
 #include <QElapsedTimer>
@@ -19,7 +20,7 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-namespace das {
+namespace das::tst_svnprobe {
 
 using test::Fault;
 using test::SvnServers;
@@ -460,7 +461,8 @@ private:
     std::unique_ptr<SvnServers> m_servers;
 };
 
-} // namespace das
+const test::Registration<TestSvnProbe> registration;
 
-QTEST_GUILESS_MAIN(das::TestSvnProbe)
+} // namespace das::tst_svnprobe
+
 #include "tst_svnprobe.moc"

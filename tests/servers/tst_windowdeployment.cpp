@@ -12,6 +12,7 @@
 #include "support/samplehomes.h"
 #include "support/sshserver.h"
 #include "support/standinjava.h"
+#include "support/testmain.h"
 #include "support/treesnapshot.h"
 #include "work/keptsnapshots.h"
 
@@ -29,7 +30,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_windowdeployment {
 
 namespace {
 
@@ -337,7 +338,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestWindowDeployment, QApplication> registration;
 
-QTEST_MAIN(das::TestWindowDeployment)
+} // namespace das::tst_windowdeployment
+
 #include "tst_windowdeployment.moc"

@@ -4,6 +4,7 @@
 #include "support/faultrows.h"
 #include "support/proberun.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 #include "support/zookeeperserver.h"
 
 #include <QElapsedTimer>
@@ -17,7 +18,7 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-namespace das {
+namespace das::tst_zookeeperprobe {
 
 using test::Fault;
 using test::ZooKeeperServer;
@@ -232,7 +233,8 @@ private:
     std::array<ZooKeeperServer, kMemberCount> m_members;
 };
 
-} // namespace das
+const test::Registration<TestZooKeeperProbe> registration;
 
-QTEST_GUILESS_MAIN(das::TestZooKeeperProbe)
+} // namespace das::tst_zookeeperprobe
+
 #include "tst_zookeeperprobe.moc"

@@ -2,7 +2,9 @@
 #include "support/wizarddriver.h"
 
 #include "page/planpage.h"
+#include "support/testmain.h"
 
+#include <QApplication>
 #include <QCheckBox>
 #include <QLabel>
 #include <QLineEdit>
@@ -11,7 +13,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_advancedrows {
 
 class TestAdvancedRows : public QObject {
     Q_OBJECT
@@ -133,7 +135,8 @@ private:
     }
 };
 
-} // namespace das
+const test::Registration<TestAdvancedRows, QApplication> registration;
 
-QTEST_MAIN(das::TestAdvancedRows)
+} // namespace das::tst_advancedrows
+
 #include "tst_advancedrows.moc"

@@ -4,10 +4,12 @@
 #include "review/worddiff.h"
 #include "support/clirun.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 #include "support/wizarddriver.h"
 #include "widgets/elidedlabel.h"
 
 #include <QAbstractItemModelTester>
+#include <QApplication>
 #include <QCheckBox>
 #include <QClipboard>
 #include <QComboBox>
@@ -18,7 +20,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_changespage {
 
 using test::WizardDriver;
 
@@ -244,8 +246,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestChangesPage, QApplication> registration;
 
-QTEST_MAIN(das::TestChangesPage)
+} // namespace das::tst_changespage
 
 #include "tst_changespage.moc"

@@ -6,6 +6,7 @@
 #include "plan/sampleplan.h"
 #include "steps/stepmodel.h"
 #include "support/scriptedprobes.h"
+#include "support/testmain.h"
 #include "support/wizarddriver.h"
 #include "widgets/sidepanel.h"
 #include "widgets/steplist.h"
@@ -24,7 +25,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_connectionpanel {
 
 using test::FakeCheckResult;
 using test::fakeConnectionTest;
@@ -484,7 +485,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestConnectionPanel, QApplication> registration;
 
-QTEST_MAIN(das::TestConnectionPanel)
+} // namespace das::tst_connectionpanel
+
 #include "tst_connectionpanel.moc"

@@ -1,13 +1,14 @@
 #include "connections/connectionrows.h"
 
 #include "support/scriptedprobes.h"
+#include "support/testmain.h"
 
 #include <QJsonArray>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_connectionrows {
 
 using test::FakeCheckResult;
 using test::fakeConnectionTest;
@@ -168,7 +169,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestConnectionRows> registration;
 
-QTEST_GUILESS_MAIN(das::TestConnectionRows)
+} // namespace das::tst_connectionrows
+
 #include "tst_connectionrows.moc"

@@ -3,6 +3,7 @@
 #include "plan/sampleplan.h"
 #include "session/plansession.h"
 #include "support/scriptedprobes.h"
+#include "support/testmain.h"
 
 #include <QElapsedTimer>
 #include <QSignalSpy>
@@ -10,7 +11,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_connectiontests {
 
 using test::fakeConnectionTest;
 using test::ResultSemaphore;
@@ -351,7 +352,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestConnectionTests> registration;
 
-QTEST_GUILESS_MAIN(das::TestConnectionTests)
+} // namespace das::tst_connectiontests
+
 #include "tst_connectiontests.moc"

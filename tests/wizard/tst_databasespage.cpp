@@ -6,6 +6,7 @@
 #include "session/startplan.h"
 #include "support/pagetest.h"
 #include "support/scriptedprobes.h"
+#include "support/testmain.h"
 #include "widgets/celldelegate.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/passwordfield.h"
@@ -14,6 +15,7 @@
 
 #include <QAbstractItemModelTester>
 #include <QAction>
+#include <QApplication>
 #include <QCheckBox>
 #include <QClipboard>
 #include <QComboBox>
@@ -22,8 +24,9 @@
 #include <QSpinBox>
 #include <QTabBar>
 
-using namespace das;
 using namespace Qt::StringLiterals;
+
+namespace das::tst_databasespage {
 
 using PageFixture = test::ShownPageFixture<DatabasesPage>;
 using Column = DatabaseModel::Column;
@@ -585,6 +588,8 @@ void TestDatabasesPage::sql_is_empty_and_not_copyable_without_a_product()
     QVERIFY(!fixture.find<QAbstractButton>("copySqlButton")->isEnabled());
 }
 
-QTEST_MAIN(TestDatabasesPage)
+const test::Registration<TestDatabasesPage, QApplication> registration;
+
+} // namespace das::tst_databasespage
 
 #include "tst_databasespage.moc"

@@ -1,14 +1,17 @@
 #include "deploymentsync/deploymentsyncpage.h"
 #include "plan/planjson.h"
 #include "support/pagetest.h"
+#include "support/testmain.h"
 
+#include <QApplication>
 #include <QCheckBox>
 #include <QComboBox>
 #include <QListWidget>
 #include <QRadioButton>
 
-using namespace das;
 using namespace Qt::StringLiterals;
+
+namespace das::tst_deploymentsyncpage {
 
 using PageFixture = test::ShownPageFixture<DeploymentSyncPage>;
 
@@ -153,6 +156,8 @@ void TestDeploymentSyncPage::navigating_to_a_setting_focuses_its_field()
     QVERIFY(fixture.page->focusField(where));
 }
 
-QTEST_MAIN(TestDeploymentSyncPage)
+const test::Registration<TestDeploymentSyncPage, QApplication> registration;
+
+} // namespace das::tst_deploymentsyncpage
 
 #include "tst_deploymentsyncpage.moc"

@@ -3,10 +3,12 @@
 #include "support/clirun.h"
 #include "support/resultmacros.h"
 #include "support/simulateduser.h"
+#include "support/testmain.h"
 #include "support/wizarddriver.h"
 #include "widgets/statedelegate.h"
 
 #include <QAbstractItemModelTester>
+#include <QApplication>
 #include <QCheckBox>
 #include <QDirIterator>
 #include <QLabel>
@@ -16,7 +18,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_deploypage {
 
 using test::WizardDriver;
 
@@ -320,8 +322,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestDeployPage, QApplication> registration;
 
-QTEST_MAIN(das::TestDeployPage)
+} // namespace das::tst_deploypage
 
 #include "tst_deploypage.moc"

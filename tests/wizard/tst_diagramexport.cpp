@@ -1,5 +1,6 @@
 #include "diagram/diagramexport.h"
 #include "plan/sampleplan.h"
+#include "support/testmain.h"
 
 #include <QApplication>
 #include <QImage>
@@ -8,7 +9,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_diagramexport {
 
 namespace {
 
@@ -75,8 +76,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestDiagramExport, QApplication> registration;
 
-QTEST_MAIN(das::TestDiagramExport)
+} // namespace das::tst_diagramexport
 
 #include "tst_diagramexport.moc"

@@ -2,16 +2,19 @@
 #include "eventstore/hadoophosts.h"
 #include "eventstore/hostsmodel.h"
 #include "support/pagetest.h"
+#include "support/testmain.h"
 #include "widgets/issuestrip.h"
 #include "widgets/plantable.h"
 
 #include <QAbstractItemModelTester>
+#include <QApplication>
 #include <QClipboard>
 #include <QRadioButton>
 #include <QSpinBox>
 
-using namespace das;
 using namespace Qt::StringLiterals;
+
+namespace das::tst_eventstorepage {
 
 using PageFixture = test::ShownPageFixture<EventStorePage>;
 
@@ -316,6 +319,8 @@ void TestEventStorePage::navigating_to_a_host_setting_selects_its_row()
     QVERIFY(fixture.page->focusField(u"eventStore/hdfs"_s));
 }
 
-QTEST_MAIN(TestEventStorePage)
+const test::Registration<TestEventStorePage, QApplication> registration;
+
+} // namespace das::tst_eventstorepage
 
 #include "tst_eventstorepage.moc"

@@ -2,9 +2,11 @@
 
 #include "page/planpage.h"
 #include "plan/sampleplan.h"
+#include "support/testmain.h"
 #include "support/wizarddriver.h"
 
 #include <QAbstractSpinBox>
+#include <QApplication>
 #include <QCheckBox>
 #include <QComboBox>
 #include <QListWidget>
@@ -14,7 +16,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_fieldhelp {
 
 namespace {
 
@@ -194,7 +196,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestFieldHelp, QApplication> registration;
 
-QTEST_MAIN(das::TestFieldHelp)
+} // namespace das::tst_fieldhelp
+
 #include "tst_fieldhelp.moc"

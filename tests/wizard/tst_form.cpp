@@ -1,8 +1,10 @@
 #include "widgets/form.h"
 
 #include "plan/sampleplan.h"
+#include "support/testmain.h"
 #include "widgets/fieldissue.h"
 
+#include <QApplication>
 #include <QCheckBox>
 #include <QComboBox>
 #include <QLabel>
@@ -15,7 +17,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_form {
 
 namespace {
 
@@ -202,7 +204,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestForm, QApplication> registration;
 
-QTEST_MAIN(das::TestForm)
+} // namespace das::tst_form
+
 #include "tst_form.moc"

@@ -5,13 +5,17 @@
 #include "support/fileio.h"
 #include "support/pagetest.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
+#include <QApplication>
 #include <QClipboard>
 #include <QTemporaryDir>
 
-using namespace das;
-using namespace das::test;
 using namespace Qt::StringLiterals;
+
+namespace das::tst_generatedpasswords {
+
+using namespace test;
 
 namespace {
 
@@ -161,5 +165,8 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestGeneratedPasswords)
+const test::Registration<TestGeneratedPasswords, QApplication> registration;
+
+} // namespace das::tst_generatedpasswords
+
 #include "tst_generatedpasswords.moc"

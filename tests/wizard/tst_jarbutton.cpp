@@ -2,11 +2,13 @@
 #include "plan/sampleplan.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 #include "support/wizarddriver.h"
 
+#include <QApplication>
 #include <QTest>
 
-namespace das {
+namespace das::tst_jarbutton {
 
 class TestJarButton : public QObject {
     Q_OBJECT
@@ -42,7 +44,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestJarButton, QApplication> registration;
 
-QTEST_MAIN(das::TestJarButton)
+} // namespace das::tst_jarbutton
+
 #include "tst_jarbutton.moc"

@@ -1,6 +1,7 @@
 #include "look/appstyle.h"
 #include "page/planpage.h"
 #include "plan/sampleplan.h"
+#include "support/testmain.h"
 #include "support/wizarddriver.h"
 
 #include <QAbstractItemView>
@@ -18,7 +19,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_keyboard {
 
 namespace {
 
@@ -212,7 +213,8 @@ void TestKeyboard::focus_is_visible()
     QVERIFY2(inspectedWidgetCount > 120, qPrintable(QString::number(inspectedWidgetCount)));
 }
 
-} // namespace das
+const test::Registration<TestKeyboard, QApplication> registration;
 
-QTEST_MAIN(das::TestKeyboard)
+} // namespace das::tst_keyboard
+
 #include "tst_keyboard.moc"

@@ -7,13 +7,17 @@
 #include "support/fileio.h"
 #include "support/pagetest.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
+#include <QApplication>
 #include <QCheckBox>
 #include <QLabel>
 
-using namespace das;
-using namespace das::test;
 using namespace Qt::StringLiterals;
+
+namespace das::tst_keypairrows {
+
+using namespace test;
 
 namespace {
 
@@ -145,5 +149,8 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestKeyPairRows)
+const test::Registration<TestKeyPairRows, QApplication> registration;
+
+} // namespace das::tst_keypairrows
+
 #include "tst_keypairrows.moc"

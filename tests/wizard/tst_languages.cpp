@@ -8,15 +8,17 @@
 #include "review/diffview.h"
 #include "support/languages.h"
 #include "support/pseudolocale.h"
+#include "support/testmain.h"
 #include "support/windowtexts.h"
 #include "support/wizarddriver.h"
 #include "window/wizardwindow.h"
 
+#include <QApplication>
 #include <QSettings>
 #include <QTest>
 #include <QTranslator>
 
-namespace das {
+namespace das::tst_languages {
 
 using namespace Qt::StringLiterals;
 
@@ -247,7 +249,8 @@ private:
     }
 };
 
-} // namespace das
+const test::Registration<TestLanguages, QApplication> registration;
 
-QTEST_MAIN(das::TestLanguages)
+} // namespace das::tst_languages
+
 #include "tst_languages.moc"

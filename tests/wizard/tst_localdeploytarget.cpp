@@ -8,11 +8,13 @@
 #include "support/samplehomes.h"
 #include "support/simulateduser.h"
 #include "support/standinserver.h"
+#include "support/testmain.h"
 #include "support/threadsanitizer.h"
 #include "support/treesnapshot.h"
 #include "support/wizarddriver.h"
 
 #include <QAbstractItemModelTester>
+#include <QApplication>
 #include <QDir>
 #include <QLabel>
 #include <QListWidget>
@@ -24,7 +26,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_localdeploytarget {
 
 using test::WizardDriver;
 
@@ -477,8 +479,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestLocalDeployTarget, QApplication> registration;
 
-QTEST_MAIN(das::TestLocalDeployTarget)
+} // namespace das::tst_localdeploytarget
 
 #include "tst_localdeploytarget.moc"

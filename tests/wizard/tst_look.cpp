@@ -2,6 +2,7 @@
 #include "look/colours.h"
 #include "look/grid.h"
 #include "look/icons.h"
+#include "support/testmain.h"
 #include "widgets/controls.h"
 
 #include <QApplication>
@@ -11,7 +12,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_look {
 
 namespace {
 
@@ -176,7 +177,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestAppearance, QApplication> registration;
 
-QTEST_MAIN(das::TestAppearance)
+} // namespace das::tst_look
+
 #include "tst_look.moc"

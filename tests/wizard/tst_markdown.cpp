@@ -5,8 +5,10 @@
 #include "profile/profilecatalog.h"
 #include "support/hostilevalues.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 #include "validate/validate.h"
 
+#include <QApplication>
 #include <QFileInfo>
 #include <QTemporaryDir>
 #include <QTest>
@@ -15,7 +17,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_markdown {
 
 using test::HostileValue;
 using test::kHarmlessValue;
@@ -113,7 +115,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestMarkdown, QApplication> registration;
 
-QTEST_MAIN(das::TestMarkdown)
+} // namespace das::tst_markdown
+
 #include "tst_markdown.moc"

@@ -3,12 +3,14 @@
 #include "plan/sampleplan.h"
 #include "profile/ports.h"
 #include "profile/profilecatalog.h"
+#include "support/testmain.h"
 #include "validate/validate.h"
 
 #include <QTest>
 
-using namespace das;
 using namespace Qt::StringLiterals;
+
+namespace das::tst_noderanges {
 
 /// Tests the helper functions for adding nodes to a plan: expanding a range of values, incrementing
 /// the number in a name, and choosing free ports.
@@ -242,5 +244,8 @@ void TestNodeRanges::suggested_node_is_derived_from_its_neighbour()
     QCOMPARE(node.roles, neighbour < 0 ? Roles() : plan.nodes[neighbour].roles);
 }
 
-QTEST_GUILESS_MAIN(TestNodeRanges)
+const test::Registration<TestNodeRanges> registration;
+
+} // namespace das::tst_noderanges
+
 #include "tst_noderanges.moc"

@@ -2,6 +2,7 @@
 #include "nodes/nodetablemodel.h"
 #include "page/planpage.h"
 #include "plan/sampleplan.h"
+#include "support/testmain.h"
 #include "support/wizarddriver.h"
 
 #include <QApplication>
@@ -19,7 +20,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_nodespage {
 
 class TestNodesPage : public QObject {
     Q_OBJECT
@@ -415,7 +416,8 @@ void TestNodesPage::range_adds_two_hundred_nodes_with_unique_names()
     QCOMPARE(QSet<QString>(names.cbegin(), names.cend()).size(), 207);
 }
 
-} // namespace das
+const test::Registration<TestNodesPage, QApplication> registration;
 
-QTEST_MAIN(das::TestNodesPage)
+} // namespace das::tst_nodespage
+
 #include "tst_nodespage.moc"

@@ -1,15 +1,17 @@
 #include "nodes/nodeedits.h"
 #include "nodes/nodetablemodel.h"
 #include "plan/sampleplan.h"
+#include "support/testmain.h"
 
 #include <QAbstractItemModelTester>
+#include <QApplication>
 #include <QPersistentModelIndex>
 #include <QSignalSpy>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_nodetablemodel {
 
 class TestNodeTableModel : public QObject {
     Q_OBJECT
@@ -228,7 +230,8 @@ void TestNodeTableModel::renamed_node_remains_the_svn_committer()
     QCOMPARE(m_session->plan().deploymentSync.autoCommitNodeId, u"front1"_s);
 }
 
-} // namespace das
+const test::Registration<TestNodeTableModel, QApplication> registration;
 
-QTEST_MAIN(das::TestNodeTableModel)
+} // namespace das::tst_nodetablemodel
+
 #include "tst_nodetablemodel.moc"

@@ -7,9 +7,11 @@
 #include "session/startplan.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 #include "support/wizarddriver.h"
 #include "widgets/issuesview.h"
 
+#include <QApplication>
 #include <QDir>
 #include <QDropEvent>
 #include <QLabel>
@@ -21,7 +23,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_packchoice {
 
 namespace {
 
@@ -357,7 +359,8 @@ void TestPackChoice::only_the_last_chosen_product_pack_is_used()
     QCOMPARE(driver.session().plan().source, driver.dialogs().path);
 }
 
-} // namespace das
+const test::Registration<TestPackChoice, QApplication> registration;
 
-QTEST_MAIN(das::TestPackChoice)
+} // namespace das::tst_packchoice
+
 #include "tst_packchoice.moc"

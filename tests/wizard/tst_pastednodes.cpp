@@ -1,11 +1,13 @@
 #include "nodes/nodepaste.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
+#include "support/testmain.h"
 
 #include <QTest>
 
-using namespace das;
 using namespace Qt::StringLiterals;
+
+namespace das::tst_pastednodes {
 
 /// Tests how rows that are pasted from a spreadsheet become nodes.
 class TestPastedNodes : public QObject {
@@ -192,5 +194,8 @@ void TestPastedNodes::invalid_row_is_skipped_with_a_reason()
         QCOMPARE(m_plan, planBefore);
 }
 
-QTEST_GUILESS_MAIN(TestPastedNodes)
+const test::Registration<TestPastedNodes> registration;
+
+} // namespace das::tst_pastednodes
+
 #include "tst_pastednodes.moc"

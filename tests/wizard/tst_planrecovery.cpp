@@ -2,8 +2,10 @@
 
 #include "session/plansession.h"
 #include "support/fileio.h"
+#include "support/testmain.h"
 #include "support/wizarddriver.h"
 
+#include <QApplication>
 #include <QDir>
 #include <QFile>
 #include <QStandardPaths>
@@ -12,7 +14,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_planrecovery {
 
 class TestPlanRecovery : public QObject {
     Q_OBJECT
@@ -106,7 +108,8 @@ private:
     }
 };
 
-} // namespace das
+const test::Registration<TestPlanRecovery, QApplication> registration;
 
-QTEST_MAIN(das::TestPlanRecovery)
+} // namespace das::tst_planrecovery
+
 #include "tst_planrecovery.moc"

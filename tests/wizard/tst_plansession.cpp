@@ -6,15 +6,17 @@
 #include "steps/stepstatus.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 #include "support/wizarddriver.h"
 
+#include <QApplication>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_plansession {
 
 namespace {
 
@@ -410,7 +412,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestPlanSession, QApplication> registration;
 
-QTEST_MAIN(das::TestPlanSession)
+} // namespace das::tst_plansession
+
 #include "tst_plansession.moc"

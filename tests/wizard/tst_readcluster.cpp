@@ -5,6 +5,7 @@
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/simulateduser.h"
+#include "support/testmain.h"
 #include "support/wizarddriver.h"
 #include "widgets/issuesview.h"
 
@@ -21,7 +22,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_readcluster {
 
 using test::kBackgroundWorkTimeoutMs;
 using test::WizardDriver;
@@ -274,7 +275,8 @@ private:
     ClusterPlan m_plan;
 };
 
-} // namespace das
+const test::Registration<TestReadCluster, QApplication> registration;
 
-QTEST_MAIN(das::TestReadCluster)
+} // namespace das::tst_readcluster
+
 #include "tst_readcluster.moc"

@@ -3,13 +3,17 @@
 #include "session/rememberedpasswords.h"
 #include "support/fakekeyring.h"
 #include "support/pagetest.h"
+#include "support/testmain.h"
 
+#include <QApplication>
 #include <QCheckBox>
 #include <QLabel>
 
-using namespace das;
-using namespace das::test;
 using namespace Qt::StringLiterals;
+
+namespace das::tst_rememberedpasswords {
+
+using namespace test;
 
 namespace {
 
@@ -188,5 +192,8 @@ void TestRememberedPasswords::keyring_reply_for_a_destroyed_session_is_ignored()
     QTest::qWait(50);
 }
 
-QTEST_MAIN(TestRememberedPasswords)
+const test::Registration<TestRememberedPasswords, QApplication> registration;
+
+} // namespace das::tst_rememberedpasswords
+
 #include "tst_rememberedpasswords.moc"

@@ -9,7 +9,9 @@
 #include "support/samplehomes.h"
 #include "support/scriptedprobes.h"
 #include "support/simulateduser.h"
+#include "support/testmain.h"
 
+#include <QApplication>
 #include <QDir>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -19,7 +21,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_reviewedfiles {
 
 namespace {
 
@@ -310,7 +312,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestReviewedFiles, QApplication> registration;
 
-QTEST_MAIN(das::TestReviewedFiles)
+} // namespace das::tst_reviewedfiles
+
 #include "tst_reviewedfiles.moc"

@@ -2,13 +2,15 @@
 
 #include "page/planpage.h"
 #include "support/serverprocess.h"
+#include "support/testmain.h"
 #include "window/pagetable.h"
 
+#include <QApplication>
 #include <QJsonObject>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_screenreader {
 
 namespace {
 
@@ -49,7 +51,7 @@ private slots:
     void issue_is_announced();
 
 private:
-    test::ScreenReader m_reader{QStringLiteral(DAS_WIZARD_PROGRAM)};
+    test::ScreenReader m_reader{QStringLiteral(DAS_SETUP_WIZARD_PROGRAM)};
 };
 
 void TestScreenReader::initTestCase()
@@ -103,7 +105,8 @@ void TestScreenReader::issue_is_announced()
                          u"description"_s));
 }
 
-} // namespace das
+const test::Registration<TestScreenReader, QApplication> registration;
 
-QTEST_MAIN(das::TestScreenReader)
+} // namespace das::tst_screenreader
+
 #include "tst_screenreader.moc"

@@ -8,12 +8,14 @@
 #include "support/fakekeyring.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 #include "support/wizarddriver.h"
 #include "widgets/form.h"
 #include "widgets/steplist.h"
 #include "window/planfiles.h"
 
 #include <QAbstractButton>
+#include <QApplication>
 #include <QDir>
 #include <QDropEvent>
 #include <QFileDialog>
@@ -31,7 +33,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_setupwizard {
 
 namespace {
 
@@ -635,7 +637,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestSetupWizard, QApplication> registration;
 
-QTEST_MAIN(das::TestSetupWizard)
+} // namespace das::tst_setupwizard
+
 #include "tst_setupwizard.moc"

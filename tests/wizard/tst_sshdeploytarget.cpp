@@ -11,11 +11,13 @@
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/simulateduser.h"
+#include "support/testmain.h"
 #include "support/windowtexts.h"
 #include "support/wizarddriver.h"
 #include "widgets/statedelegate.h"
 
 #include <QAbstractItemModelTester>
+#include <QApplication>
 #include <QLabel>
 #include <QLineEdit>
 #include <QSettings>
@@ -25,7 +27,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_sshdeploytarget {
 
 using test::WizardDriver;
 
@@ -544,7 +546,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestSshDeployTarget, QApplication> registration;
 
-QTEST_MAIN(das::TestSshDeployTarget)
+} // namespace das::tst_sshdeploytarget
+
 #include "tst_sshdeploytarget.moc"

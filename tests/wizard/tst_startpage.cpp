@@ -7,9 +7,11 @@
 #include "session/startplan.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 #include "support/wizarddriver.h"
 
 #include <QAbstractButton>
+#include <QApplication>
 #include <QComboBox>
 #include <QRadioButton>
 #include <QTableView>
@@ -17,7 +19,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_startpage {
 
 namespace {
 
@@ -240,7 +242,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestStartPage, QApplication> registration;
 
-QTEST_MAIN(das::TestStartPage)
+} // namespace das::tst_startpage
+
 #include "tst_startpage.moc"

@@ -3,16 +3,16 @@
 #include "plan/sampleplan.h"
 #include "steps/stepmodel.h"
 #include "steps/stepnames.h"
+#include "support/testmain.h"
 
 #include <QAbstractItemModelTester>
+#include <QApplication>
 #include <QSignalSpy>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-Q_DECLARE_METATYPE(das::StepStatus)
-
-namespace das {
+namespace das::tst_steps {
 
 namespace {
 
@@ -136,7 +136,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestSteps, QApplication> registration;
 
-QTEST_MAIN(das::TestSteps)
+} // namespace das::tst_steps
+
 #include "tst_steps.moc"

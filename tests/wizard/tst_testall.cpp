@@ -5,6 +5,7 @@
 #include "probe/probesocket.h"
 #include "support/faultserver.h"
 #include "support/scriptedprobes.h"
+#include "support/testmain.h"
 #include "support/wizarddriver.h"
 #include "topology/topologystate.h"
 #include "widgets/elidedlabel.h"
@@ -15,7 +16,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_testall {
 
 using test::FakeCheckResult;
 using test::fakeConnectionTest;
@@ -274,7 +275,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestAllConnectionsButton, QApplication> registration;
 
-QTEST_MAIN(das::TestAllConnectionsButton)
+} // namespace das::tst_testall
+
 #include "tst_testall.moc"

@@ -4,6 +4,7 @@
 
 #include "diagram/diagramview.h"
 #include "page/planpage.h"
+#include "support/testmain.h"
 #include "widgets/elidedlabel.h"
 
 #include <QAccessible>
@@ -17,7 +18,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_topologypage {
 
 namespace {
 
@@ -317,8 +318,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestTopologyPage, QApplication> registration;
 
-QTEST_MAIN(das::TestTopologyPage)
+} // namespace das::tst_topologypage
 
 #include "tst_topologypage.moc"

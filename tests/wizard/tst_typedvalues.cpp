@@ -5,7 +5,9 @@
 #include "support/fileio.h"
 #include "support/keyboarduser.h"
 #include "support/resultmacros.h"
+#include "support/testmain.h"
 
+#include <QApplication>
 #include <QDir>
 #include <QLabel>
 #include <QLineEdit>
@@ -13,7 +15,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_typedvalues {
 
 namespace {
 
@@ -112,7 +114,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestTypedValues, QApplication> registration;
 
-QTEST_MAIN(das::TestTypedValues)
+} // namespace das::tst_typedvalues
+
 #include "tst_typedvalues.moc"

@@ -7,6 +7,7 @@
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/simulateduser.h"
+#include "support/testmain.h"
 
 #include <QApplication>
 #include <QComboBox>
@@ -16,7 +17,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_walkthrough {
 
 using test::kBackgroundWorkTimeoutMs;
 using test::readFilesBelow;
@@ -294,8 +295,8 @@ void TestWalkthrough::verifyNoPasswordLeaks()
         QVERIFY2(!text.contains(kMySqlPassword) && !text.contains(kSvnPassword), qPrintable(text));
 }
 
-} // namespace das
+const test::Registration<TestWalkthrough, QApplication> registration;
 
-QTEST_MAIN(das::TestWalkthrough)
+} // namespace das::tst_walkthrough
 
 #include "tst_walkthrough.moc"

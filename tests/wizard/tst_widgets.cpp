@@ -3,6 +3,7 @@
 #include "look/grid.h"
 #include "page/dialogs.h"
 #include "plan/sampleplan.h"
+#include "support/testmain.h"
 #include "support/wizarddriver.h"
 #include "widgets/controls.h"
 #include "widgets/emptystate.h"
@@ -11,6 +12,7 @@
 #include "widgets/secondarylabel.h"
 #include "widgets/stateicon.h"
 
+#include <QApplication>
 #include <QDir>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -29,7 +31,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_widgets {
 
 namespace {
 
@@ -313,7 +315,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<TestWidgets, QApplication> registration;
 
-QTEST_MAIN(das::TestWidgets)
+} // namespace das::tst_widgets
+
 #include "tst_widgets.moc"

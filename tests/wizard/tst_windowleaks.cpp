@@ -6,6 +6,7 @@
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/simulateduser.h"
+#include "support/testmain.h"
 #include "widgets/passwordfield.h"
 
 #include <QAbstractButton>
@@ -27,7 +28,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_windowleaks {
 
 using test::kBackgroundWorkTimeoutMs;
 using test::SimulatedUser;
@@ -413,7 +414,8 @@ void TestWindowLeaks::cleanupTestCase()
     qInstallMessageHandler(nullptr);
 }
 
-} // namespace das
+const test::Registration<TestWindowLeaks, QApplication> registration;
 
-QTEST_MAIN(das::TestWindowLeaks)
+} // namespace das::tst_windowleaks
+
 #include "tst_windowleaks.moc"

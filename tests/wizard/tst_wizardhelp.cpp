@@ -1,12 +1,16 @@
 #include "support/programdocs.h"
 #include "support/serverprocess.h"
+#include "support/testmain.h"
 #include "window/pagetable.h"
 
+#include <QApplication>
 #include <QProcess>
 
-using namespace das;
-using namespace das::test;
 using namespace Qt::StringLiterals;
+
+namespace das::tst_wizardhelp {
+
+using namespace test;
 
 namespace {
 
@@ -111,5 +115,8 @@ void TestWizardHelp::shells_complete_all_options_and_pages()
     QCOMPARE(zshCompletions({kProgram, u"--page"_s, {}}), sorted(pageIds()));
 }
 
-QTEST_MAIN(TestWizardHelp)
+const test::Registration<TestWizardHelp, QApplication> registration;
+
+} // namespace das::tst_wizardhelp
+
 #include "tst_wizardhelp.moc"

@@ -1,15 +1,17 @@
 #include "diagram/diagramview.h"
 #include "session/plansession.h"
 #include "support/keyboarduser.h"
+#include "support/testmain.h"
 #include "widgets/elidedlabel.h"
 
 #include <QAbstractButton>
+#include <QApplication>
 #include <QLabel>
 #include <QSettings>
 
 using namespace Qt::StringLiterals;
 
-namespace das {
+namespace das::tst_firsthour {
 
 namespace {
 
@@ -110,7 +112,8 @@ private slots:
     }
 };
 
-} // namespace das
+const test::Registration<FirstHour, QApplication> registration;
 
-QTEST_MAIN(das::FirstHour)
-#include "firsthour.moc"
+} // namespace das::tst_firsthour
+
+#include "tst_firsthour.moc"

@@ -1,0 +1,69 @@
+#include "support/testmain.h"
+
+#include "support/languages.h"
+
+#include <QDir>
+#include <QLocale>
+#include <QTest>
+
+#include <iostream>
+
+using namespace Qt::StringLiterals;
+
+namespace das::test {
+
+namespace {
+
+/// Returns the test classes of this program by their names, such as "tst_rules".
+QMap<QString, TestClass> &registeredTests()
+{
+    static QMap<QString, TestClass> tests;
+    return tests;
+}
+
+/// Gives the test `name`, and the programs that it starts, an empty data folder in the build
+/// folder. Otherwise, the jars that the developer has downloaded with DAS Setup, and the
+/// deployments that other tests have recorded, would change the test results.
+void useEmptyDataFolder(const QString &name)
+{
+    QDir folder(QStringLiteral(DAS_TEST_DATA_HOME) + u'/' + name);
+    folder.removeRecursively();
+    qputenv("XDG_DATA_HOME", QFile::encodeName(folder.path()));
+}
+
+int runTest(int argc, char **argv)
+{
+    const QString name = argc > 1 ? QString::fromLocal8Bit(argv[1]) : QString();
+    if (!registeredTests().contains(name)) {
+        std::cerr << "Usage: " << argv[0] << " TEST [QT-TEST-OPTION...] [FUNCTION...]\n"
+                  << "The tests are:\n  " << qPrintable(registeredTests().keys().join(u"\n  "))
+                  << '\n';
+        return 2;
+    }
+    const TestClass testClass = registeredTests().value(name);
+    useEmptyDataFolder(name);
+    QCoreApplication::setApplicationName(name);
+    const std::unique_ptr<QCoreApplication> application = testClass.createApplication(argc, argv);
+    QCoreApplication::setAttribute(Qt::AA_Use96Dpi); // As in QTEST_MAIN().
+    useLanguage(u"en"_s); // Without the English translation, plurals would read "2 node(s)".
+    QLocale::setDefault(QLocale::c());
+
+    QStringList arguments = QCoreApplication::arguments();
+    arguments.removeOne(name);
+    return QTest::qExec(testClass.createTest().get(), arguments);
+}
+
+} // namespace
+
+void registerTest(const TestClass &testClass)
+{
+    const QString className = QString::fromLatin1(testClass.metaObject->className());
+    registeredTests().insert(className.section(u"::"_s, -2, -2), testClass);
+}
+
+} // namespace das::test
+
+int main(int argc, char **argv)
+{
+    return das::test::runTest(argc, argv);
+}
