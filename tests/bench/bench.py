@@ -139,7 +139,7 @@ class Bench:
         self.print_row("bundle, 700 nodes", **self.tasks_for_command("bundle", plan, "--out", self.path("out")))
 
     def many_homes(self):
-        """Measures "apply" and "import" on many installation folders. Each run of "apply" gets new copies of the sample pack."""
+        """Measures "deploy --local" and "import" on many installation folders. Each deployment gets new copies of the sample pack."""
         shutil.unpack_archive(self.path(self.sample["source"]), self.path("pack"))
         pack = self.path("pack/" + os.listdir(self.path("pack"))[0])
 
@@ -152,8 +152,8 @@ class Bench:
             return plan
 
         for count in 700, 70:
-            self.print_row(f"apply, {count} installation folders",
-                           lambda: self.measure(self.programs[0], "apply", create_homes(count), "--yes"),
+            self.print_row(f"deploy --local, {count} installation folders",
+                           lambda: self.measure(self.programs[0], "deploy", create_homes(count), "--local", "--yes"),
                            bundle=lambda: self.measure(self.programs[0], "bundle", self.write_cluster_plan(count),
                                                        "--out", self.path("out")))
         homes = [self.path(f"homes/n{number}") for number in range(70)]
@@ -202,8 +202,8 @@ class Bench:
         pattern = "WARN|ERROR|FATAL|Starting WSO2 Carbon|HazelcastClusteringAgent|MembershipScheme|CarbonServerManager"
         for name, frames in ("of log", 0), ("of stack traces", 40):
             write_log(log, frames)
-            self.print_row(f"verify, {LOG_MEGABYTES} MB {name}",
-                           **self.tasks_for_command("verify", plan, "--logs", f"{self.sample['nodes'][0]['id']}={log}"),
+            self.print_row(f"status --logs, {LOG_MEGABYTES} MB {name}",
+                           **self.tasks_for_command("status", plan, "--logs", f"{self.sample['nodes'][0]['id']}={log}"),
                            # grep stops at the first match if its output is /dev/null, so it writes into a pipe.
                            grep=lambda: self.measure("sh", "-c", 'grep -cE "$0" "$1" | cat', pattern, log))
 

@@ -3,9 +3,6 @@
 The hosts are simulated by tests/hosts/lab.py, and their servers use no CPU. Each program gets new hosts, the system's Ansible and
 a sample plan that it has written itself. The host checks are off and the host keys are known. CPU time, unlike elapsed time,
 depends little on other load on this computer.
-
-The baseline can be version 1.0. The hosts therefore have Python, the command is "rollout", and "status" is compared with the
-baseline's "rollout --dry-run".
 """
 
 import argparse
@@ -64,8 +61,8 @@ def create_lab(program, host_count):
     return computer
 
 
-def deploy(computer, plan, *options):
-    result = computer.run_setup('rollout', plan, *options)
+def deploy(computer, plan):
+    result = computer.run_setup('deploy', plan)
     if result.returncode != 0 or not all(host.server_pid() for host in computer.hosts):
         sys.exit(f'{result.stdout}\nThe deployment with {computer.program} has failed.')
 
@@ -106,14 +103,11 @@ def measure_refresh(computer, plan, log):
             watch.send_signal(signal.SIGINT)
 
 
-def measure(program, host_count, is_baseline):
+def measure(program, host_count):
     """Returns the CPU seconds on this computer and on the hosts, by task."""
     computer = create_lab(program, host_count)
     plan = computer.write_plan('alice')
     results = {task: cpu_seconds_of(lambda: deploy(computer, plan)) for task in ('first deployment', 'nothing to do')}
-    if is_baseline:
-        results['`status`'] = cpu_seconds_of(lambda: deploy(computer, plan, '--dry-run'))
-        return results
     results['`status`'] = cpu_seconds_of(lambda: require_running_nodes(computer, computer.run_setup('status', plan, '--json').stdout))
     if host_count <= MAX_WATCHED_HOSTS:
         results[SMALL_LOG_TASK] = measure_refresh(computer, plan, share_log(computer, megabytes=1))
@@ -121,9 +115,9 @@ def measure(program, host_count, is_baseline):
     return results
 
 
-def measure_in_new_process(program, host_count, role):
+def measure_in_new_process(program, host_count):
     """Calls measure() in a child process, because each lab needs its own namespaces."""
-    child = subprocess.run([sys.executable, __file__, program, '--hosts', str(host_count), '--role', role], stdout=subprocess.PIPE)
+    child = subprocess.run([sys.executable, __file__, program, '--hosts', str(host_count), '--child'], stdout=subprocess.PIPE)
     if child.returncode != 0:
         sys.exit(1)
     return json.loads(child.stdout)
@@ -144,15 +138,15 @@ def print_table(results, references, host_count):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('program', metavar='DAS-SETUP')
-    parser.add_argument('--baseline', metavar='OTHER', help='another das-setup to compare with')
+    parser.add_argument('--baseline', metavar='OTHER', help='another das-setup to compare with, of version 2.0 or later')
     parser.add_argument('--hosts', metavar='N', type=int, default=7, help='the number of hosts (default: 7)')
-    parser.add_argument('--role', help=argparse.SUPPRESS)  # Marks the child process that measures one program.
+    parser.add_argument('--child', action='store_true', help=argparse.SUPPRESS)  # Marks the child process that measures one program.
     arguments = parser.parse_args()
-    if arguments.role:
-        print(json.dumps(measure(arguments.program, arguments.hosts, arguments.role == 'baseline')))
+    if arguments.child:
+        print(json.dumps(measure(arguments.program, arguments.hosts)))
         return
-    results = measure_in_new_process(arguments.program, arguments.hosts, 'program')
-    references = measure_in_new_process(arguments.baseline, arguments.hosts, 'baseline') if arguments.baseline else {}
+    results = measure_in_new_process(arguments.program, arguments.hosts)
+    references = measure_in_new_process(arguments.baseline, arguments.hosts) if arguments.baseline else {}
     references[LARGE_LOG_TASK] = results.get(SMALL_LOG_TASK)
     print_table(results, references, arguments.hosts)
 

@@ -76,12 +76,12 @@ private slots:
         QVERIFY(!QFileInfo::exists(path(u"vaulted"_s)));
     }
 
-    void rollout_without_ansible_explains_how_to_install_it()
+    void deploy_without_ansible_explains_how_to_install_it()
     {
         const QByteArray originalPath = qgetenv("PATH");
         qputenv("PATH", path(u"none"_s).toUtf8());
         const CliRun runWithoutAnsible =
-            runCliCommand({u"rollout"_s, path(u"sample/sample.dasplan"_s)});
+            runCliCommand({u"deploy"_s, path(u"sample/sample.dasplan"_s)});
         qputenv("PATH", originalPath);
         QCOMPARE(runWithoutAnsible.exitCode, int(ExitUsage));
         QVERIFY2(runWithoutAnsible.err.contains("program ansible-playbook"),

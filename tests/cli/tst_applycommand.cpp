@@ -96,7 +96,8 @@ private slots:
 
     void node_option_leaves_the_other_nodes_unchanged()
     {
-        QCOMPARE(runCliCommand({u"apply"_s, planFile(), u"--node"_s, u"indexer2"_s}).exitCode,
+        QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile(), u"--node"_s, u"indexer2"_s})
+                     .exitCode,
                  int(ExitDone));
         QVERIFY(test::snapshotTree(home(u"indexer2"_s)) != initialFilesOfNode(u"indexer2"_s));
         QCOMPARE(test::firstDifference(test::snapshotTree(home(u"receiver1"_s)),
@@ -258,9 +259,10 @@ private slots:
             QCOMPARE(roleNames(importedPlan.nodes[i].roles), roleNames(m_plan.nodes[i].roles));
     }
 
-    void restore_rejects_a_plan_file_as_its_folder_argument()
+    void undo_rejects_a_file_among_its_folders()
     {
-        QCOMPARE(runCliCommand({u"restore"_s, planFile()}).exitCode, int(ExitUsage));
+        QCOMPARE(runCliCommand({u"undo"_s, home(u"receiver1"_s), planFile()}).exitCode,
+                 int(ExitUsage));
     }
 
     void secure_vault_can_be_switched_off_again()
@@ -299,7 +301,7 @@ private slots:
                      test::withoutModificationTimes(test::snapshotTree(installationsFolder())),
                      test::withoutModificationTimes(snapshotBefore)),
                  QString());
-        QCOMPARE(runCliCommand({u"restore"_s, home(u"receiver1"_s)}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"undo"_s, home(u"receiver1"_s)}).exitCode, int(ExitDone));
     }
 
     void restore_list_option_prints_each_backup_and_its_state()
@@ -308,7 +310,7 @@ private slots:
         QCOMPARE(runRestore({}).exitCode, int(ExitDone));
         QCOMPARE(runApply().exitCode, int(ExitDone));
         const CliRun run =
-            runCliCommand({u"restore"_s, home(u"receiver1"_s), u"--list"_s, u"--json"_s});
+            runCliCommand({u"undo"_s, home(u"receiver1"_s), u"--list"_s, u"--json"_s});
         QCOMPARE(run.exitCode, int(ExitDone));
         const QJsonArray backups = QJsonDocument::fromJson(run.out).array();
         QCOMPARE(backups.size(), 2);
@@ -391,7 +393,7 @@ private slots:
         QCOMPARE(fileMode(readOnlyFile), 0400U);
         QCOMPARE(fileMode(u"registry.xml"_s), 0600U);
         QCOMPARE(fileMode(u"axis2/axis2.xml"_s), 0644U);
-        QCOMPARE(runCliCommand({u"restore"_s, home(u"receiver1"_s)}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"undo"_s, home(u"receiver1"_s)}).exitCode, int(ExitDone));
         QCOMPARE(fileMode(u"datasources/master-datasources.xml"_s), 0644U);
         QCOMPARE(fileMode(readOnlyFile), 0400U);
     }
@@ -422,7 +424,8 @@ private slots:
         QCOMPARE(
             test::firstDifference(test::snapshotTree(installationsFolder()), m_filesAtTestStart),
             QString());
-        QCOMPARE(runCliCommand({u"apply"_s, planFile(), u"--yes"_s}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile(), u"--yes"_s}).exitCode,
+                 int(ExitDone));
         // The installation folder is up to date now, so there is nothing to confirm.
         QCOMPARE(runApply().exitCode, int(ExitDone));
     }
@@ -489,11 +492,11 @@ private:
     QString installationsFolder() const { return path(u"homes"_s); }
     QString home(const QString &node) const { return installationsFolder() + u'/' + node; }
     QString planFile() const { return test::samplePlanPath(m_folder->path()); }
-    CliRun runApply() const { return runCliCommand({u"apply"_s, planFile()}); }
+    CliRun runApply() const { return runCliCommand({u"deploy"_s, u"--local"_s, planFile()}); }
 
     CliRun runRestore(const QStringList &options) const
     {
-        QStringList arguments{u"restore"_s};
+        QStringList arguments{u"undo"_s};
         for (const NodePlan &node : m_plan.nodes)
             arguments.append(node.home);
         return runCliCommand(arguments + options);

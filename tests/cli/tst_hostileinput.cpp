@@ -209,7 +209,7 @@ private slots:
             // The listed commands can work without carbon.xml, so the test does not require them to
             // fail.
             const bool readsCarbonXml =
-                !QStringList{u"check"_s, u"diagram"_s, u"report"_s, u"databases"_s, u"verify"_s}
+                !QStringList{u"check"_s, u"diagram"_s, u"report"_s, u"databases"_s, u"status"_s}
                      .contains(commandLine.first());
             QVERIFY2(!readsCarbonXml || run.exitCode == ExitFailure || run.exitCode == ExitUsage,
                      qPrintable(commandLine.join(u' ') + u": "_s + QString::fromUtf8(run.err)));
@@ -329,10 +329,10 @@ private slots:
         const QString file = QDir(m_folder->path()).absoluteFilePath(log);
         const NodePlan node = m_plan.nodes.first();
         const CliRun run =
-            runCliCommand({u"verify"_s, savePlan(), u"--logs"_s, node.id + u'=' + file});
+            runCliCommand({u"status"_s, savePlan(), u"--logs"_s, node.id + u'=' + file});
         QVERIFY(run.exitCode == ExitFailure || isRead);
-        QVERIFY2(run.err.contains(file.toUtf8()) || isRead, run.err.constData());
-        QVERIFY2(run.err.size() < 20'000, run.err.constData());
+        QVERIFY2(run.out.contains(file.toUtf8()) || isRead, run.out.constData());
+        QCOMPARE_LT(run.out.size() + run.err.size(), 20'000);
     }
 
 private:
@@ -360,11 +360,11 @@ private:
         const QString out = path(u"out"_s);
         return {{u"bundle"_s, plan, u"--out"_s, out},
                 {u"ansible"_s, plan, u"--out"_s, out},
-                {u"apply"_s, plan},
+                {u"deploy"_s, u"--local"_s, plan},
                 {u"diff"_s, plan},
                 {u"check"_s, plan},
                 {u"databases"_s, plan},
-                {u"verify"_s, plan},
+                {u"status"_s, plan, u"--logs"_s, u"receiver1=/dev/null"_s},
                 {u"diagram"_s, plan, u"--out"_s, out + u".svg"_s},
                 {u"report"_s, plan, u"--out"_s, out + u".html"_s}};
     }

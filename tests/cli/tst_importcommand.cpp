@@ -113,7 +113,7 @@ private slots:
         }
         const QString file = folder.filePath(u"cluster.dasplan"_s);
         QVERIFY_OK(writeFile(file, planToJson(plan), kPublicFileMode));
-        const CliRun applyRun = runCliCommand({u"apply"_s, file});
+        const CliRun applyRun = runCliCommand({u"deploy"_s, u"--local"_s, file});
         QVERIFY2(applyRun.exitCode == ExitDone, applyRun.err.constData());
 
         const QString importedPlanFile = folder.filePath(u"imported.dasplan"_s);

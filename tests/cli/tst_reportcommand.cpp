@@ -80,13 +80,13 @@ private slots:
     {
         QVERIFY(!createReportText().contains("Deployments"_L1));
         const QString file = test::samplePlanPath(m_folder->path());
-        QCOMPARE(test::runCliCommand({u"apply"_s, file}).exitCode, int(ExitDone));
+        QCOMPARE(test::runCliCommand({u"deploy"_s, u"--local"_s, file}).exitCode, int(ExitDone));
         const QString reportAfterDeployment = createReportText();
         QCOMPARE(reportAfterDeployment.count("\ndeployed\n"_L1), m_plan.nodes.size());
         QVERIFY(reportAfterDeployment.contains(
             QDateTime::currentDateTimeUtc().toString(u"yyyy-MM-dd"_s)));
         QVERIFY(!reportAfterDeployment.contains("-secret"_L1));
-        QCOMPARE(test::runCliCommand({u"restore"_s, m_plan.nodes[0].home}).exitCode, int(ExitDone));
+        QCOMPARE(test::runCliCommand({u"undo"_s, m_plan.nodes[0].home}).exitCode, int(ExitDone));
         QVERIFY(createReportText().contains("\nrestored\n"_L1));
     }
 };

@@ -101,7 +101,7 @@ class TestSnapshots : public QObject {
         m_plan = test::samplePlanWithHomes(m_folder->path());
         m_plan.spark.symbolicLink = path(u"link"_s);
         savePlan();
-        QCOMPARE(runCliCommand({u"apply"_s, planFile()}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile()}).exitCode, int(ExitDone));
         for (const NodePlan &node : std::as_const(m_plan.nodes)) {
             QVERIFY(QDir(node.home + u"/das-setup-backup"_s).removeRecursively());
             const QByteArray nodeSecret = "Own-Secret-of-" + node.id.toUtf8();
@@ -485,7 +485,7 @@ private slots:
                 portalConfigWithHost(R"("hostname": "localhost", "port": "", "protocol": "")"));
         }
         savePlan();
-        QCOMPARE(runCliCommand({u"apply"_s, planFile()}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile()}).exitCode, int(ExitDone));
         importSnapshots();
         m_plan.cluster.loadBalancerHostName = u"das.example.com"_s;
         createAndUnzipBundle(u"node1"_s);
@@ -647,7 +647,7 @@ private slots:
         simulateManualSetup();
         m_plan.cluster.usesSecureVault = true;
         savePlan();
-        QCOMPARE(runCliCommand({u"apply"_s, planFile()}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile()}).exitCode, int(ExitDone));
         // Replace the passwords with cipher text, as ciphertool.sh does.
         const QString encryptCommand =
             uR"(sed -i 's/=\[.*/=Zm9v/' $0/*/repository/conf/security/cipher-text.*)"_s;
@@ -684,7 +684,7 @@ private slots:
         for (const QString &domain : {u"first.domain"_s, u"second.domain"_s}) {
             m_plan.cluster.domain = domain;
             savePlan();
-            const CliRun run = runCliCommand({u"apply"_s, planFile()});
+            const CliRun run = runCliCommand({u"deploy"_s, u"--local"_s, planFile()});
             QVERIFY2(run.exitCode == ExitDone, run.err.constData());
             verifyNewNodeIsCopiedFrom(u"indexer1"_s);
         }
@@ -699,7 +699,7 @@ private slots:
                              "<Ports>", "<Security><KeyStore><Location>${carbon.home}/ssl/own.jks</"
                                         "Location></KeyStore></Security><Ports>"));
         savePlan();
-        const CliRun run = runCliCommand({u"apply"_s, planFile()});
+        const CliRun run = runCliCommand({u"deploy"_s, u"--local"_s, planFile()});
         QCOMPARE((run.out + run.err).count("is not copied; copy it from indexer1"), 1);
     }
 
@@ -781,7 +781,7 @@ private slots:
         importSnapshots();
         m_plan.cluster.domain = u"other.domain"_s;
         savePlan();
-        QCOMPARE(runCliCommand({u"apply"_s, planFile()}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile()}).exitCode, int(ExitDone));
         const CliRun diff = runCliCommand({u"diff"_s, planFile()});
         QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
     }
@@ -811,8 +811,9 @@ private slots:
         qputenv(kDatabasePasswordVariable, "New-Secret");
         createAndUnzipBundle(nodes[0]);
         QCOMPARE(installBundle(nodes[0]).exitCode, 0);
-        QCOMPARE(runCliCommand({u"apply"_s, planFile(), u"--node"_s, nodes[1]}).exitCode,
-                 int(ExitDone));
+        QCOMPARE(
+            runCliCommand({u"deploy"_s, u"--local"_s, planFile(), u"--node"_s, nodes[1]}).exitCode,
+            int(ExitDone));
         for (const QString &node : nodes) {
             QVERIFY(readFile(home(node) + file).value().contains("New-Secret"));
             QCOMPARE(QFile::permissions(home(node) + file) & (QFile::ReadGroup | QFile::ReadOther),
@@ -830,7 +831,7 @@ private slots:
         createAndUnzipBundle(u"receiver1"_s);
         QVERIFY(
             !QFile::exists(path(u"receiver1/das-setup/files"_s) + kConfFolder + u"datasources"_s));
-        const QStringList applyArguments{u"apply"_s, planFile(), u"--node"_s};
+        const QStringList applyArguments{u"deploy"_s, u"--local"_s, planFile(), u"--node"_s};
         const CliRun run = runCliCommand(applyArguments + QStringList{u"receiver2"_s});
         QVERIFY2(run.out.contains("axis2.xml") && !run.out.contains("datasources"),
                  (run.out + run.err).constData());
@@ -905,7 +906,7 @@ private slots:
         simulateManualSetup();
         m_plan.cluster.usesSecureVault = usesVault;
         savePlan();
-        QCOMPARE(runCliCommand({u"apply"_s, planFile()}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile()}).exitCode, int(ExitDone));
         createFile(path(u"snapshot.sh"_s),
                    "digest_salt=Pepper\n" + readFile(path(u"snapshot.sh"_s)).value());
         const NodePlan &node = m_plan.nodes.first();
@@ -933,7 +934,7 @@ private slots:
         importSnapshots();
         const QString file = path(u"receiver1"_s + kSnapshotSuffix);
         createFile(file, readFile(file).value().replace("\nhost ", "\nhost other-"));
-        const CliRun run = runCliCommand({u"apply"_s, planFile()});
+        const CliRun run = runCliCommand({u"deploy"_s, u"--local"_s, planFile()});
         QVERIFY2(run.err.contains("receiver1 is on another host"), run.err.constData());
     }
 

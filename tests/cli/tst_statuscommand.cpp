@@ -139,7 +139,6 @@ private slots:
         QCOMPARE(node[u"state"_s].toString(), u"stopped"_s);
         QCOMPARE(errorRuleIds(node), QStringList{u"start.stopped"_s});
         QVERIFY(QDateTime::fromString(node[u"observedAt"_s].toString(), Qt::ISODate).isValid());
-        QCOMPARE(test::runCliCommand({u"verify"_s, planFile()}).exitCode, int(ExitIssuesFound));
     }
 
     void spark_executor_with_the_old_process_id_is_not_the_server()

@@ -67,13 +67,13 @@ private slots:
         QTest::newRow("diff") << QStringList{u"diff"_s, u"PLAN"_s};
         QTest::newRow("diff --json") << QStringList{u"diff"_s, u"PLAN"_s, u"--json"_s};
         QTest::newRow("databases") << QStringList{u"databases"_s, u"PLAN"_s};
-        QTest::newRow("apply") << QStringList{u"apply"_s, u"PLAN"_s};
+        QTest::newRow("deploy --local") << QStringList{u"deploy"_s, u"--local"_s, u"PLAN"_s};
         QTest::newRow("no such node")
             << QStringList{u"diff"_s, u"PLAN"_s, u"--node"_s, kControlSequences};
         QTest::newRow("no such option")
             << QStringList{u"check"_s, u"PLAN"_s, u"--"_s + kControlSequences};
         QTest::newRow("no such file") << QStringList{u"check"_s, kControlSequences};
-        QTest::newRow("verify") << QStringList{u"verify"_s, u"PLAN"_s, u"--logs"_s,
+        QTest::newRow("status") << QStringList{u"status"_s, u"PLAN"_s, u"--logs"_s,
                                                kControlSequences};
     }
     void plan_values_cannot_inject_control_sequences()
@@ -127,7 +127,7 @@ private slots:
                                  kControlSequences.toUtf8() + '\n';
         QVERIFY_OK(writeFile(log, event.repeated(3), kPublicFileMode));
         for (const QString &formatOption : {u"--json"_s, QString()}) {
-            QStringList arguments{u"verify"_s, savePlan(), u"--logs"_s, node.id + u'=' + log};
+            QStringList arguments{u"status"_s, savePlan(), u"--logs"_s, node.id + u'=' + log};
             if (!formatOption.isEmpty())
                 arguments.append(formatOption);
             const CliRun run = runCliCommand(arguments);
@@ -139,7 +139,7 @@ private slots:
 
     void import_prints_exact_values_without_control_sequences()
     {
-        const CliRun applyRun = runCliCommand({u"apply"_s, savePlan()});
+        const CliRun applyRun = runCliCommand({u"deploy"_s, u"--local"_s, savePlan()});
         QVERIFY2(applyRun.exitCode == ExitDone, applyRun.err.constData());
         const QString axis2 = m_plan.nodes.first().home + u"/repository/conf/axis2/axis2.xml"_s;
         const Result<QByteArray> bytes = readFile(axis2);

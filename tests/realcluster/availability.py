@@ -1,4 +1,4 @@
-"""A benchmark that measures lost events and downtime during restarts and failures. It also works with earlier versions of das-setup, for comparison."""
+"""A benchmark that measures lost events and downtime during restarts and failures."""
 import contextlib
 import re
 import threading
@@ -36,12 +36,11 @@ class Availability(EventPair):
         flags = ' '.join(f'-DdisableAnalytics{part}=true' for part in ('Engine', 'Execution', 'SparkCtx'))
         (self.hosts['node3'].root / 'root/.bashrc').write_text(f'JAVA_OPTS="$JAVA_OPTS {flags}"\n')
         self.restart_count = 0
-        self.can_close_ports = '--close-event-ports' in self.das_setup('rollout', '--help')
 
     # The following methods are the steps of the test scenario.
 
     def deploy_to_empty_hosts(self):
-        self.deploy(command='rollout')
+        self.deploy()
         self.install_orders()
         for node in RECEIVERS:
             self.wait_until_events_are_stored(node)
@@ -51,23 +50,23 @@ class Availability(EventPair):
         self.measure_rolling_restart()
 
     def restart_with_closed_ports(self):
-        """Measures a rolling restart with closed event ports. A das-setup that lacks this option leaves the ports open."""
-        self.measure_rolling_restart(*['--close-event-ports'] * self.can_close_ports)
+        """Measures a rolling restart with closed event ports."""
+        self.measure_rolling_restart('--close-event-ports')
         rules = ''.join(self.hosts[node].run('nft list ruleset') for node in RECEIVERS)
         expect('no firewall rule is left', not rules, rules)
 
     def replace_indexer(self):
         """Adds an indexer, and then replaces it with one that has another name and another host."""
         self.add_node(4, 'indexer')
-        self.deploy(command='rollout')
+        self.deploy()
         self.plan['nodes'].pop()
         self.add_node(5, 'indexer')
-        self.deploy('--yes', command='rollout')
+        self.deploy('--yes')
         self.measure_index('the replacement of an indexer')
 
     def remove_indexer(self):
         self.plan['nodes'].pop()
-        self.deploy('--yes', command='rollout')
+        self.deploy('--yes')
         self.measure_index('the removal of an indexer')
 
     def silence_active_receiver(self):
@@ -101,7 +100,7 @@ class Availability(EventPair):
         self.use_new_database_user(name, 'password')
         with contextlib.ExitStack() as publishers:
             sent_by_protocol = {protocol: publishers.enter_context(self.steady_events(protocol, f'{name}{protocol}', is_drained=True)) for protocol in EVENT_PORTS}
-            self.deploy(*options, command='rollout')
+            self.deploy(*options)
             incomplete_shards = self.incomplete_shard_count()
             time.sleep(35)  # Publishers return to the first receiver within 30 s.
         stored = [record['batch'] for record in self.records('ORDERS')]

@@ -42,6 +42,10 @@ class Status(Outcome):
         """Returns the names of the steps of the test event that have not passed."""
         return {step['step'] for step in self.event_steps if step['outcome'] != 'passed'}
 
+    def have_joined(self, nodes):
+        """Returns whether each of the nodes with these IDs sees all the others, and no further node."""
+        return all({node['node'], *node['members']} == set(nodes) for node in self.nodes if node['node'] in nodes)
+
     def nodes_in_state(self, state):
         return [node['node'] for node in self.nodes if node['state'] == state]
 
@@ -115,17 +119,11 @@ class Cluster:
         outcome = self.try_das_setup('status', self.plan_file, '--json', '--user', 'root', '--owner', self.owner, '--settings', self.settings, *options)
         return Status(outcome.exit_code, outcome.output)
 
-    def verify(self, nodes):
-        """Runs `das-setup verify` on the logs of the nodes with these IDs."""
-        return self.try_das_setup('verify', self.plan_file, *(word for node in nodes for word in ('--logs', f'{node}={self.hosts[node].log}')))
+    def status_from_logs(self, nodes):
+        """Runs `das-setup status --logs` on the logs of the nodes with these IDs."""
+        outcome = self.try_das_setup('status', self.plan_file, '--json', '--logs', *(f'{node}={self.hosts[node].log}' for node in nodes))
+        return Status(outcome.exit_code, outcome.output)
 
     def servers(self):
         """Returns the process IDs of the running servers by node ID."""
         return {node: process for node, host in self.hosts.items() if (process := host.server_process())}
-
-
-def have_all_joined(verify_output, nodes):
-    """Returns whether `das-setup verify` reports that each of the nodes sees all the others."""
-    other_node_count = len(nodes) - 1
-    lines = [' '.join(line.split()) for line in verify_output.splitlines()]
-    return all(any(f' {node} {other_node_count} of {other_node_count} others' in line for line in lines) for node in nodes)

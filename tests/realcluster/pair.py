@@ -12,7 +12,7 @@ import zipfile
 from pathlib import Path
 
 from checks import expect, wait_for
-from cluster import Cluster, have_all_joined
+from cluster import Cluster
 from hosts import DEFAULT_HOME, GATEWAY, INITIAL_HOSTS_FILE, SERVER_USER, SPARK_LINK, Host, changed_files, read_log, run
 from pack import ARTIFACT_FOLDER
 from spark import EXECUTOR_CLASS, LEADER_MESSAGE, run_queries
@@ -88,13 +88,14 @@ class SmallCluster(Cluster):
         expect(f'{", ".join(nodes)} run', tuple(self.servers()) == nodes, self.servers())
         # Wait until the servers have given up connecting to stopped cluster members. Until then, they do not log which members
         # have joined (facts: logs, members).
-        outcome = wait_for('no server waits for a member', lambda: self.verify(nodes),
+        outcome = wait_for('no server waits for a member', lambda: self.status_from_logs(nodes),
                            lambda outcome: 'member.missing' not in outcome.output or 'cluster.member-retry' not in outcome.output, interval=4)
-        expect('das-setup verify reports that each node sees the others', have_all_joined(outcome.output, nodes), outcome)
+        expect('the logs show that each node sees the others', outcome.have_joined(nodes), outcome)
         # Once a third node has run, also tolerate errors about the index: when a node leaves such a cluster, another indexer
         # can drop out at random (facts: clustering, analytics groups).
-        expected = 'cluster.member-gone' + ('|index' if self.hosts['node3'].start_count() else '')
-        expect('it reports no lasting error', not re.search(f'(?m)^error  (?!{expected})', outcome.output), outcome)
+        tolerated = ('cluster.member-gone', *(['index'] if self.hosts['node3'].start_count() else []))
+        errors = [issue['rule'] for _, issue in outcome.issues if issue['severity'] == 'error']
+        expect('they show no lasting error', all(error.startswith(tolerated) for error in errors), outcome)
         self.expect_spark_to_work()
 
     def expect_spark_to_work(self):

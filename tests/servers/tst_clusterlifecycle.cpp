@@ -37,13 +37,13 @@ class TestClusterLifecycle : public QObject {
     /// The number of server starts and stops that takeServerStartsAndStops() has already returned.
     qsizetype m_seenStartAndStopCount = 0;
 
-    test::CliRun runDeployment(const QStringList &extraArguments = {})
+    test::CliRun runCommand(const QString &command, const QStringList &extraArguments = {})
     {
         for (const NodePlan &node : std::as_const(m_plan.nodes))
             m_rolesByHome.insert(node.home, node.roles);
         m_cluster.createFile(u"cluster.dasplan"_s, planToJson(m_plan));
         m_cluster.writeAnsibleAndSshSettings();
-        return test::runCliCommand(QStringList{u"rollout"_s, m_cluster.path(u"cluster.dasplan"_s),
+        return test::runCliCommand(QStringList{command, m_cluster.path(u"cluster.dasplan"_s),
                                                u"--settings"_s, m_cluster.path(u"settings.yml"_s),
                                                u"--no-databases"_s} +
                                    extraArguments);
@@ -110,7 +110,7 @@ private slots:
         m_cluster.start({u"receiver1"_s, u"receiver2"_s, u"analyzer1"_s, u"indexer1"_s,
                          u"indexer2"_s, u"dashboard"_s});
         setPassword("first-Passw0rd");
-        const test::CliRun firstRun = runDeployment();
+        const test::CliRun firstRun = runCommand(u"deploy"_s);
         QVERIFY2(firstRun.exitCode == ExitDone, (firstRun.out + firstRun.err).constData());
         verifyAllNodesRunWithCurrentFiles();
         takeServerStartsAndStops();
@@ -130,7 +130,7 @@ private slots:
     void new_password_restarts_one_node_after_another()
     {
         setPassword("second-Passw0rd");
-        const test::CliRun deployRun = runDeployment();
+        const test::CliRun deployRun = runCommand(u"deploy"_s);
         QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());
         QVERIFY(!(deployRun.out + deployRun.err).contains("-Passw0rd"));
         QVERIFY2(deployRun.err.contains("dashboard  restarts: password (master-datasources.xml"),
@@ -149,7 +149,7 @@ private slots:
         const auto node = std::ranges::find(m_plan.nodes, u"dashboard"_s, &NodePlan::id);
         for (const QString &name : {u"first.example.com"_s, u"second.example.com"_s}) {
             node->hostName = name;
-            const test::CliRun deployRun = runDeployment();
+            const test::CliRun deployRun = runCommand(u"deploy"_s);
             QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());
             QCOMPARE(takeServerStartsAndStops(), u"-dashboard +dashboard"_s);
             QVERIFY(readFile(file).value().contains(name.toUtf8()));
@@ -171,7 +171,7 @@ private slots:
         createFreshInstallation(node.home);
         m_cluster.addHost(node);
         m_plan.nodes.append(node);
-        const test::CliRun deployRun = runDeployment();
+        const test::CliRun deployRun = runCommand(u"deploy"_s);
         QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());
         verifyAllNodesRunWithCurrentFiles();
         QCOMPARE(takeServerStartsAndStops(), u"+indexer3"_s);
@@ -188,12 +188,12 @@ private slots:
         m_cluster.addHost(*node);
         m_plan.nodes.removeIf(
             [&removedNode](const NodePlan &candidate) { return candidate.id == removedNode.id; });
-        const test::CliRun unconfirmedRemovalRun = runDeployment();
+        const test::CliRun unconfirmedRemovalRun = runCommand(u"deploy"_s);
         QCOMPARE(unconfirmedRemovalRun.exitCode, int(ExitUsage));
         QVERIFY2(unconfirmedRemovalRun.err.contains("indexer2 (192.0.2.25)"),
                  unconfirmedRemovalRun.err.constData());
         QCOMPARE(takeServerStartsAndStops(), QString());
-        const test::CliRun deployRun = runDeployment({u"--yes"_s});
+        const test::CliRun deployRun = runCommand(u"deploy"_s, {u"--yes"_s});
         QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());
         QVERIFY2(deployRun.out.contains("removed     receiver2 (192.0.2.21)"),
                  deployRun.out.constData());
@@ -233,7 +233,7 @@ private slots:
         const QByteArray previousPassword = qgetenv(kDatabasePasswordVariable);
         m_cluster.java.injectServerFailure(u"refused"_s, m_plan.node(u"analyzer1"_s)->home);
         setPassword("refused-Passw0rd");
-        const test::CliRun failedRun = runDeployment();
+        const test::CliRun failedRun = runCommand(u"deploy"_s);
         QCOMPARE(failedRun.exitCode, int(ExitIssuesFound));
         QVERIFY2(failedRun.out.contains("failed      analyzer1"), failedRun.out.constData());
         QCOMPARE(m_cluster.java.runningServerCount(), m_plan.nodes.size());
@@ -242,7 +242,7 @@ private slots:
             QCOMPARE(outdatedFileCount(node) == 0, updatedNodeIds.contains(node.id));
         takeServerStartsAndStops();
 
-        const test::CliRun undoRun = runDeployment({u"--back"_s, u"--yes"_s});
+        const test::CliRun undoRun = runCommand(u"undo"_s, {u"--yes"_s});
         QVERIFY2(undoRun.exitCode == ExitDone, (undoRun.out + undoRun.err).constData());
         setPassword(previousPassword);
         verifyAllNodesRunWithCurrentFiles();
@@ -271,8 +271,8 @@ private slots:
         m_plan.spark.symbolicLink = m_cluster.path(u"links/copy"_s);
         m_plan.deploymentSync.autoCommitNodeId = copiedNode.id;
         m_plan.pattern = Pattern::Custom;
-        const test::CliRun undoRun = runDeployment({u"--back"_s, u"--yes"_s});
-        const test::CliRun deployRun = runDeployment();
+        const test::CliRun undoRun = runCommand(u"undo"_s, {u"--yes"_s});
+        const test::CliRun deployRun = runCommand(u"deploy"_s);
         m_plan = plan;
         QVERIFY2(undoRun.out.contains("copy  does not change"), undoRun.out.constData());
         QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());

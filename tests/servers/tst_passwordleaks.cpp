@@ -201,22 +201,26 @@ void TestPasswordLeaks::diff_bundle_and_apply_leak_no_password()
         run({u"bundle"_s, planFile(), u"--out"_s, path(u"full"_s), u"--full"_s}, passwordSource)
             .exitCode,
         0);
-    const TracedRun applyRun = run({u"apply"_s, planFile()}, passwordSource);
+    const TracedRun applyRun = run({u"deploy"_s, u"--local"_s, planFile()}, passwordSource);
     QVERIFY2(applyRun.exitCode == 0, applyRun.err.constData());
     QCOMPARE(run({u"diff"_s, planFile(), u"--sides"_s}, passwordSource).exitCode, 0);
-    QCOMPARE(run({u"restore"_s, m_plan.nodes.first().home, u"--list"_s}).exitCode, 0);
+    QCOMPARE(run({u"undo"_s, m_plan.nodes.first().home, u"--list"_s}).exitCode, 0);
     QStringList homes;
     for (const NodePlan &node : m_plan.nodes)
         homes.append(node.home);
-    QCOMPARE(run(QStringList{u"restore"_s} + homes).exitCode, 0);
+    QCOMPARE(run(QStringList{u"undo"_s} + homes).exitCode, 0);
 }
 
 void TestPasswordLeaks::password_change_and_restore_leak_no_password()
 {
-    QCOMPARE(run({u"apply"_s, planFile()}, File, PasswordLeakChecker::kOldPasswords).exitCode, 0);
+    QCOMPARE(run({u"deploy"_s, u"--local"_s, planFile()}, File, PasswordLeakChecker::kOldPasswords)
+                 .exitCode,
+             0);
     QCOMPARE(run({u"diff"_s, planFile()}, File, PasswordLeakChecker::kNewPasswords).exitCode, 1);
-    QCOMPARE(
-        run({u"apply"_s, planFile()}, Environment, PasswordLeakChecker::kNewPasswords).exitCode, 0);
+    QCOMPARE(run({u"deploy"_s, u"--local"_s, planFile()}, Environment,
+                 PasswordLeakChecker::kNewPasswords)
+                 .exitCode,
+             0);
     // Simulate a manual edit on the line that contains the password.
     const QString home = m_plan.nodes.first().home;
     const QString editedFile = home + u"/repository/conf/datasources/master-datasources.xml"_s;
@@ -228,7 +232,7 @@ void TestPasswordLeaks::password_change_and_restore_leak_no_password()
              1);
     QCOMPARE(run({u"diff"_s, planFile()}, File, PasswordLeakChecker::kNewPasswords).exitCode, 1);
     QCOMPARE(run({u"undo"_s, home}).exitCode, 1);
-    QCOMPARE(run({u"restore"_s, home, u"--force"_s}).exitCode, 0);
+    QCOMPARE(run({u"undo"_s, home, u"--force"_s}).exitCode, 0);
 }
 
 void TestPasswordLeaks::importing_homes_leaks_no_password()
@@ -265,12 +269,12 @@ void TestPasswordLeaks::failed_write_leaks_no_password()
 {
     QVERIFY_OK(writeFile(path(u"inTheWay"_s), "x", kPublicFileMode));
     QCOMPARE(run({u"bundle"_s, planFile(), u"--out"_s, path(u"inTheWay/x"_s)}, File).exitCode, 3);
-    QCOMPARE(run({u"apply"_s, planFile()}, File, PasswordLeakChecker::kNewPasswords,
+    QCOMPARE(run({u"deploy"_s, u"--local"_s, planFile()}, File, PasswordLeakChecker::kNewPasswords,
                  u"rename:error=EIO:when=4"_s)
                  .exitCode,
              3);
 #if !DAS_HAS_SANITIZER // A sanitizer makes its own write() calls, and aborts if one fails.
-    QCOMPARE(run({u"apply"_s, planFile()}, File, PasswordLeakChecker::kOldPasswords,
+    QCOMPARE(run({u"deploy"_s, u"--local"_s, planFile()}, File, PasswordLeakChecker::kOldPasswords,
                  u"write:error=ENOSPC:when=9..12"_s)
                  .exitCode,
              3);
@@ -296,12 +300,13 @@ void TestPasswordLeaks::kill_during_a_write_leaks_no_password()
     QFETCH(QString, signal);
     QFETCH(int, when);
     const QString faultInjectionSpec = u"rename:signal=%1:when=%2"_s.arg(signal).arg(when);
-    run({u"apply"_s, planFile()}, File, PasswordLeakChecker::kOldPasswords, faultInjectionSpec);
+    run({u"deploy"_s, u"--local"_s, planFile()}, File, PasswordLeakChecker::kOldPasswords,
+        faultInjectionSpec);
     cleanup();
     QStringList homes;
     for (const NodePlan &node : m_plan.nodes)
         homes.append(node.home);
-    QCOMPARE(run(QStringList{u"restore"_s} + homes).exitCode, 0);
+    QCOMPARE(run(QStringList{u"undo"_s} + homes).exitCode, 0);
     for (const QString &home : std::as_const(homes))
         QVERIFY(
             !QDirIterator(home, {u"*.das-setup-new"_s}, QDir::Files, QDirIterator::Subdirectories)
@@ -321,10 +326,10 @@ void TestPasswordLeaks::refused_passwords_are_not_leaked()
             {u"svn.password"_s,
              PasswordLeakChecker::kPasswordsForErrorMessageTests.svnPassword() + forbiddenText}};
         QVERIFY_OK(writeFile(file, QJsonDocument(secrets).toJson(), kPrivateFileMode));
-        QCOMPARE(
-            run({u"apply"_s, planFile()}, File, PasswordLeakChecker::kPasswordsForErrorMessageTests)
-                .exitCode,
-            3);
+        QCOMPARE(run({u"deploy"_s, u"--local"_s, planFile()}, File,
+                     PasswordLeakChecker::kPasswordsForErrorMessageTests)
+                     .exitCode,
+                 3);
         QCOMPARE(
             run({u"diff"_s, planFile()}, File, PasswordLeakChecker::kPasswordsForErrorMessageTests)
                 .exitCode,
@@ -334,15 +339,15 @@ void TestPasswordLeaks::refused_passwords_are_not_leaked()
                      .exitCode,
                  2);
         QVERIFY(QFile::setPermissions(file, kPublicFileMode));
-        QCOMPARE(
-            run({u"apply"_s, planFile()}, File, PasswordLeakChecker::kPasswordsForErrorMessageTests)
-                .exitCode,
-            2);
+        QCOMPARE(run({u"deploy"_s, u"--local"_s, planFile()}, File,
+                     PasswordLeakChecker::kPasswordsForErrorMessageTests)
+                     .exitCode,
+                 2);
         QVERIFY_OK(writeFile(file, QJsonDocument(secrets).toJson().chopped(9), kPrivateFileMode));
-        QCOMPARE(
-            run({u"apply"_s, planFile()}, File, PasswordLeakChecker::kPasswordsForErrorMessageTests)
-                .exitCode,
-            2);
+        QCOMPARE(run({u"deploy"_s, u"--local"_s, planFile()}, File,
+                     PasswordLeakChecker::kPasswordsForErrorMessageTests)
+                     .exitCode,
+                 2);
     }
 }
 
@@ -366,7 +371,7 @@ void TestPasswordLeaks::broken_input_files_do_not_leak_their_passwords()
         }
         const QString file = test::samplePlanPath(m_leakChecker.inputPath(u"broken"_s));
         run({u"diff"_s, file}, File);
-        QCOMPARE(run({u"apply"_s, file}, File).exitCode, 3);
+        QCOMPARE(run({u"deploy"_s, u"--local"_s, file}, File).exitCode, 3);
         QStringList homes;
         for (const NodePlan &node : planWithCorruptFiles.nodes)
             homes.append(node.home);
@@ -379,7 +384,7 @@ void TestPasswordLeaks::broken_input_files_do_not_leak_their_passwords()
         QByteArray json = planToJson(m_plan);
         QVERIFY_OK(writeFile(plan, json.replace("\"port\": 3306,", text), kPublicFileMode));
         run({u"check"_s, plan});
-        run({u"apply"_s, plan}, File);
+        run({u"deploy"_s, u"--local"_s, plan}, File);
     }
 }
 

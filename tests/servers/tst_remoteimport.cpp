@@ -84,7 +84,7 @@ private slots:
         m_cluster.createFile(u"cluster.dasplan"_s, planToJson(m_cluster.plan));
         qputenv("XDG_CACHE_HOME", m_cluster.path(u"cache"_s).toUtf8());
         const test::CliRun run =
-            test::runCliCommand({u"apply"_s, m_cluster.path(u"cluster.dasplan"_s)});
+            test::runCliCommand({u"deploy"_s, u"--local"_s, m_cluster.path(u"cluster.dasplan"_s)});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         qunsetenv(kDatabasePasswordVariable);
         qunsetenv(kSvnPasswordVariable);

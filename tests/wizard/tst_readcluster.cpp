@@ -78,7 +78,7 @@ private slots:
         QVERIFY(m_folder.isValid());
         m_plan = test::samplePlanWithHomes(m_folder.path());
         const test::CliRun run =
-            test::runCliCommand({u"apply"_s, test::samplePlanPath(m_folder.path())});
+            test::runCliCommand({u"deploy"_s, u"--local"_s, test::samplePlanPath(m_folder.path())});
         QVERIFY2(run.exitCode == 0, run.err.constData());
     }
 

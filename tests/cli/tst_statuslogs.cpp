@@ -19,13 +19,14 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das::tst_verifycommand {
+namespace das::tst_statuslogs {
 
 using test::CliRun;
 using test::LogCluster;
 using test::runCliCommand;
 
-class TestVerifyCommand : public QObject {
+/// Tests `das-setup status --logs`, which reads copies of the nodes' logs instead of asking them.
+class TestStatusLogs : public QObject {
     Q_OBJECT
 
 private slots:
@@ -33,20 +34,18 @@ private slots:
     {
         m_folder = std::make_unique<QTemporaryDir>();
         m_plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
-        for (NodePlan &node : m_plan.nodes)
-            node.home = m_folder->filePath(u"homes/"_s + node.id);
         savePlan();
         m_cluster.emplace(m_plan);
         m_cluster->startAll();
     }
 
-    void healthy_cluster_prints_one_line_per_node()
+    void healthy_cluster_prints_one_line_per_node_and_a_summary()
     {
         writeLogs();
-        const CliRun run = runVerify();
+        const CliRun run = runStatus();
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
-        QCOMPARE(run.out.count('\n'), 7);
-        QVERIFY2(run.out.startsWith("ok  receiver1  6 of 6 others  started in 42 s, coordinator"),
+        QCOMPARE(run.out.count('\n'), 8);
+        QVERIFY2(run.out.contains("receiver1  sees 6 of 6 peers, started in 42 s, coordinator"),
                  run.out.constData());
         QCOMPARE(run.err, QByteArray());
     }
@@ -55,14 +54,11 @@ private slots:
     {
         m_cluster->kill(u"dashboard"_s);
         writeLogs();
-        const CliRun run = runVerify();
+        const CliRun run = runStatus();
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
-        QCOMPARE(run.out.count('\n'), 7);
-        QVERIFY2(run.out.contains("ok  receiver1  5 of 6 others, not seen: dashboard  "),
-                 run.out.constData());
-        QVERIFY2(run.err.contains("error  member.down  dashboard  " +
-                                  logPath(u"receiver1"_s).toUtf8() + ":"),
-                 run.err.constData());
+        QVERIFY2(run.out.contains("receiver1  sees 5 of 6 peers"), run.out.constData());
+        QVERIFY2(run.out.contains("[member.down]"), run.out.constData());
+        QVERIFY2(run.out.contains(logPath(u"receiver1"_s).toUtf8() + ':'), run.out.constData());
     }
 
     void known_error_exits_with_1()
@@ -71,26 +67,25 @@ private slots:
             m_cluster->add(u"indexer1"_s, u"ERROR"_s, u"a.B"_s,
                            u"Error in activating analytics data service: null"_s);
         writeLogs();
-        const CliRun run = runVerify();
+        const CliRun run = runStatus();
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
-        QVERIFY2(run.err.startsWith("error  store.datasource  indexer1  "), run.err.constData());
-        QVERIFY2(run.err.contains("(3 time"), run.err.constData());
+        QVERIFY2(run.out.contains("[store.datasource] (3 times)"), run.out.constData());
+        QCOMPARE(reportedIssues(), QStringList{u"error store.datasource indexer1"_s});
     }
 
     void warnings_alone_exit_with_0()
     {
         m_cluster->add(u"indexer1"_s, u"ERROR"_s, u"a.B"_s, u"unheard of"_s);
         writeLogs();
-        const CliRun run = runVerify();
-        QCOMPARE(run.exitCode, int(ExitDone));
-        QVERIFY2(run.err.startsWith("warning  log.errors  indexer1  "), run.err.constData());
+        QCOMPARE(runStatus().exitCode, int(ExitDone));
+        QCOMPARE(reportedIssues(), QStringList{u"warning log.errors indexer1"_s});
     }
 
-    void json_contains_nodes_members_missing_members_and_errors()
+    void json_contains_nodes_members_and_issues()
     {
         m_cluster->kill(u"dashboard"_s);
         writeLogs();
-        const CliRun run = runVerify({u"--json"_s});
+        const CliRun run = runStatus({u"--json"_s});
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
         QCOMPARE(run.err, QByteArray());
         const QJsonArray nodes = QJsonDocument::fromJson(run.out).array();
@@ -98,30 +93,20 @@ private slots:
         const QJsonObject firstNode = nodes.at(0).toObject();
         QCOMPARE(firstNode[u"node"_s].toString(), u"receiver1"_s);
         QCOMPARE(firstNode[u"members"_s].toArray().size(), 5);
-        QCOMPARE(firstNode[u"missing"_s].toArray(), QJsonArray{u"dashboard"_s});
-        const QJsonObject error = nodes.last()[u"errors"_s].toArray().at(0).toObject();
-        QCOMPARE(error[u"id"_s].toString(), u"member.down"_s);
+        QVERIFY(!firstNode[u"members"_s].toArray().contains(u"dashboard"_s));
+        const QJsonObject error = nodes.last()[u"issues"_s].toArray().at(0).toObject();
+        QCOMPARE(error[u"rule"_s].toString(), u"member.down"_s);
         QCOMPARE(error[u"file"_s].toString(), logPath(u"receiver1"_s));
         QVERIFY(error[u"line"_s].toInt() > 0);
         QVERIFY(!error[u"message"_s].toString().isEmpty());
         QVERIFY(!error[u"fix"_s].toString().isEmpty());
     }
 
-    void node_without_a_log_exits_with_1()
+    void node_without_a_log_is_reported()
     {
         writeLogs();
         QVERIFY(QFile::remove(logPath(u"dashboard"_s)));
-        const CliRun run = runVerify();
-        QCOMPARE(run.exitCode, int(ExitIssuesFound));
-        QVERIFY2(run.out.contains("failed  dashboard  6 of 6 others"), run.out.constData());
-        QVERIFY2(run.err.contains("log.missing  dashboard"), run.err.constData());
-    }
-
-    void no_log_at_all_exits_with_3()
-    {
-        const CliRun run = runVerify();
-        QCOMPARE(run.exitCode, int(ExitFailure));
-        QCOMPARE(run.err.count("log.missing"), 7);
+        QCOMPARE(reportedIssues(), QStringList{u"warning log.missing dashboard"_s});
     }
 
     void unreadable_log_exits_with_3()
@@ -129,26 +114,17 @@ private slots:
         writeLogs();
         QVERIFY(QFile::remove(logPath(u"dashboard"_s)));
         QVERIFY(QDir().mkpath(logPath(u"dashboard"_s)));
-        const CliRun run = runVerify();
+        const CliRun run = runStatus();
         QCOMPARE(run.exitCode, int(ExitFailure));
-        QVERIFY(run.out.contains("ok  receiver1  "));
+        QVERIFY2(run.out.contains("receiver1  sees 6 of 6 peers"), run.out.constData());
     }
 
-    void logs_option_overrides_the_default_log_files()
+    void logs_option_can_be_repeated_and_accepts_an_equals_sign_in_a_file_name()
     {
         writeLogs();
         const QString dashboardLog = m_folder->filePath(u"a=b.log"_s);
         QVERIFY(QFile::rename(logPath(u"dashboard"_s), dashboardLog));
-        const QString indexerLog = m_folder->filePath(u"indexer.log"_s);
-        QVERIFY(QFile::copy(logPath(u"indexer1"_s), indexerLog));
-        createFile(logPath(u"indexer1"_s), "not this one\n");
-        const CliRun runWithOneLogsOption =
-            runVerify({u"--logs"_s, u"dashboard="_s + dashboardLog, u"indexer1="_s + indexerLog});
-        QVERIFY2(runWithOneLogsOption.exitCode == ExitDone, runWithOneLogsOption.err.constData());
-        const CliRun runWithTwoLogsOptions =
-            runCliCommand({u"verify"_s, u"--logs"_s, u"dashboard="_s + dashboardLog, u"--logs"_s,
-                           u"indexer1="_s + indexerLog, planFile()});
-        QVERIFY2(runWithTwoLogsOptions.exitCode == ExitDone, runWithTwoLogsOptions.err.constData());
+        QCOMPARE(reportedIssues({u"--logs"_s, u"dashboard="_s + dashboardLog}), QStringList());
     }
 
     void files_of_one_node_are_read_in_the_order_given()
@@ -156,41 +132,20 @@ private slots:
         const QByteArray log = m_cluster->log(u"receiver1"_s);
         const qsizetype splitPosition = log.indexOf('\n', log.size() / 2) + 1;
         writeLogs();
-        const QString firstHalfFile = m_folder->filePath(u"first"_s);
-        const QString secondHalfFile = m_folder->filePath(u"second"_s);
-        createFile(firstHalfFile, log.first(splitPosition));
+        const QString secondHalfFile = m_folder->filePath(u"continued"_s);
+        createFile(logPath(u"receiver1"_s), log.first(splitPosition));
         createFile(secondHalfFile, log.sliced(splitPosition));
-        const CliRun run = runVerify(
-            {u"--logs"_s, u"receiver1="_s + firstHalfFile, u"receiver1="_s + secondHalfFile});
-        QVERIFY2(run.exitCode == ExitDone, run.err.constData());
+        QCOMPARE(reportedIssues({u"receiver1="_s + secondHalfFile}), QStringList());
     }
 
-    void rotated_log_in_a_home_is_read_too()
+    void rotated_log_beside_the_given_file_is_read_too()
     {
         writeLogs();
         const QByteArray log = m_cluster->log(u"receiver1"_s);
         const qsizetype splitPosition = log.indexOf('\n', log.size() / 2) + 1;
         createFile(logPath(u"receiver1"_s) + u".2016-09-20"_s, log.first(splitPosition));
         createFile(logPath(u"receiver1"_s), log.sliced(splitPosition));
-        const CliRun run = runVerify();
-        QVERIFY2(run.exitCode == ExitDone, run.err.constData());
-    }
-
-    void integrator_analytics_log_is_read_from_its_subfolder()
-    {
-        m_plan = samplePlan(Pattern::MinimumHa, u"wso2ei-6.1.1"_s);
-        m_cluster.emplace(m_plan);
-        m_cluster->startAll();
-        for (NodePlan &node : m_plan.nodes) {
-            node.home = m_folder->filePath(u"homes/"_s + node.id);
-            createFile(node.home + u"/repository/logs/wso2carbon.log"_s, "of the integrator\n");
-            createFile(node.home + u"/wso2/analytics/repository/logs/wso2carbon.log"_s,
-                       m_cluster->log(node.id));
-        }
-        savePlan();
-        const CliRun run = runVerify();
-        QVERIFY2(run.exitCode == ExitDone, run.err.constData());
-        QCOMPARE(run.out.count("  1 of 1 others  "), 2);
+        QCOMPARE(reportedIssues(), QStringList());
     }
 
     /// Each log file contains errors that users have reported. The test appends them to the log of
@@ -210,11 +165,10 @@ private slots:
         QFETCH(const QByteArray, lines);
         writeLogs();
         createFile(logPath(u"analyzer2"_s), m_cluster->log(u"analyzer2"_s) + lines);
-        const CliRun run = runVerify();
-        QCOMPARE(run.exitCode, int(ExitIssuesFound));
-        QVERIFY2(run.err.count('\n') == 1, run.err.constData());
-        QVERIFY2(run.err.contains("error  "_ba + QTest::currentDataTag() + "  "),
-                 run.err.constData());
+        const QStringList issues = reportedIssues();
+        QCOMPARE(issues.size(), 1);
+        QCOMPARE(issues.first().section(u' ', 0, 1),
+                 u"error "_s + QLatin1StringView(QTest::currentDataTag()));
     }
 
     /// A server's console output, which `docker logs` prints, has shorter lines than its log file:
@@ -227,9 +181,9 @@ private slots:
             createFile(logPath(node.id), QString::fromUtf8(m_cluster->log(node.id))
                                              .replace(logFileLinePattern, u"\\1"_s)
                                              .toUtf8());
-        const CliRun run = runVerify();
+        const CliRun run = runStatus();
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
-        QCOMPARE(run.out.count("  6 of 6 others  "), 7);
+        QCOMPARE(run.out.count("sees 6 of 6 peers"), 7);
     }
 
     /// These logs come from real Hazelcast members that were started at the same time.
@@ -238,10 +192,10 @@ private slots:
         const QString folder = test::testSourcesFolder() + u"/data/logs/started-together"_s;
         m_plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
         savePlan();
-        QStringList logs{u"--logs"_s};
+        QStringList logs;
         for (const NodePlan &node : m_plan.nodes)
             logs.append(u"%1=%2/%1.log"_s.arg(node.id, folder));
-        QCOMPARE(runVerify(logs).out.count("  6 of 6 others  "), 7);
+        QCOMPARE(runStatus(logs).out.count("sees 6 of 6 peers"), 7);
     }
 
     void usage_error_exits_with_2_data()
@@ -262,7 +216,7 @@ private slots:
         QFETCH(const QStringList, more);
         QFETCH(const QByteArray, message);
         writeLogs();
-        const CliRun run = runVerify(more);
+        const CliRun run = runStatus(more);
         QCOMPARE(run.exitCode, int(ExitUsage));
         QCOMPARE(run.out, QByteArray());
         QVERIFY2(run.err.contains(message), run.err.constData());
@@ -271,25 +225,29 @@ private slots:
     void missing_log_file_exits_with_3()
     {
         writeLogs();
-        const CliRun run = runVerify({u"--logs"_s, u"receiver1=/nonexistent/x.log"_s});
+        const CliRun run = runStatus({u"--logs"_s, u"receiver1=/nonexistent/x.log"_s});
         QCOMPARE(run.exitCode, int(ExitFailure));
-        QVERIFY(run.err.contains("/nonexistent/x.log"));
+        QVERIFY2(run.out.contains("/nonexistent/x.log"), run.out.constData());
     }
 
     void plan_without_nodes_exits_with_2()
     {
+        writeLogs();
+        const QStringList logs = writtenLogs();
         m_plan.nodes.clear();
         savePlan();
-        QCOMPARE(runVerify().exitCode, int(ExitUsage));
+        const CliRun run = runStatus(logs);
+        QCOMPARE(run.exitCode, int(ExitUsage));
+        QVERIFY2(run.err.contains("the plan has no nodes"), run.err.constData());
     }
 
     void log_text_cannot_break_an_output_line()
     {
         m_cluster->add(u"indexer1"_s, u"ERROR"_s, u"a.B"_s, u"a\r\u001b[31m\u0085b"_s);
         writeLogs();
-        const CliRun run = runVerify();
-        QCOMPARE(run.err.count('\n'), 1);
-        QVERIFY(!run.err.contains('\r') && !run.err.contains('\x1b'));
+        const CliRun run = runStatus();
+        QVERIFY2(run.out.contains("[31m b"), run.out.constData());
+        QVERIFY(!run.out.contains('\r') && !run.out.contains('\x1b'));
     }
 
 private:
@@ -299,7 +257,7 @@ private:
 
     QString logPath(const QString &node) const
     {
-        return m_folder->filePath(u"homes/%1/repository/logs/wso2carbon.log"_s.arg(node));
+        return m_folder->filePath(node + u"/wso2carbon.log"_s);
     }
 
     void writeLogs() const
@@ -314,9 +272,39 @@ private:
         QVERIFY_OK(writeFile(path, bytes, kPublicFileMode));
     }
 
-    CliRun runVerify(const QStringList &extraArguments = {}) const
+    /// Returns a NODE=FILE value for each node that has a log at logPath().
+    QStringList writtenLogs() const
     {
-        return runCliCommand(QStringList{u"verify"_s, planFile()} + extraArguments);
+        QStringList logs;
+        for (const NodePlan &node : m_plan.nodes) {
+            if (QFile::exists(logPath(node.id)))
+                logs.append(node.id + u'=' + logPath(node.id));
+        }
+        return logs;
+    }
+
+    /// Runs `status --logs` with the written logs, followed by `extraArguments`.
+    CliRun runStatus(const QStringList &extraArguments = {}) const
+    {
+        return runCliCommand(QStringList{u"status"_s, planFile(), u"--logs"_s} + writtenLogs() +
+                             extraArguments);
+    }
+
+    /// Returns the severity, the ID and the node of each issue that runStatus() reports.
+    QStringList reportedIssues(const QStringList &extraArguments = {}) const
+    {
+        const CliRun run = runStatus(extraArguments + QStringList{u"--json"_s});
+        const QJsonArray nodes = QJsonDocument::fromJson(run.out).array();
+        if (nodes.isEmpty())
+            return {QString::fromUtf8(run.err)};
+        QStringList issues;
+        for (const QJsonValue node : nodes) {
+            for (const QJsonValue issue : node[u"issues"_s].toArray())
+                issues.append(u"%1 %2 %3"_s.arg(issue[u"severity"_s].toString(),
+                                                issue[u"rule"_s].toString(),
+                                                node[u"node"_s].toString()));
+        }
+        return issues;
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -324,8 +312,8 @@ private:
     std::optional<LogCluster> m_cluster;
 };
 
-const test::Registration<TestVerifyCommand> registration;
+const test::Registration<TestStatusLogs> registration;
 
-} // namespace das::tst_verifycommand
+} // namespace das::tst_statuslogs
 
-#include "tst_verifycommand.moc"
+#include "tst_statuslogs.moc"
