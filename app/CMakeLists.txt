@@ -17,7 +17,6 @@ add_library(das_cli STATIC
     cli/importcommand.cpp
     cli/interruption.cpp
     cli/keyscommand.cpp
-    cli/probecommand.cpp
     cli/productscommand.cpp
     cli/restorecommand.cpp
     cli/deploycommand.cpp
@@ -29,6 +28,7 @@ add_library(das_cli STATIC
     cli/signin.cpp
     cli/statuscommand.cpp
     cli/statusreport.cpp
+    cli/testcommand.cpp
 )
 target_include_directories(das_cli PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(das_cli PUBLIC das_sandbox das_keyring PRIVATE das_options CLI11::CLI11)

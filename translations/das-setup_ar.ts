@@ -3930,20 +3930,8 @@
         <translation>مجلد الإخراج. يُنشأ إن لم يكن موجودًا</translation>
     </message>
     <message>
-        <source>Deploys the plan to the installation folders on this computer</source>
-        <translation>ينشر الخطة في مجلدات التثبيت على هذا الحاسوب</translation>
-    </message>
-    <message>
-        <source>It changes all of them or none, and keeps a backup. A plan with errors is rejected: see `das-setup check`.</source>
-        <translation>يغيّرها كلها أو لا يغيّر أيًا منها، ويحتفظ بنسخة احتياطية. تُرفض الخطة التي فيها أخطاء: راجع `das-setup check`.</translation>
-    </message>
-    <message>
         <source>Only this node</source>
         <translation>هذه العقدة فقط</translation>
-    </message>
-    <message>
-        <source>Deploys even if a server is running</source>
-        <translation>ينشر حتى لو كان أحد الخوادم قيد التشغيل</translation>
     </message>
     <message>
         <source>Creates a zip for each node, and a folder for the whole cluster</source>
@@ -4116,18 +4104,6 @@
     <message>
         <source>Checks the product profiles for mistakes</source>
         <translation>يفحص ملفات تعريف المنتجات بحثًا عن أخطاء</translation>
-    </message>
-    <message>
-        <source>Restores the files as they were before the last deployment</source>
-        <translation>يستعيد الملفات كما كانت قبل آخر عملية نشر</translation>
-    </message>
-    <message>
-        <source>If files were edited since, it prints the differences and changes nothing. Exit code 1: files were edited.</source>
-        <translation>إذا عُدّلت ملفات منذ ذلك الحين، يطبع الفروق ولا يغيّر شيئًا. رمز الخروج 1: عُدّلت ملفات.</translation>
-    </message>
-    <message>
-        <source>The installation folders</source>
-        <translation>مجلدات التثبيت</translation>
     </message>
     <message>
         <source>Lists the backups only</source>
@@ -5430,10 +5406,6 @@
     <message>
         <source>More Spark masters than analyzers: %1 for %2</source>
         <translation>خوادم Spark الرئيسية أكثر من المحللات: %1 مقابل %2</translation>
-    </message>
-    <message>
-        <source>%1 of %2 others</source>
-        <translation>%1 من %2 من العقد الأخرى</translation>
     </message>
     <message>
         <source>Unknown rule %1. `das-setup explain` lists all rules.</source>
@@ -7319,10 +7291,6 @@
         <translation>ترى %1 من %2 من النظراء</translation>
     </message>
     <message>
-        <source>, not seen: %1</source>
-        <translation>، غير المرئية: %1</translation>
-    </message>
-    <message>
         <source>Starts the sandbox in this folder, and opens its plan.</source>
         <translation>يشغّل البيئة التجريبية في هذا المجلد، ويفتح خطتها.</translation>
     </message>
@@ -8393,10 +8361,6 @@
     <message>
         <source>This node cannot sign in at the receiver in this line, so its events do not arrive there</source>
         <translation>لا تستطيع هذه العقدة تسجيل الدخول إلى المستقبِل المذكور في هذا السطر، لذا لا تصل أحداثها إليه</translation>
-    </message>
-    <message>
-        <source>This is the former name of the command status. Exit code 1: a node has an error or no log. Exit code 3: a log cannot be read, or all logs are missing.</source>
-        <translation>هذا هو الاسم السابق للأمر status. رمز الخروج 1: في إحدى العقد خطأ أو ليس لها سجل. رمز الخروج 3: تتعذر قراءة سجل، أو كل السجلات مفقودة.</translation>
     </message>
     <message>
         <source>Only one indexer node</source>
@@ -9919,6 +9883,10 @@
     <message>
         <source>Make all nodes well-known members</source>
         <translation>اجعل كل العقد أعضاء معروفين</translation>
+    </message>
+    <message>
+        <source>use `das-setup %1` instead of `das-setup %2`</source>
+        <translation>استخدم `das-setup %1` بدلًا من `das-setup %2`</translation>
     </message>
 </context>
 <context>

@@ -3922,20 +3922,8 @@
         <translation>Der Ausgabeordner. Er wird erstellt, falls er fehlt</translation>
     </message>
     <message>
-        <source>Deploys the plan to the installation folders on this computer</source>
-        <translation>Stellt den Plan in den Installationsordnern auf diesem Computer bereit</translation>
-    </message>
-    <message>
-        <source>It changes all of them or none, and keeps a backup. A plan with errors is rejected: see `das-setup check`.</source>
-        <translation>Der Befehl ändert alle oder keinen und legt eine Sicherung an. Ein Plan mit Fehlern wird abgelehnt: siehe `das-setup check`.</translation>
-    </message>
-    <message>
         <source>Only this node</source>
         <translation>Nur dieser Knoten</translation>
-    </message>
-    <message>
-        <source>Deploys even if a server is running</source>
-        <translation>Stellt auch dann bereit, wenn ein Server läuft</translation>
     </message>
     <message>
         <source>Creates a zip for each node, and a folder for the whole cluster</source>
@@ -4108,18 +4096,6 @@
     <message>
         <source>Checks the product profiles for mistakes</source>
         <translation>Prüft die Produktprofile auf Fehler</translation>
-    </message>
-    <message>
-        <source>Restores the files as they were before the last deployment</source>
-        <translation>Stellt die Dateien auf dem Stand vor der letzten Bereitstellung wieder her</translation>
-    </message>
-    <message>
-        <source>If files were edited since, it prints the differences and changes nothing. Exit code 1: files were edited.</source>
-        <translation>Wurden Dateien seitdem bearbeitet, gibt der Befehl die Unterschiede aus und ändert nichts. Exit-Code 1: Dateien wurden bearbeitet.</translation>
-    </message>
-    <message>
-        <source>The installation folders</source>
-        <translation>Die Installationsordner</translation>
     </message>
     <message>
         <source>Lists the backups only</source>
@@ -5414,10 +5390,6 @@
     <message>
         <source>More Spark masters than analyzers: %1 for %2</source>
         <translation>Mehr Spark-Master als Analyzer: %1 gegenüber %2</translation>
-    </message>
-    <message>
-        <source>%1 of %2 others</source>
-        <translation>%1 von %2 anderen</translation>
     </message>
     <message>
         <source>Unknown rule %1. `das-setup explain` lists all rules.</source>
@@ -7279,10 +7251,6 @@
         <translation>sieht %1 von %2 anderen Knoten</translation>
     </message>
     <message>
-        <source>, not seen: %1</source>
-        <translation>, nicht gesehen: %1</translation>
-    </message>
-    <message>
         <source>Starts the sandbox in this folder, and opens its plan.</source>
         <translation>Startet die Sandbox in diesem Ordner und öffnet ihren Plan.</translation>
     </message>
@@ -8317,10 +8285,6 @@
     <message>
         <source>This node cannot sign in at the receiver in this line, so its events do not arrive there</source>
         <translation>Dieser Knoten kann sich beim Receiver in dieser Zeile nicht anmelden, daher kommen seine Ereignisse dort nicht an</translation>
-    </message>
-    <message>
-        <source>This is the former name of the command status. Exit code 1: a node has an error or no log. Exit code 3: a log cannot be read, or all logs are missing.</source>
-        <translation>Dies ist der frühere Name des Befehls status. Exit-Code 1: Ein Knoten hat einen Fehler oder kein Log. Exit-Code 3: Ein Log kann nicht gelesen werden, oder alle Logs fehlen.</translation>
     </message>
     <message>
         <source>Only one indexer node</source>
@@ -9815,6 +9779,10 @@
     <message>
         <source>Make all nodes well-known members</source>
         <translation>Alle Knoten zu WKA-Mitgliedern machen</translation>
+    </message>
+    <message>
+        <source>use `das-setup %1` instead of `das-setup %2`</source>
+        <translation>verwenden Sie `das-setup %1` statt `das-setup %2`</translation>
     </message>
 </context>
 <context>

@@ -3922,20 +3922,8 @@
         <translation>La carpeta de salida. Se crea si no existe</translation>
     </message>
     <message>
-        <source>Deploys the plan to the installation folders on this computer</source>
-        <translation>Despliega el plan en las carpetas de instalación de este equipo</translation>
-    </message>
-    <message>
-        <source>It changes all of them or none, and keeps a backup. A plan with errors is rejected: see `das-setup check`.</source>
-        <translation>Cambia todas o ninguna y guarda una copia de seguridad. Un plan con errores se rechaza: consulte `das-setup check`.</translation>
-    </message>
-    <message>
         <source>Only this node</source>
         <translation>Solo este nodo</translation>
-    </message>
-    <message>
-        <source>Deploys even if a server is running</source>
-        <translation>Despliega aunque haya un servidor en ejecución</translation>
     </message>
     <message>
         <source>Creates a zip for each node, and a folder for the whole cluster</source>
@@ -4108,18 +4096,6 @@
     <message>
         <source>Checks the product profiles for mistakes</source>
         <translation>Busca errores en los perfiles de producto</translation>
-    </message>
-    <message>
-        <source>Restores the files as they were before the last deployment</source>
-        <translation>Restaura los archivos tal como estaban antes del último despliegue</translation>
-    </message>
-    <message>
-        <source>If files were edited since, it prints the differences and changes nothing. Exit code 1: files were edited.</source>
-        <translation>Si se editaron archivos desde entonces, muestra las diferencias y no cambia nada. Código de salida 1: se editaron archivos.</translation>
-    </message>
-    <message>
-        <source>The installation folders</source>
-        <translation>Las carpetas de instalación</translation>
     </message>
     <message>
         <source>Lists the backups only</source>
@@ -5414,10 +5390,6 @@
     <message>
         <source>More Spark masters than analyzers: %1 for %2</source>
         <translation>Hay más maestros de Spark que analizadores: %1 para %2</translation>
-    </message>
-    <message>
-        <source>%1 of %2 others</source>
-        <translation>%1 de otros %2</translation>
     </message>
     <message>
         <source>Unknown rule %1. `das-setup explain` lists all rules.</source>
@@ -7279,10 +7251,6 @@
         <translation>ve %1 de %2 pares</translation>
     </message>
     <message>
-        <source>, not seen: %1</source>
-        <translation>, no vistos: %1</translation>
-    </message>
-    <message>
         <source>Starts the sandbox in this folder, and opens its plan.</source>
         <translation>Inicia el entorno de pruebas en esta carpeta y abre su plan.</translation>
     </message>
@@ -8317,10 +8285,6 @@
     <message>
         <source>This node cannot sign in at the receiver in this line, so its events do not arrive there</source>
         <translation>Este nodo no puede iniciar sesión en el receptor de esta línea, por lo que sus eventos no llegan allí</translation>
-    </message>
-    <message>
-        <source>This is the former name of the command status. Exit code 1: a node has an error or no log. Exit code 3: a log cannot be read, or all logs are missing.</source>
-        <translation>Es el nombre anterior del comando status. Código de salida 1: un nodo tiene un error o no tiene log. Código de salida 3: no se puede leer un log o faltan todos los logs.</translation>
     </message>
     <message>
         <source>Only one indexer node</source>
@@ -9815,6 +9779,10 @@
     <message>
         <source>Make all nodes well-known members</source>
         <translation>Convertir todos los nodos en miembros conocidos</translation>
+    </message>
+    <message>
+        <source>use `das-setup %1` instead of `das-setup %2`</source>
+        <translation>use `das-setup %1` en lugar de `das-setup %2`</translation>
     </message>
 </context>
 <context>

@@ -3922,20 +3922,8 @@
         <translation>A pasta de saída. É criada se não existir</translation>
     </message>
     <message>
-        <source>Deploys the plan to the installation folders on this computer</source>
-        <translation>Implanta o plano nas pastas de instalação deste computador</translation>
-    </message>
-    <message>
-        <source>It changes all of them or none, and keeps a backup. A plan with errors is rejected: see `das-setup check`.</source>
-        <translation>Altera todas ou nenhuma e mantém um backup. Um plano com erros é rejeitado: consulte `das-setup check`.</translation>
-    </message>
-    <message>
         <source>Only this node</source>
         <translation>Somente este nó</translation>
-    </message>
-    <message>
-        <source>Deploys even if a server is running</source>
-        <translation>Implanta mesmo que um servidor esteja em execução</translation>
     </message>
     <message>
         <source>Creates a zip for each node, and a folder for the whole cluster</source>
@@ -4108,18 +4096,6 @@
     <message>
         <source>Checks the product profiles for mistakes</source>
         <translation>Verifica se há erros nos perfis de produto</translation>
-    </message>
-    <message>
-        <source>Restores the files as they were before the last deployment</source>
-        <translation>Restaura os arquivos como estavam antes da última implantação</translation>
-    </message>
-    <message>
-        <source>If files were edited since, it prints the differences and changes nothing. Exit code 1: files were edited.</source>
-        <translation>Se arquivos foram editados desde então, exibe as diferenças e não altera nada. Código de saída 1: arquivos foram editados.</translation>
-    </message>
-    <message>
-        <source>The installation folders</source>
-        <translation>As pastas de instalação</translation>
     </message>
     <message>
         <source>Lists the backups only</source>
@@ -5414,10 +5390,6 @@
     <message>
         <source>More Spark masters than analyzers: %1 for %2</source>
         <translation>Mais masters do Spark do que analisadores: %1 para %2</translation>
-    </message>
-    <message>
-        <source>%1 of %2 others</source>
-        <translation>%1 de %2 outros</translation>
     </message>
     <message>
         <source>Unknown rule %1. `das-setup explain` lists all rules.</source>
@@ -7279,10 +7251,6 @@
         <translation>vê %1 de %2 outros nós</translation>
     </message>
     <message>
-        <source>, not seen: %1</source>
-        <translation>, não vistos: %1</translation>
-    </message>
-    <message>
         <source>Starts the sandbox in this folder, and opens its plan.</source>
         <translation>Inicia a sandbox nesta pasta e abre o plano dela.</translation>
     </message>
@@ -8317,10 +8285,6 @@
     <message>
         <source>This node cannot sign in at the receiver in this line, so its events do not arrive there</source>
         <translation>Este nó não consegue fazer login no receptor desta linha, por isso seus eventos não chegam lá</translation>
-    </message>
-    <message>
-        <source>This is the former name of the command status. Exit code 1: a node has an error or no log. Exit code 3: a log cannot be read, or all logs are missing.</source>
-        <translation>Este é o antigo nome do comando status. Código de saída 1: um nó tem um erro ou não tem log. Código de saída 3: não é possível ler um log ou faltam todos os logs.</translation>
     </message>
     <message>
         <source>Only one indexer node</source>
@@ -9815,6 +9779,10 @@
     <message>
         <source>Make all nodes well-known members</source>
         <translation>Tornar todos os nós membros conhecidos (WKA)</translation>
+    </message>
+    <message>
+        <source>use `das-setup %1` instead of `das-setup %2`</source>
+        <translation>use `das-setup %1` em vez de `das-setup %2`</translation>
     </message>
 </context>
 <context>

@@ -3920,20 +3920,8 @@
         <translation>输出目录。不存在时自动创建</translation>
     </message>
     <message>
-        <source>Deploys the plan to the installation folders on this computer</source>
-        <translation>将方案部署到本机上的安装目录</translation>
-    </message>
-    <message>
-        <source>It changes all of them or none, and keeps a backup. A plan with errors is rejected: see `das-setup check`.</source>
-        <translation>要么全部更改，要么全不更改，并会保留备份。有错误的方案会被拒绝：参见 `das-setup check`。</translation>
-    </message>
-    <message>
         <source>Only this node</source>
         <translation>仅限此节点</translation>
-    </message>
-    <message>
-        <source>Deploys even if a server is running</source>
-        <translation>即使有服务器正在运行也进行部署</translation>
     </message>
     <message>
         <source>Creates a zip for each node, and a folder for the whole cluster</source>
@@ -4106,18 +4094,6 @@
     <message>
         <source>Checks the product profiles for mistakes</source>
         <translation>检查产品描述文件是否有误</translation>
-    </message>
-    <message>
-        <source>Restores the files as they were before the last deployment</source>
-        <translation>将文件还原到上次部署之前的状态</translation>
-    </message>
-    <message>
-        <source>If files were edited since, it prints the differences and changes nothing. Exit code 1: files were edited.</source>
-        <translation>如果文件此后被编辑过，则输出差异且不做任何更改。退出码 1：文件被编辑过。</translation>
-    </message>
-    <message>
-        <source>The installation folders</source>
-        <translation>安装目录</translation>
     </message>
     <message>
         <source>Lists the backups only</source>
@@ -5410,10 +5386,6 @@
     <message>
         <source>More Spark masters than analyzers: %1 for %2</source>
         <translation>Spark Master 多于分析器：%1 个 Master，%2 个分析器</translation>
-    </message>
-    <message>
-        <source>%1 of %2 others</source>
-        <translation>其他 %2 个中的 %1 个</translation>
     </message>
     <message>
         <source>Unknown rule %1. `das-setup explain` lists all rules.</source>
@@ -7269,10 +7241,6 @@
         <translation>发现 %2 个对等节点中的 %1 个</translation>
     </message>
     <message>
-        <source>, not seen: %1</source>
-        <translation>，未发现：%1</translation>
-    </message>
-    <message>
         <source>Starts the sandbox in this folder, and opens its plan.</source>
         <translation>在此目录中启动沙盒，并打开其方案。</translation>
     </message>
@@ -8298,10 +8266,6 @@
     <message>
         <source>This node cannot sign in at the receiver in this line, so its events do not arrive there</source>
         <translation>此节点无法登录此行中的接收器，因此其事件无法送达</translation>
-    </message>
-    <message>
-        <source>This is the former name of the command status. Exit code 1: a node has an error or no log. Exit code 3: a log cannot be read, or all logs are missing.</source>
-        <translation>这是 status 命令的旧名称。退出码 1：有节点出错或没有日志。退出码 3：有日志无法读取，或所有日志均缺失。</translation>
     </message>
     <message>
         <source>Only one indexer node</source>
@@ -9789,6 +9753,10 @@
     <message>
         <source>Make all nodes well-known members</source>
         <translation>将所有节点设为已知成员</translation>
+    </message>
+    <message>
+        <source>use `das-setup %1` instead of `das-setup %2`</source>
+        <translation>请使用 `das-setup %1` 代替 `das-setup %2`</translation>
     </message>
 </context>
 <context>

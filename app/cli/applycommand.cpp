@@ -138,7 +138,9 @@ void printLocalDeploymentResult(const QList<LocalFolderChanges> &folders,
         context.printMessage(Text::tr("All nodes on this computer are up to date"));
 }
 
-void runApply(CommandContext &context)
+} // namespace
+
+void runLocalDeployment(CommandContext &context)
 {
     std::optional<DeploymentInput> work = loadValidPlan(context);
     if (!work)
@@ -177,25 +179,6 @@ void runApply(CommandContext &context)
     if (!result)
         return context.reportError(result.error());
     printLocalDeploymentResult(*homes, *result, context);
-}
-
-} // namespace
-
-Command applyCommand()
-{
-    return {
-        u"apply"_s,
-        Text::tr("Deploys the plan to the installation folders on this computer"),
-        Text::tr("It changes all of them or none, and keeps a backup. A plan with errors is "
-                 "rejected: see `das-setup check`."),
-        {u"das-setup apply orders.dasplan"_s},
-        {planOption(),
-         {u"--node"_s, OptionKind::Text, Text::tr("Only this node"), u"ID"_s, Completion::node()},
-         {u"--yes"_s, OptionKind::Flag, Text::tr("Deploys even if a server is running")},
-         acceptOption(),
-         secretsOption()},
-        runApply,
-        true};
 }
 
 } // namespace das

@@ -91,7 +91,7 @@ QString describeUnknownArgument(const CLI::App &rootParser, const QString &word)
     if (!subcommandParsers.empty())
         return Text::tr("unknown argument: %1").arg(word);
     QStringList names;
-    for (const Command &command : visibleCommands())
+    for (const Command &command : commands())
         names.append(command.name);
     return appendSuggestion(Text::tr("unknown command: %1").arg(word), closestWord(word, names));
 }
@@ -131,19 +131,11 @@ QString usageErrorMessage(const CLI::App *rootParser, const CLI::Error &error)
 
 QList<Command> commands()
 {
-    return {sandboxCommand(), sampleCommand(),    productsCommand(), checkCommand(),
-            keysCommand(),    explainCommand(),   testCommand(),     diffCommand(),
-            deployCommand(),  undoCommand(),      applyCommand(),    restoreCommand(),
-            bundleCommand(),  ansibleCommand(),   rolloutCommand(),  diagramCommand(),
-            reportCommand(),  databasesCommand(), statusCommand(),   verifyCommand(),
-            importCommand(),  snapshotCommand(),  probeCommand()};
-}
-
-QList<Command> visibleCommands()
-{
-    QList<Command> listedCommands = commands();
-    listedCommands.removeIf([](const Command &command) { return command.isHidden; });
-    return listedCommands;
+    return {sandboxCommand(), sampleCommand(),  productsCommand(),  checkCommand(),
+            keysCommand(),    explainCommand(), testCommand(),      diffCommand(),
+            deployCommand(),  undoCommand(),    bundleCommand(),    ansibleCommand(),
+            diagramCommand(), reportCommand(),  databasesCommand(), statusCommand(),
+            importCommand(),  snapshotCommand()};
 }
 
 CommandOption planOption()
@@ -187,19 +179,36 @@ bool isOutputPipeClosed(const std::ostream &out)
     return &out == &std::cout && ::poll(&output, 1, 0) == 1 && (output.revents & POLLERR) != 0;
 }
 
+/// Returns the command that has replaced the command `name` of version 1.0, or an empty string.
+QString replacementOfCommand(const QString &name)
+{
+    static const QHash<QString, QString> replacements{{u"apply"_s, u"deploy --local"_s},
+                                                      {u"probe"_s, u"test"_s},
+                                                      {u"restore"_s, u"undo"_s},
+                                                      {u"rollout"_s, u"deploy"_s},
+                                                      {u"verify"_s, u"status"_s}};
+    return replacements.value(name);
+}
+
 /// Runs the subcommand that the arguments name, or prints the help, the version or a usage error.
 void parseAndRunCommand(const QStringList &arguments, CommandContext &context)
 {
+    const QStringList words = convertHelpCommandToOption(arguments);
+    if (const QString replacement = replacementOfCommand(words.first()); !replacement.isEmpty())
+        return context.reportError(ExitUsage,
+                                   {Text::tr("use `das-setup %1` instead of `das-setup %2`")
+                                        .arg(replacement, words.first())});
+
     CLI::App rootParser("", "das-setup");
     rootParser.set_version_flag("--version", std::string("das-setup ") + DAS_SETUP_VERSION);
     rootParser.require_subcommand(1);
     const QList<Command> allCommands = commands();
-    setHelp(rootParser, programHelp(visibleCommands()));
+    setHelp(rootParser, programHelp(allCommands));
     for (const Command &command : allCommands)
         addSubcommand(rootParser, command);
 
     std::vector<std::string> parserArguments;
-    for (const QString &argument : convertHelpCommandToOption(arguments))
+    for (const QString &argument : words)
         parserArguments.insert(parserArguments.begin(), argument.toStdString());
     try {
         rootParser.parse(parserArguments);
@@ -233,7 +242,7 @@ int runCli(const QStringList &arguments, CliStreams streams)
     if (arguments.size() > 1) {
         parseAndRunCommand(arguments, context);
     } else {
-        context.printMultilineText(programHelp(visibleCommands()));
+        context.printMultilineText(programHelp(commands()));
         context.exitCode = ExitUsage;
     }
     if (streams.out.flush())

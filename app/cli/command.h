@@ -71,9 +71,6 @@ struct Command {
     QStringList examples;    ///< Complete example command lines.
     QList<CommandOption> options;
     void (*run)(CommandContext &context) = nullptr;
-    /// True if the command works but is left out of the help, the man pages, the shell completions
-    /// and the guide. This keeps scripts working after a command has been renamed.
-    bool isHidden = false;
 };
 
 } // namespace das

@@ -5,11 +5,8 @@
 
 namespace das {
 
-/// Returns all subcommands of das-setup, in the order in which the help lists them. The
-/// list includes the hidden commands.
+/// Returns all subcommands of das-setup, in the order in which the help lists them.
 QList<Command> commands();
-/// Returns the subcommands that the help, the man pages and the shell completions list.
-QList<Command> visibleCommands();
 
 // Each of the following functions describes one subcommand. To add a subcommand, create
 // <name>command.cpp, declare its function here, and add it to commands() in cli.cpp.
@@ -20,27 +17,22 @@ Command checkCommand();
 Command keysCommand();
 Command explainCommand();
 Command testCommand();
-/// Returns the hidden command `probe`, the former name of `test`.
-Command probeCommand();
 Command diffCommand();
 Command deployCommand();
 Command undoCommand();
-/// Returns the hidden command `apply`, the former name of `deploy --local`.
-Command applyCommand();
-/// Returns the hidden command `restore`, the former name of `undo` for local installation folders.
-Command restoreCommand();
 Command bundleCommand();
 Command diagramCommand();
 Command reportCommand();
 Command databasesCommand();
 Command statusCommand();
-/// Returns the hidden command `verify`, the former name of `status`.
-Command verifyCommand();
 Command ansibleCommand();
-/// Returns the hidden command `rollout`, the former name of `deploy`.
-Command rolloutCommand();
 Command importCommand();
 Command snapshotCommand();
+
+/// Implements `deploy --local`.
+void runLocalDeployment(CommandContext &context);
+/// Implements `undo` for the installation folders `homes` on this computer.
+void runLocalUndo(const QStringList &homes, CommandContext &context);
 
 // The following functions return the options that several subcommands share.
 CommandOption planOption();

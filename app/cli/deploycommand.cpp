@@ -311,16 +311,13 @@ void runDeploy(CommandContext &context)
                           u"--local"_s, context))
             return;
         if (!context.hasFlag(u"--check"_s))
-            applyCommand().run(context);
+            runLocalDeployment(context);
         else if (!rejectOptions({u"--node"_s}, u"--check"_s, context))
             runDeployment(DeploymentKind::CheckLocally, context);
     } else if (!context.text(u"--node"_s).isEmpty()) {
         context.reportError(ExitUsage, {Text::tr("--node can only be used with --local")});
     } else if (context.hasFlag(u"--check"_s)) {
         runDeployment(DeploymentKind::Check, context);
-    } else if (context.hasFlag(u"--back"_s)) {
-        if (!rejectOptions({u"--dry-run"_s}, u"--back"_s, context))
-            runDeployment(DeploymentKind::Undo, context);
     } else {
         runDeployment(context.hasFlag(u"--dry-run"_s) ? DeploymentKind::DryRun
                                                       : DeploymentKind::Deploy,
@@ -369,8 +366,7 @@ void runUndo(CommandContext &context)
         if (!context.hasFlag(u"--list"_s) && !context.hasFlag(u"--remove-restored"_s))
             folders = foldersOfLastDeployment(folders);
     }
-    context.arguments[u"HOME"_s] = folders;
-    restoreCommand().run(context);
+    runLocalUndo(folders, context);
 }
 
 CommandOption localFlagDefinition()
@@ -433,7 +429,15 @@ Command undoCommand()
          {},
          Completion::file(u"dasplan"_s)},
         localFlagDefinition(),
-        {u"--yes"_s, OptionKind::Flag, Text::tr("Does not ask for confirmation")}};
+        {u"--yes"_s, OptionKind::Flag, Text::tr("Does not ask for confirmation")},
+        {u"--list"_s, OptionKind::Flag, Text::tr("Lists the backups only")},
+        {u"--force"_s, OptionKind::Flag,
+         Text::tr("Also replaces files that were edited since. A backup of them is kept")},
+        {u"--remove-restored"_s, OptionKind::Flag,
+         Text::tr("Removes restored backups, which still contain passwords")},
+        {u"--json"_s, OptionKind::Flag,
+         Text::tr("With --list: prints a JSON array of objects with these keys: %1")
+             .arg(u"home, backup, state, files"_s)}};
     return {u"undo"_s,
             Text::tr("Undoes the last deployment"),
             Text::tr("Run it again to undo the deployment before. If files were edited since, it "
@@ -443,19 +447,8 @@ Command undoCommand()
             {u"das-setup undo orders.dasplan --user admin --owner wso2"_s,
              u"das-setup undo orders.dasplan --local"_s,
              u"das-setup undo /srv/receiver1/das --list"_s},
-            options + restoreCommand().options.sliced(1) + sshOptionDefinitions(),
+            options + sshOptionDefinitions(),
             runUndo};
-}
-
-Command rolloutCommand()
-{
-    Command command = deployCommand();
-    command.name = u"rollout"_s;
-    command.options.append(
-        {u"--back"_s, OptionKind::Flag,
-         Text::tr("Restores the files as they were before the last deployment")});
-    command.isHidden = true;
-    return command;
 }
 
 } // namespace das

@@ -75,9 +75,10 @@ void deleteRestoredBackups(const QStringList &homes, CommandContext &context)
         context.print(folder);
 }
 
-void runRestore(CommandContext &context)
+} // namespace
+
+void runLocalUndo(const QStringList &homes, CommandContext &context)
 {
-    const QStringList homes = context.optionValues(u"HOME"_s);
     for (const QString &home : homes) {
         if (!QFileInfo(home).isDir())
             return context.reportError(
@@ -110,33 +111,6 @@ void runRestore(CommandContext &context)
     }
     if (outcome->homes.isEmpty())
         context.printMessage(Text::tr("Nothing to restore"));
-}
-
-} // namespace
-
-Command restoreCommand()
-{
-    return {u"restore"_s,
-            Text::tr("Restores the files as they were before the last deployment"),
-            Text::tr("If files were edited since, it prints the differences and changes nothing. "
-                     "Exit code 1: files were edited."),
-            {u"das-setup restore /srv/receiver1/das /srv/receiver2/das"_s,
-             u"das-setup restore /srv/receiver1/das --list"_s},
-            {{u"HOME"_s,
-              OptionKind::PositionalList,
-              Text::tr("The installation folders"),
-              {},
-              Completion::folder()},
-             {u"--list"_s, OptionKind::Flag, Text::tr("Lists the backups only")},
-             {u"--force"_s, OptionKind::Flag,
-              Text::tr("Also replaces files that were edited since. A backup of them is kept")},
-             {u"--remove-restored"_s, OptionKind::Flag,
-              Text::tr("Removes restored backups, which still contain passwords")},
-             {u"--json"_s, OptionKind::Flag,
-              Text::tr("With --list: prints a JSON array of objects with these keys: %1")
-                  .arg(u"home, backup, state, files"_s)}},
-            runRestore,
-            true};
 }
 
 } // namespace das

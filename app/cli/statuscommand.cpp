@@ -9,7 +9,6 @@
 #include "verify/nodelog.h"
 
 #include <QDeadlineTimer>
-#include <QFileInfo>
 #include <QThread>
 
 #include <algorithm>
@@ -203,65 +202,6 @@ void runStatus(CommandContext &context)
         printStatus(diagnosis, context);
 }
 
-/// Returns true if `das-setup verify` can query the nodes, over SSH or in local installation
-/// folders. If it cannot, the command only reads log files.
-bool canInspectNodes(const DeploymentInput &work, const MonitorOptions &options)
-{
-    if (!options.settings.areNodesInstalledLocally)
-        return options.access != SshAccess();
-    return std::ranges::all_of(work.plan.nodes, [](const NodePlan &node) {
-        return QFileInfo::exists(node.folderOnThisComputer() + u"/bin/version.txt"_s);
-    });
-}
-
-/// Completes `files`, the log files by node ID. For each node without an entry, adds the logs from
-/// the node's installation folder on this computer, if there are any.
-FilesByNode withLocalLogFilesAdded(FilesByNode files, const DeploymentInput &work)
-{
-    for (const NodePlan &node : work.plan.nodes) {
-        const QStringList logs = findLogFiles(localLogPath(*work.profile, node));
-        if (!files.contains(node.id) && !logs.isEmpty())
-            files.insert(node.id, logs);
-    }
-    return files;
-}
-
-void runVerify(CommandContext &context)
-{
-    const std::optional<DeploymentInput> work = loadNonEmptyPlan(context);
-    if (!work)
-        return;
-    const Result<FilesByNode> logFiles = parseLogsOption(context.optionValues(u"--logs"_s), *work);
-    const Result<MonitorOptions> options = readMonitorOptions(work->plan, context);
-    if (!logFiles || !options)
-        return context.reportError(ExitUsage, logFiles ? options.error() : logFiles.error());
-    ClusterDiagnosis diagnosis;
-    if (logFiles->isEmpty() && canInspectNodes(*work, *options)) {
-        diagnosis = ClusterMonitor(*work, *options).refresh();
-    } else {
-        const FilesByNode files = withLocalLogFilesAdded(*logFiles, *work);
-        diagnosis = diagnoseLogFiles(*work, files, context);
-        if (files.isEmpty())
-            context.exitCode = ExitFailure;
-    }
-    for (const NodeDiagnosis &node : std::as_const(diagnosis.nodes)) {
-        context.printListItem(formatVerificationLine(node, diagnosis),
-                              verifyResultToJson(node, diagnosis));
-        for (const Issue &issue : context.wantsJson() ? QList<Issue>() : node.issues)
-            context.printMessage(formatVerificationLine(issue, node.node));
-    }
-    context.printJsonItems();
-    if (context.exitCode == ExitDone && std::ranges::any_of(diagnosis.nodes, failsVerification))
-        context.exitCode = ExitIssuesFound;
-}
-
-CommandOption logsOptionDefinition()
-{
-    return {u"--logs"_s, OptionKind::Repeatable,
-            Text::tr("Reads copied logs instead of asking the nodes"), u"NODE=FILE"_s,
-            Completion::nodeAndFilePair()};
-}
-
 } // namespace
 
 Command statusCommand()
@@ -274,7 +214,9 @@ Command statusCommand()
          Text::tr("Also sends a test event to each receiver, and reads it back")},
         {u"--yes"_s, OptionKind::Flag,
          Text::tr("With --event: deploys the test stream without asking")},
-        logsOptionDefinition(),
+        {u"--logs"_s, OptionKind::Repeatable,
+         Text::tr("Reads copied logs instead of asking the nodes"), u"NODE=FILE"_s,
+         Completion::nodeAndFilePair()},
         jsonOption(u"node, state, observedAt, members, issues, event"_s)};
     return {
         u"status"_s,
@@ -289,22 +231,6 @@ Command statusCommand()
          u"das-setup status orders.dasplan --logs receiver1=receiver1.log analyzer1=analyzer1.log"_s},
         options + signInOptions(),
         runStatus};
-}
-
-Command verifyCommand()
-{
-    Command command = statusCommand();
-    command.name = u"verify"_s;
-    command.options = {planOption(), logsOptionDefinition(),
-                       jsonOption(u"node, state, members, missing, errors, warnings"_s)};
-    command.options += signInOptions();
-    command.longDescription =
-        Text::tr("This is the former name of the command status. Exit code 1: a node has an error "
-                 "or no log. Exit code 3: a log cannot be read, or all logs are missing.");
-    command.examples = {u"das-setup verify orders.dasplan --logs receiver1=receiver1.log"_s};
-    command.run = runVerify;
-    command.isHidden = true;
-    return command;
 }
 
 } // namespace das

@@ -27,16 +27,6 @@ QStringList detailsWithLogTime(const NodeDiagnosis &node)
     return details;
 }
 
-QStringList nodesNotInSameCluster(const NodeDiagnosis &node, const ClusterDiagnosis &cluster)
-{
-    QStringList missing;
-    for (const NodeDiagnosis &other : cluster.nodes) {
-        if (other.node != node.node && !node.members.contains(other.node))
-            missing.append(other.node);
-    }
-    return missing;
-}
-
 QJsonObject withLogLocation(QJsonObject object, const Issue &issue)
 {
     object.insert(u"message"_s, messageWithDetail(issue));
@@ -94,55 +84,6 @@ QJsonObject nodeStatusToJson(const NodeDiagnosis &node)
             {u"observedAt"_s, time.isEmpty() ? QJsonValue() : QJsonValue(time)},
             {u"members"_s, QJsonArray::fromStringList(node.members)},
             {u"issues"_s, issues}};
-}
-
-bool failsVerification(const NodeDiagnosis &node)
-{
-    return node.hasError() || node.hasIssue("log.missing"_L1) || node.hasIssue("log.empty"_L1) ||
-           node.hasIssue("start.unfinished"_L1);
-}
-
-QString formatVerificationLine(const NodeDiagnosis &node, const ClusterDiagnosis &cluster)
-{
-    QString result = node.hasIssue("log.cut"_L1) ? u"unknown"_s : u"ok"_s;
-    if (failsVerification(node))
-        result = u"failed"_s;
-    QString peerCountText =
-        Text::tr("%1 of %2 others").arg(node.members.size()).arg(cluster.nodes.size() - 1);
-    if (const QStringList missing = nodesNotInSameCluster(node, cluster); !missing.isEmpty())
-        peerCountText += Text::tr(", not seen: %1").arg(missing.join(u", "_s));
-    return u"%1  %2  %3  %4"_s.arg(result, node.node, peerCountText,
-                                   detailsWithLogTime(node).join(u", "_s));
-}
-
-QString formatVerificationLine(const Issue &issue, const QString &node)
-{
-    QString line = u"%1  %2  %3  "_s.arg(severityName(issue.severity), issue.id, node);
-    if (issue.place.line > 0)
-        line += issue.place.text() + u"  "_s;
-    line += messageWithDetail(issue) + u". "_s + issue.fix.label;
-    if (issue.count > 1)
-        line += Text::tr(" (%n times)", nullptr, issue.count);
-    return line;
-}
-
-QJsonObject verifyResultToJson(const NodeDiagnosis &node, const ClusterDiagnosis &cluster)
-{
-    QJsonArray errors;
-    QJsonArray warnings;
-    for (const Issue &issue : node.issues) {
-        const QJsonObject object{{u"id"_s, issue.id},
-                                 {u"severity"_s, severityName(issue.severity)},
-                                 {u"fix"_s, issue.fix.label}};
-        (issue.severity == Severity::Error ? errors : warnings)
-            .append(withLogLocation(object, issue));
-    }
-    return {{u"node"_s, node.node},
-            {u"state"_s, detailsWithLogTime(node).join(u", "_s)},
-            {u"members"_s, QJsonArray::fromStringList(node.members)},
-            {u"missing"_s, QJsonArray::fromStringList(nodesNotInSameCluster(node, cluster))},
-            {u"errors"_s, errors},
-            {u"warnings"_s, warnings}};
 }
 
 } // namespace das

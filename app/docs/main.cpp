@@ -34,7 +34,7 @@ Program commandLineProgram()
     command.name = u"das-setup"_s;
     return {.command = command,
             .printAndExitOptions = {kHelpOption, {u"--version"_s, {}, u"Prints the version"_s}},
-            .subcommands = visibleCommands(),
+            .subcommands = commands(),
             .subcommandPrintAndExitOptions = {kHelpOption}};
 }
 

@@ -1,6 +1,5 @@
 #include "verify/nodelog.h"
 
-#include "export/nodefiles.h"
 #include "support/text.h"
 
 #include <QDir>
@@ -71,12 +70,6 @@ QStringList findLogFiles(const QString &current)
     if (info.exists())
         files.append(current);
     return files;
-}
-
-QString localLogPath(const ProductProfile &profile, const NodePlan &node)
-{
-    const QString &folder = node.folderOnThisComputer();
-    return folder.isEmpty() ? QString() : folder + u'/' + logFile(profile);
 }
 
 Result<LogFacts> readLog(const QStringList &files)

@@ -1,7 +1,5 @@
 #pragma once
 
-#include "plan/clusterplan.h"
-#include "profile/productprofile.h"
 #include "support/result.h"
 #include "verify/logfacts.h"
 
@@ -34,10 +32,6 @@ private:
 /// Returns the existing files of a log, oldest first. The rotated files, which are named
 /// `wso2carbon.log.YYYY-MM-DD`, come before the file `current` (facts: logs, file).
 QStringList findLogFiles(const QString &current);
-
-/// Returns the path of the node's log on this computer, or an empty string if the plan gives the
-/// node no installation folder.
-QString localLogPath(const ProductProfile &profile, const NodePlan &node);
 
 /// Parses the log `files`, which must be ordered oldest first, and returns the information logged
 /// since the server last started. Older files are not read. Fails if a file cannot be read, or if

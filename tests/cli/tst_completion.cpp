@@ -17,7 +17,7 @@ const QString kProgram = u"das-setup"_s;
 QSet<QString> commandNames()
 {
     QSet<QString> names;
-    for (const Command &command : visibleCommands())
+    for (const Command &command : commands())
         names.insert(command.name);
     return names;
 }
@@ -76,7 +76,7 @@ void TestCompletion::shell_offers_every_command_and_option()
     QCOMPARE(toSet(completionFunction({kProgram, {}}, {})), commandNames());
     QCOMPARE(toSet(completionFunction({kProgram, u"--"_s}, {})),
              (QSet{u"--help"_s, u"--version"_s}));
-    for (const Command &command : visibleCommands())
+    for (const Command &command : commands())
         QCOMPARE(toSet(completionFunction({kProgram, command.name, u"--"_s}, {})),
                  acceptedLongOptions(command) + QSet{u"--help"_s});
 }

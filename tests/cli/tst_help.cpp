@@ -83,7 +83,7 @@ QString generateCommandsPage()
 {
     QString overviewRows;
     QString commandSections;
-    for (const Command &command : visibleCommands()) {
+    for (const Command &command : commands()) {
         const QString text = command.description + u". "_s + command.longDescription;
         overviewRows += u"| [`%1`](#%1) | %2 |\n"_s.arg(command.name, command.description);
         commandSections += u"\n## "_s + command.name + u"\n\n"_s + text.trimmed() + u'\n' +
@@ -111,7 +111,7 @@ private slots:
     void every_help_text_is_translatable();
     void main_help_lists_commands_variables_and_exit_codes();
     void help_is_printed_without_arguments_and_for_the_word_help();
-    void hidden_command_works_but_is_not_listed();
+    void old_command_name_gets_one_line_with_the_new_name();
     void usage_error_is_explained_data();
     void usage_error_is_explained();
     void man_page_lists_every_command();
@@ -162,7 +162,7 @@ void TestHelp::main_help_lists_commands_variables_and_exit_codes()
     const CliRun run = runCliCommand({u"--help"_s});
     QCOMPARE(run.exitCode, 0);
     const QString help = QString::fromUtf8(run.out);
-    for (const Command &command : visibleCommands())
+    for (const Command &command : commands())
         QVERIFY(help.simplified().contains(command.name + u' ' + command.description));
     for (const char *expectedText :
          {"DAS_SETUP_MYSQL_PASSWORD", "DAS_SETUP_SVN_PASSWORD", "--secrets", "--version",
@@ -179,13 +179,22 @@ void TestHelp::help_is_printed_without_arguments_and_for_the_word_help()
              runCliCommand({u"bundle"_s, u"--help"_s}).out);
 }
 
-void TestHelp::hidden_command_works_but_is_not_listed()
+void TestHelp::old_command_name_gets_one_line_with_the_new_name()
 {
-    QVERIFY(!runCliCommand({u"--help"_s}).out.contains("probe"));
-    QVERIFY(!manPageSource(kProgram).contains(u".SS probe"_s));
-    QCOMPARE(
-        runCliCommand({u"probe"_s, u"--help"_s}).out.replace("das-setup probe", "das-setup test"),
-        runCliCommand({u"test"_s, u"--help"_s}).out);
+    const QMap<QString, QByteArray> replacements{{u"apply"_s, "deploy --local"},
+                                                 {u"probe"_s, "test"},
+                                                 {u"restore"_s, "undo"},
+                                                 {u"rollout"_s, "deploy"},
+                                                 {u"verify"_s, "status"}};
+    for (const auto &[oldName, newName] : replacements.asKeyValueRange()) {
+        for (const QStringList &arguments :
+             {QStringList{oldName, u"a.dasplan"_s, u"--json"_s}, {u"help"_s, oldName}}) {
+            const CliRun run = runCliCommand(arguments);
+            QCOMPARE(run.exitCode, int(ExitUsage));
+            QCOMPARE(run.out + run.err, "use `das-setup " + newName + "` instead of `das-setup " +
+                                            oldName.toUtf8() + "`\n");
+        }
+    }
 }
 
 void TestHelp::usage_error_is_explained_data()
@@ -235,7 +244,7 @@ void TestHelp::man_page_lists_every_command()
 {
     const QString page = manPageSource(kProgram);
     QSet<QString> allOptions{u"--help"_s, u"--version"_s};
-    for (const Command &command : visibleCommands()) {
+    for (const Command &command : commands()) {
         const QString section = manSection(page, u".SS "_s + command.name + u'\n');
         QVERIFY2(section.contains(subcommandSynopsis(command)), qPrintable(command.name));
         for (const CommandOption &option : command.options)

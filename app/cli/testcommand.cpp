@@ -218,12 +218,4 @@ Command testCommand()
         runProbe};
 }
 
-Command probeCommand()
-{
-    Command command = testCommand();
-    command.name = u"probe"_s;
-    command.isHidden = true;
-    return command;
-}
-
 } // namespace das
