@@ -303,9 +303,6 @@ das_add_test(wizard_tests wizard/tst_walkthrough)
 das_add_test(wizard_tests wizard/tst_widgets)
 das_add_test(wizard_tests wizard/tst_windowleaks)
 das_add_test(wizard_tests wizard/tst_wizardhelp)
-# tst_testall has to operate the window while database connection tests are still in progress. It runs alone, so that other tests
-# cannot delay it until those connections time out.
-set_tests_properties(tst_testall PROPERTIES RUN_SERIAL ON)
 
 das_add_test_program(server_tests server das_guitestsupport das_testservers Qt6::DBus)
 add_dependencies(server_tests das-setup)

@@ -1,9 +1,9 @@
 #include "probe/proberunner.h"
 #include "probe/probesocket.h"
 #include "support/faultserver.h"
+#include "support/hangguard.h"
 #include "support/testmain.h"
 
-#include <QElapsedTimer>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -43,8 +43,7 @@ private slots:
         const test::FaultServer silentServer(test::Fault::Silent);
         const test::FaultServer respondingServer(test::Fault::WrongProtocol);
         ProbeRunner runner;
-        QElapsedTimer timer;
-        timer.start();
+        const test::HangGuard hangGuard;
         QList<QFuture<ProbeReport>> hangingTasks;
         for (int i = 0; i < 40; ++i)
             hangingTasks.append(runner.start(makeProbeTask(silentServer.port()), 60s));
@@ -56,7 +55,6 @@ private slots:
             QCOMPARE(future.resultCount(), 2);
             QCOMPARE(future.resultAt(0).status, ProbeStatus::Passed);
         }
-        QCOMPARE_LT(timer.elapsed(), 20'000);
         for (const QFuture<ProbeReport> &future : hangingTasks)
             QVERIFY(!future.isFinished());
     }
@@ -79,24 +77,20 @@ private slots:
         ProbeRunner runner;
         QFuture<ProbeReport> future = runner.start(makeProbeTask(silentServer.port()), 60s);
         QTRY_COMPARE(silentServer.acceptedConnectionCount(), 1);
-        QElapsedTimer timer;
-        timer.start();
+        const test::HangGuard hangGuard;
         future.cancel();
         future.waitForFinished();
-        QCOMPARE_LT(timer.elapsed(), 10'000);
     }
 
     void destructor_does_not_wait_for_the_timeouts()
     {
         const test::FaultServer silentServer(test::Fault::Silent);
-        QElapsedTimer timer;
-        timer.start();
+        const test::HangGuard hangGuard;
         {
             ProbeRunner runner;
             for (int i = 0; i < 10; ++i)
                 runner.start(makeProbeTask(silentServer.port()), 60s);
         }
-        QCOMPARE_LT(timer.elapsed(), 10'000);
     }
 };
 

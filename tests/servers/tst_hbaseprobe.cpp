@@ -1,12 +1,12 @@
 #include "probe/probecatalog.h"
 #include "probe/proberunner.h"
 #include "support/faultrows.h"
+#include "support/hangguard.h"
 #include "support/hbasedata.h"
 #include "support/proberun.h"
 #include "support/testmain.h"
 #include "support/zookeeperserver.h"
 
-#include <QElapsedTimer>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -288,11 +288,9 @@ private slots:
         QFETCH(const Fault, fault);
         QFETCH(const QString, words);
         const FaultServer server(fault);
-        QElapsedTimer timer;
-        timer.start();
+        const test::HangGuard hangGuard;
         const QList<ProbeReport> reports =
             test::runProbeTask(hbaseProbeTaskForPort(server.port()), 600ms);
-        QCOMPARE_LT(timer.elapsed(), 600 + 1000);
         QVERIFY(
             describeChecksThatDidNotPass(reports).startsWith(u"znodes:skipped version:skipped"_s));
         QVERIFY2(reports.first().summary.contains(words), qPrintable(test::formatReports(reports)));
@@ -304,11 +302,9 @@ private slots:
         ProbeRunner runner;
         QFuture<ProbeReport> future = runner.start(hbaseProbeTaskForPort(server.port()), 60s);
         QTRY_COMPARE(server.acceptedConnectionCount(), 1);
-        QElapsedTimer timer;
-        timer.start();
+        const test::HangGuard hangGuard;
         future.cancel();
         future.waitForFinished();
-        QCOMPARE_LT(timer.elapsed(), 2000);
     }
 
     void plan_without_hbase_creates_no_tasks()

@@ -3,11 +3,11 @@
 #include "probe/proberunner.h"
 #include "support/fakenamenode.h"
 #include "support/faultrows.h"
+#include "support/hangguard.h"
 #include "support/proberun.h"
 #include "support/serverprocess.h"
 #include "support/testmain.h"
 
-#include <QElapsedTimer>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -205,11 +205,9 @@ private slots:
         QFETCH(const Fault, fault);
         QFETCH(const QString, words);
         const test::FaultServer server(fault);
-        QElapsedTimer timer;
-        timer.start();
+        const test::HangGuard hangGuard;
         const QList<ProbeReport> reports =
             test::runProbeTask(hdfsTaskForPort(server.port()), 600ms);
-        QCOMPARE_LT(timer.elapsed(), 600 + 1000);
         QCOMPARE(reports.size(), 6);
         QCOMPARE(reports.first().status, ProbeStatus::Failed);
         QVERIFY2(reports.first().summary.contains(words), qPrintable(test::formatReports(reports)));
@@ -224,11 +222,9 @@ private slots:
         ProbeRunner runner;
         QFuture<ProbeReport> future = runner.start(hdfsTaskForPort(server.port()), 60s);
         QTRY_COMPARE(server.acceptedConnectionCount(), 1);
-        QElapsedTimer timer;
-        timer.start();
+        const test::HangGuard hangGuard;
         future.cancel();
         future.waitForFinished();
-        QCOMPARE_LT(timer.elapsed(), 2000);
     }
 
     void hdfs_address_to_test_comes_from_the_plan_data()

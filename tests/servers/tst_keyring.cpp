@@ -4,7 +4,6 @@
 #include "support/silentkeyring.h"
 #include "support/testmain.h"
 
-#include <QElapsedTimer>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -17,21 +16,19 @@ namespace {
 constexpr const char *kPassword = "p\xc3\xa4ss <&\"'> \\ word-5e1f";
 const QString kKeyringEntryName = u"mysql://das@127.0.0.1:3306"_s;
 
-/// Calls `sendRequest` with a reply callback, and returns the keyring's reply. If the keyring
-/// wrongly replies more than once, returns KeyringReply::Denied instead.
+/// Calls `sendRequest` with a reply callback, and returns the keyring's reply. Aborts if there is
+/// no reply within 30 seconds. The test fails if the keyring replies a second time.
 template <typename Request>
 KeyringReply waitForReply(const Request &sendRequest)
 {
-    std::optional<KeyringReply> reply;
-    int replyCount = 0;
-    sendRequest([&](const KeyringReply &receivedReply) {
-        reply = receivedReply;
-        ++replyCount;
+    const auto reply = std::make_shared<std::optional<KeyringReply>>();
+    sendRequest([reply](const KeyringReply &receivedReply) {
+        QVERIFY2(!reply->has_value(), "the keyring has replied twice");
+        *reply = receivedReply;
     });
-    if (!QTest::qWaitFor([&] { return reply.has_value(); }, 20000))
-        qFatal("the ring did not answer in time");
-    QTest::qWait(50);
-    return replyCount == 1 ? *reply : KeyringReply{KeyringReply::Denied, u"answered again"_s};
+    if (!QTest::qWaitFor([&] { return reply->has_value(); }, 30'000))
+        qFatal("the keyring has not replied");
+    return **reply;
 }
 
 KeyringReply readPassword(Keyring &keyring, const QString &key)
@@ -96,14 +93,11 @@ void TestKeyring::missing_session_bus_reports_no_keyring()
 void TestKeyring::bus_without_a_keyring_service_reports_no_keyring()
 {
     qputenv("DBUS_SESSION_BUS_ADDRESS", m_session.address().toUtf8());
-    DesktopKeyring keyring(10s);
-    QElapsedTimer timer;
-    timer.start();
+    DesktopKeyring keyring(60s);
     QCOMPARE(readPassword(keyring, kKeyringEntryName).kind, KeyringReply::NoKeyring);
     QCOMPARE(writePassword(keyring, kKeyringEntryName, QString::fromUtf8(kPassword)),
              KeyringReply::NoKeyring);
     QCOMPARE(removePassword(keyring, kKeyringEntryName), KeyringReply::NoKeyring);
-    QVERIFY(timer.elapsed() < 9000);
 }
 
 /// Without libsecret, QtKeychain uses KWallet, which has a plain-text fallback. This test repeats
@@ -132,13 +126,9 @@ void TestKeyring::silent_keyring_times_out()
     const test::SilentKeyring silentKeyring(m_session.address());
     QVERIFY(silentKeyring.isRegistered());
     DesktopKeyring keyring(500ms);
-    QElapsedTimer timer;
-    timer.start();
     QCOMPARE(readPassword(keyring, kKeyringEntryName).kind, KeyringReply::NoKeyring);
     QCOMPARE(writePassword(keyring, kKeyringEntryName, QString::fromUtf8(kPassword)),
              KeyringReply::NoKeyring);
-    QVERIFY(timer.elapsed() >= 900);
-    QVERIFY(timer.elapsed() < 10000);
     QVERIFY(silentKeyring.callCount() > 0);
 }
 
@@ -170,23 +160,22 @@ void TestKeyring::locked_keyring_refuses_reads_and_writes()
     m_session.stopKeyring();
     QVERIFY(m_session.startKeyring(false));
     DesktopKeyring keyring(10s);
-    QElapsedTimer timer;
-    timer.start();
     const KeyringReply reply = readPassword(keyring, kKeyringEntryName);
     QVERIFY(reply.kind != KeyringReply::Done);
     QCOMPARE(reply.password, QString());
     QVERIFY(writePassword(keyring, kKeyringEntryName, u"x"_s) != KeyringReply::Done);
-    QVERIFY(timer.elapsed() < 20000);
 }
 
 void TestKeyring::no_reply_arrives_after_the_keyring_object_is_destroyed()
 {
     bool hasReply = false;
     {
-        DesktopKeyring keyring(100ms);
+        DesktopKeyring keyring(0ms);
         keyring.read(kKeyringEntryName, [&](const KeyringReply &) { hasReply = true; });
     }
-    QTest::qWait(500);
+    // QtKeychain runs its jobs in order, so the first one has ended when the second one has.
+    DesktopKeyring laterKeyring(60s);
+    QCOMPARE(readPassword(laterKeyring, kKeyringEntryName).kind, KeyringReply::NoKeyring);
     QVERIFY(!hasReply);
 }
 

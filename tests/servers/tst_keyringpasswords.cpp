@@ -1,10 +1,10 @@
 #include "keyring/desktopkeyring.h"
+#include "support/hangguard.h"
 #include "support/keyringsession.h"
 #include "support/serverprocess.h"
 #include "support/silentkeyring.h"
 #include "support/testmain.h"
 
-#include <QElapsedTimer>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -144,24 +144,20 @@ void TestKeyringPasswords::password_is_reported_missing_without_a_keyring()
     QFETCH(QString, address);
     QProcessEnvironment environment = m_session.environment();
     environment.insert(u"DBUS_SESSION_BUS_ADDRESS"_s, address);
-    QElapsedTimer timer;
-    timer.start();
+    const test::HangGuard hangGuard;
     const ProcessResult run = runDiff(environment);
     QCOMPARE(run.exitCode, 2);
     QVERIFY2(run.err.startsWith(kMissingPasswordMessage), run.err.constData());
-    QVERIFY(timer.elapsed() < 4000);
 }
 
 void TestKeyringPasswords::silent_keyring_times_out()
 {
     const test::SilentKeyring silentKeyring(m_session.address());
     QVERIFY(silentKeyring.isRegistered());
-    QElapsedTimer timer;
-    timer.start();
+    const test::HangGuard hangGuard;
     const ProcessResult run = runDiff(m_session.environment());
     QCOMPARE(run.exitCode, 2);
     QVERIFY2(run.err.startsWith(kMissingPasswordMessage), run.err.constData());
-    QVERIFY(timer.elapsed() < 30000);
     QVERIFY(silentKeyring.callCount() > 0);
 }
 

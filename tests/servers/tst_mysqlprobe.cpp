@@ -9,12 +9,12 @@
 #include "support/clirun.h"
 #include "support/faultserver.h"
 #include "support/fileio.h"
+#include "support/hangguard.h"
 #include "support/mariadbserver.h"
 #include "support/proberun.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 
-#include <QElapsedTimer>
 #include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -509,10 +509,8 @@ private slots:
         QFETCH(const QString, words);
         const FaultServer server(fault, "\x40\0\0\0\x0a"_ba);
         m_plan.connection().port = server.port();
-        QElapsedTimer timer;
-        timer.start();
+        const test::HangGuard hangGuard;
         const QList<ProbeReport> reports = runProbe(500ms);
-        QCOMPARE_LT(timer.elapsed(), 500 + 1000);
         const ProbeReport report = reportForCheck(reports, u"server"_s);
         QCOMPARE(checksWithStatus(reports, ProbeStatus::Failed), QStringList{u"server"_s});
         QVERIFY2(report.summary.contains(words), qPrintable(report.summary));

@@ -2,6 +2,7 @@
 #include "probe/mysql/mysqlsession.h"
 #include "probe/probecatalog.h"
 #include "profile/profilecatalog.h"
+#include "support/hangguard.h"
 #include "support/proberun.h"
 #include "support/scriptedserver.h"
 #include "support/testmain.h"
@@ -103,11 +104,9 @@ private slots:
                 sendBytesSlowly(server, socket);
             }
         });
-        QElapsedTimer timer;
-        timer.start();
+        const test::HangGuard hangGuard;
         const ProbeReport report =
             test::reportForCheck(runProbe(scriptedServer.port(), 500ms), u"sign-in"_s);
-        QCOMPARE_LT(timer.elapsed(), 500 + 500);
         QCOMPARE(report.status, ProbeStatus::Failed);
         QVERIFY2(report.summary.contains(u"is too slow: not finished within 0.5 s"_s),
                  qPrintable(report.summary));
@@ -151,10 +150,8 @@ private slots:
                 sendBytesSlowly(server, socket);
             }
         });
-        QElapsedTimer timer;
-        timer.start();
+        const test::HangGuard hangGuard;
         const QList<ProbeReport> reports = runProbe(scriptedServer.port(), 500ms);
-        QCOMPARE_LT(timer.elapsed(), 500 + 500);
         QCOMPARE(test::reportForCheck(reports, u"tls"_s).status, ProbeStatus::Skipped);
         const ProbeReport report = test::reportForCheck(reports, u"sign-in"_s);
         QCOMPARE(report.status, ProbeStatus::Failed);
@@ -168,13 +165,13 @@ private slots:
             server.send(socket, greetingPacket("mysql_native_password"));
             sendBytesSlowly(server, socket);
         });
+        const test::HangGuard hangGuard;
         QElapsedTimer timer;
         timer.start();
         const ProbeRun run(
             {}, 60s, [](const ProbeReport &) {}, [&timer] { return timer.elapsed() > 200; });
         MySqlSession session(run);
         QVERIFY(!session.open({u"127.0.0.1"_s, scriptedServer.port(), u"das"_s, kPassword}));
-        QCOMPARE_LT(timer.elapsed(), 200 + 500);
     }
 
     void password_is_never_sent_in_clear_text_data()

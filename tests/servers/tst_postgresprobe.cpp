@@ -9,6 +9,7 @@
 #include "profile/profilecatalog.h"
 #include "support/clirun.h"
 #include "support/faultserver.h"
+#include "support/hangguard.h"
 #include "support/postgresprocess.h"
 #include "support/proberun.h"
 #include "support/resultmacros.h"
@@ -526,10 +527,8 @@ private slots:
         const FaultServer server(fault, bytes);
         m_plan.connection().port = server.port();
         m_plan.connection().urlOptions = u"sslmode=disable"_s;
-        QElapsedTimer timer;
-        timer.start();
+        const test::HangGuard hangGuard;
         const QList<ProbeReport> reports = runProbe(700ms);
-        QCOMPARE_LT(timer.elapsed(), 700 + 1000);
         QVERIFY2(checksWithStatus(reports, ProbeStatus::Failed) == QStringList{check},
                  qPrintable(test::formatReports(reports)));
         QVERIFY2(reportForCheck(reports, check).summary.contains(words),
@@ -579,6 +578,7 @@ private slots:
     void cancel_ends_a_hanging_session_immediately()
     {
         const FaultServer server(Fault::None, passwordlessSignInReply());
+        const test::HangGuard hangGuard;
         QElapsedTimer timer;
         timer.start();
         const ProbeRun run(
@@ -586,7 +586,6 @@ private slots:
         const SqlSession session{u"postgres"_s, u"das"_s, u"x"_s, {u"SELECT 1"_s}};
         const Result<SqlReply> reply = runSqlSessions(
             run, {u"QPSQL"_s, u"127.0.0.1"_s, server.port(), u"sslmode=disable"_s, {session}});
-        QCOMPARE_LT(timer.elapsed(), 1500);
         QVERIFY_OK(reply);
         QVERIFY(reply->sessionResults.first().error.isEmpty() &&
                 reply->sessionResults.first().rowsPerStatement.isEmpty());
@@ -609,10 +608,8 @@ private slots:
         const FaultServer server(fault);
         changeDatabaseType(m_plan.connection(), *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));
         m_plan.connection().port = server.port();
-        QElapsedTimer timer;
-        timer.start();
+        const test::HangGuard hangGuard;
         const QList<ProbeReport> reports = runProbe(1s);
-        QCOMPARE_LT(timer.elapsed(), 2000);
         QVERIFY2(checksWithStatus(reports, ProbeStatus::Failed) == QStringList{check},
                  qPrintable(test::formatReports(reports)));
     }

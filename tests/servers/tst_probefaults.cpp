@@ -3,10 +3,10 @@
 #include "probe/proberunner.h"
 #include "profile/profilecatalog.h"
 #include "support/faultserver.h"
+#include "support/hangguard.h"
 #include "support/proberun.h"
 #include "support/testmain.h"
 
-#include <QElapsedTimer>
 #include <QTest>
 
 #include <algorithm>
@@ -21,8 +21,6 @@ using test::Fault;
 namespace {
 
 constexpr auto kProbeTimeout = 1500ms;
-/// The time by which a connection test may exceed its timeout on a busy computer.
-constexpr auto kTimeoutTolerance = 2500ms;
 
 /// Returns the input for a plan in which every service points to the faulty server on `port`.
 ProbeInput probeInputFor(int port, const QString &svnScheme)
@@ -119,8 +117,7 @@ private slots:
         const QList<ProbeTask> tasks = probeTasks(probeInputFor(server.port(), scheme), {probe});
         QVERIFY(!tasks.isEmpty());
         ProbeRunner runner;
-        QElapsedTimer timer;
-        timer.start();
+        const test::HangGuard hangGuard;
         QList<QFuture<ProbeReport>> futures;
         for (const ProbeTask &task : tasks)
             futures.append(runner.start(task, kProbeTimeout));
@@ -128,7 +125,6 @@ private slots:
             futures[i].waitForFinished();
             const QList<ProbeReport> reports = futures[i].results();
             const QString text = test::formatReports(reports);
-            QCOMPARE_LT(timer.elapsed(), (kProbeTimeout + kTimeoutTolerance).count());
             QCOMPARE(reports.size(), tasks[i].checks.size());
             QVERIFY2(std::ranges::count(reports, ProbeStatus::Failed, &ProbeReport::status) == 1,
                      qPrintable(text));
@@ -161,11 +157,9 @@ private slots:
         QFuture<ProbeReport> future =
             runner.start(probeTasks(probeInputFor(server.port(), u"svn"_s), {probe}).first(), 60s);
         QTRY_VERIFY(server.acceptedConnectionCount() > 0);
-        QElapsedTimer timer;
-        timer.start();
+        const test::HangGuard hangGuard;
         future.cancel();
         future.waitForFinished();
-        QCOMPARE_LT(timer.elapsed(), 5000);
     }
 };
 

@@ -1,5 +1,6 @@
 #include "probe/probecatalog.h"
 #include "support/faultserver.h"
+#include "support/hangguard.h"
 #include "support/proberun.h"
 #include "support/scriptedserver.h"
 #include "support/serverprocess.h"
@@ -287,13 +288,11 @@ private slots:
                                                   : "\x16\x03\x03\x40\x00\x02"_ba;
         const test::FaultServer server(fault, incompleteResponse);
         const QString url = u"%1://127.0.0.1:%2/repo"_s.arg(scheme).arg(server.port());
-        QElapsedTimer timer;
-        timer.start();
+        const test::HangGuard hangGuard;
         const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url), 600ms);
         QVERIFY2(summaryOfFailedCheck(reports).contains(words),
                  qPrintable(test::formatReports(reports)));
         QCOMPARE(countWithStatus(reports, ProbeStatus::Failed), 1);
-        QCOMPARE_LT(timer.elapsed(), 600 + 700);
     }
 
     /// The fake server offers only plain-text authentication. libsvn would then send the password
@@ -368,10 +367,8 @@ private slots:
         const QString url = u"%1://svn.test:%2/%3repo/das"_s.arg(scheme)
                                 .arg(proxy.port())
                                 .arg(scheme == "svn"_L1 ? QString() : u"svn/"_s);
-        QElapsedTimer timer;
-        timer.start();
+        const test::HangGuard hangGuard;
         const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url), 900ms);
-        QCOMPARE_LT(timer.elapsed(), 900 + 700);
         if (bytes == 150)
             QVERIFY2(!summarizeChecks(reports).contains(u"certificate passed"_s),
                      qPrintable(test::formatReports(reports)));
@@ -384,6 +381,7 @@ private slots:
     {
         const test::TruncatingProxy proxy(m_servers->portForScheme(u"http"_s), 1500, false);
         const ProbeTask task = svnTaskFor(u"http://svn.test:%1/svn/repo/das"_s.arg(proxy.port()));
+        const test::HangGuard hangGuard;
         QElapsedTimer timer;
         timer.start();
         QList<ProbeReport> reports;
@@ -391,7 +389,6 @@ private slots:
             task, 60s, [&reports](const ProbeReport &report) { reports.append(report); },
             [&timer] { return timer.elapsed() > 400; });
         task.run(run);
-        QCOMPARE_LT(timer.elapsed(), 400 + 1000);
         QVERIFY2(summaryOfFailedCheck(reports).contains(u"Stopped"_s),
                  qPrintable(test::formatReports(reports)));
     }

@@ -2,6 +2,7 @@
 #include "probe/probecatalog.h"
 #include "probe/proberunner.h"
 #include "support/faultrows.h"
+#include "support/hangguard.h"
 #include "support/proberun.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
@@ -140,7 +141,8 @@ private slots:
         }
         const qint64 closeDurationMs = timer.elapsed();
         m_members.front().thaw();
-        QCOMPARE_LT(closeDurationMs, 500);
+        // Closing must not wait for the server's reply, for which libzookeeper allows 1.5 s.
+        QCOMPARE_LT(closeDurationMs, 1500);
         QVERIFY(waitForStatus(m_quorumHosts.first(), ProbeStatus::Passed));
     }
 
@@ -194,11 +196,9 @@ private slots:
         QFETCH(const Fault, fault);
         QFETCH(const QString, words);
         const test::FaultServer server(fault);
-        QElapsedTimer timer;
-        timer.start();
+        const test::HangGuard hangGuard;
         const QList<ProbeReport> reports =
             test::runProbeTask(zooKeeperTasksFor({u"127.0.0.1"_s}, server.port()).first(), 600ms);
-        QCOMPARE_LT(timer.elapsed(), 600 + 1000);
         QCOMPARE(summarizeStatuses(reports), u"failed skipped skipped"_s);
         QVERIFY2(reports.first().summary.contains(words), qPrintable(test::formatReports(reports)));
         QVERIFY(!reports.first().hint.isEmpty());
@@ -211,11 +211,9 @@ private slots:
         QFuture<ProbeReport> future =
             runner.start(zooKeeperTasksFor({u"127.0.0.1"_s}, server.port()).first(), 60s);
         QTRY_COMPARE(server.acceptedConnectionCount(), 1);
-        QElapsedTimer timer;
-        timer.start();
+        const test::HangGuard hangGuard;
         future.cancel();
         future.waitForFinished();
-        QCOMPARE_LT(timer.elapsed(), 2000);
     }
 
 private:

@@ -35,13 +35,18 @@ public:
     /// The status of every reply. Set it to an error value to make all requests fail.
     KeyringReply::Kind replyStatus = KeyringReply::Done;
     int readCount = 0;
+    int pendingReplyCount = 0;
 
 private:
     void replyLater(const ReplyCallback &onReply, KeyringReply reply)
     {
         if (replyStatus != KeyringReply::Done)
             reply = {replyStatus, {}};
-        QTimer::singleShot(0, &m_timerContext, [onReply, reply] { onReply(reply); });
+        ++pendingReplyCount;
+        QTimer::singleShot(0, &m_timerContext, [this, onReply, reply] {
+            --pendingReplyCount;
+            onReply(reply);
+        });
     }
 
     QObject m_timerContext;

@@ -23,7 +23,8 @@ struct FakeCheckResult {
 using ResultSemaphore = std::shared_ptr<QSemaphore>;
 
 /// Returns a fake connection test that reports `predefinedResults` without using the network.
-/// If `resultPermits` is set, the fake test waits for a permit before it reports each result.
+/// If `resultPermits` is set, the fake test waits for a permit before it reports each result. It
+/// ignores its timeout, so that the result does not depend on the speed of the computer.
 inline ProbeTask fakeConnectionTest(const QString &probeId, const QString &target,
                                     const QString &planFieldKey,
                                     const QList<FakeCheckResult> &predefinedResults,
@@ -39,7 +40,7 @@ inline ProbeTask fakeConnectionTest(const QString &probeId, const QString &targe
         for (const FakeCheckResult &check : predefinedResults) {
             constexpr int kPollIntervalMs = 10;
             while (resultPermits && !resultPermits->tryAcquire(1, kPollIntervalMs)) {
-                if (run.remainingMs() == 0)
+                if (run.isCancelled())
                     return;
             }
             run.report(check.title.toLower(), check.status, check.summary, check.hint, check.facts);
@@ -48,7 +49,7 @@ inline ProbeTask fakeConnectionTest(const QString &probeId, const QString &targe
     return task;
 }
 
-/// Returns a fake connection test that reports nothing until it times out or is cancelled.
+/// Returns a fake connection test that reports nothing until it is cancelled.
 inline ProbeTask hangingConnectionTest(const QString &probeId, const QString &target,
                                        const QString &planFieldKey)
 {

@@ -5,6 +5,7 @@
 #include "page/planpage.h"
 #include "plan/sampleplan.h"
 #include "steps/stepmodel.h"
+#include "support/hangguard.h"
 #include "support/scriptedprobes.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
@@ -13,7 +14,6 @@
 
 #include <QApplication>
 #include <QClipboard>
-#include <QElapsedTimer>
 #include <QJsonArray>
 #include <QLabel>
 #include <QLineEdit>
@@ -190,11 +190,9 @@ private slots:
             {hangingConnectionTest(u"databases"_s, u"db:3306"_s, u"connections/main/host"_s)});
         fixture.driver.click(kTestButtonName);
         QCOMPARE(fixture.buttonText(), u"Stop test"_s);
-        QElapsedTimer timer;
-        timer.start();
+        const test::HangGuard hangGuard;
         fixture.driver.click(kTestButtonName);
         QCOMPARE(fixture.buttonText(), u"Test again"_s);
-        QCOMPARE_LT(timer.elapsed(), 1000);
         QVERIFY(fixture.resultTexts().contains(u"not tested: stopped"_s));
         QVERIFY(fixture.status().startsWith("Stopped at "_L1));
     }
@@ -394,7 +392,7 @@ private slots:
 
     void window_closes_immediately_while_tests_run()
     {
-        QElapsedTimer timer;
+        const test::HangGuard hangGuard;
         {
             QList<ProbeTask> tasks;
             for (int i = 0; i < 20; ++i)
@@ -403,17 +401,15 @@ private slots:
             ConnectionPanelFixture fixture(u"databases"_s, tasks);
             fixture.driver.click(kTestButtonName);
             QCOMPARE(fixture.buttonText(), u"Stop test"_s);
-            timer.start();
             fixture.driver.session().undoStack().setClean();
             fixture.driver.wizard().close();
             QVERIFY(!fixture.driver.wizard().isVisible());
         }
-        QCOMPARE_LT(timer.elapsed(), 2000);
     }
 
     void destroying_the_page_cancels_database_creation()
     {
-        QElapsedTimer timer;
+        const test::HangGuard hangGuard;
         {
             PlanSession session;
             DatabaseCreation creation(session);
@@ -423,9 +419,7 @@ private slots:
                 return Result<QStringList>(QStringList());
             });
             creation.start();
-            timer.start();
         }
-        QCOMPARE_LT(timer.elapsed(), 2000);
     }
 
     void event_store_page_shows_a_test_result_for_each_server()

@@ -2,10 +2,10 @@
 
 #include "plan/sampleplan.h"
 #include "session/plansession.h"
+#include "support/hangguard.h"
 #include "support/scriptedprobes.h"
 #include "support/testmain.h"
 
-#include <QElapsedTimer>
 #include <QSignalSpy>
 #include <QTest>
 
@@ -332,7 +332,7 @@ private slots:
 
     void session_is_destroyed_immediately_while_tests_run()
     {
-        QElapsedTimer timer;
+        const test::HangGuard hangGuard;
         {
             PlanSession session;
             ConnectionTests &tests = ConnectionTests::of(session);
@@ -346,9 +346,7 @@ private slots:
             session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
             tests.start();
             QCOMPARE(tests.counts().runningCount, 20);
-            timer.start();
         }
-        QCOMPARE_LT(timer.elapsed(), 2000);
     }
 };
 

@@ -20,6 +20,19 @@ namespace {
 const QString kMysqlKeyringEntry = u"mysql://root@192.0.2.53:3306"_s;
 const QString kSvnKeyringEntry = u"svn das http://svn.example.com/svn/das300rc_repo"_s;
 
+void waitForReplies(const FakeKeyring &keyring)
+{
+    QTRY_COMPARE(keyring.pendingReplyCount, 0);
+}
+
+/// Waits for the delayed keyring lookup that follows a change of the plan, and for its replies.
+void waitForLookup(const FakeKeyring &keyring)
+{
+    const int readCountBefore = keyring.readCount;
+    QTRY_VERIFY(keyring.readCount > readCountBefore);
+    waitForReplies(keyring);
+}
+
 /// Shows a page whose session looks up passwords in a simulated keyring.
 template <typename Page>
 struct PageWithKeyring {
@@ -29,11 +42,9 @@ struct PageWithKeyring {
         keyring.entries = entries;
         keyring.replyStatus = keyringStatus;
         RememberedPasswords::of(screen.session).setKeyring(keyring);
-        waitForKeyringLookup();
+        waitForLookup(keyring);
     }
 
-    /// Waits long enough for the delayed keyring lookup that follows typing.
-    static void waitForKeyringLookup() { QTest::qWait(600); }
     QString databasePassword() const
     {
         return screen.session.secrets().value(kDatabasePasswordName);
@@ -101,7 +112,7 @@ void TestRememberedPasswords::typed_password_takes_precedence_over_the_keyring()
     ShownPageFixture<DatabasesPage> screen;
     RememberedPasswords::of(screen.session).setKeyring(keyring);
     QTest::keyClicks(screen.find<QLineEdit>("mysqlPasswordEdit"), u"typed"_s);
-    DatabasesFixture::waitForKeyringLookup();
+    waitForLookup(keyring);
     QCOMPARE(screen.find<QLineEdit>("mysqlPasswordEdit")->text(), u"typed"_s);
     QCOMPARE(keyring.entries.value(kMysqlKeyringEntry), u"s3cret"_s);
 }
@@ -113,12 +124,12 @@ void TestRememberedPasswords::changing_host_or_user_looks_up_the_matching_passwo
     const int keyringReadCountBefore = databasesPage.keyring.readCount;
     databasesPage.screen.fill("mysqlHostEdit", u"db2"_s);
     QCOMPARE(databasesPage.databasePassword(), QString());
-    databasesPage.waitForKeyringLookup();
+    waitForLookup(databasesPage.keyring);
     QCOMPARE(databasesPage.databasePassword(), u"two"_s);
     // The keyring is read once, not for each typed letter.
     QCOMPARE(databasesPage.keyring.readCount, keyringReadCountBefore + 1);
     databasesPage.screen.fill("mysqlUserEdit", u"das"_s);
-    databasesPage.waitForKeyringLookup();
+    waitForLookup(databasesPage.keyring);
     QCOMPARE(databasesPage.databasePassword(), QString());
     QVERIFY(!databasesPage.screen.find<QCheckBox>("mysqlRememberCheck")->isChecked());
 }
@@ -128,7 +139,7 @@ void TestRememberedPasswords::new_plan_looks_up_the_password_again()
     DatabasesFixture databasesPage({{kMysqlKeyringEntry, u"s3cret"_s}});
     databasesPage.screen.session.start(databasesPage.screen.session.plan());
     QCOMPARE(databasesPage.databasePassword(), QString());
-    databasesPage.waitForKeyringLookup();
+    waitForLookup(databasesPage.keyring);
     QCOMPARE(databasesPage.databasePassword(), u"s3cret"_s);
 }
 
@@ -138,7 +149,7 @@ void TestRememberedPasswords::password_is_not_stored_unless_requested()
     const auto *box = databasesPage.screen.find<QCheckBox>("mysqlRememberCheck");
     QVERIFY(box->isVisible() && !box->isEnabled() && !box->isChecked());
     databasesPage.screen.fill("mysqlPasswordEdit", u"s3cret"_s);
-    databasesPage.waitForKeyringLookup();
+    waitForReplies(databasesPage.keyring);
     QVERIFY(box->isEnabled() && !box->isChecked());
     QVERIFY(databasesPage.keyring.entries.isEmpty());
 }
@@ -148,12 +159,12 @@ void TestRememberedPasswords::checkbox_stores_and_deletes_the_password()
     const DatabasesFixture databasesPage;
     databasesPage.screen.fill("mysqlPasswordEdit", u"s3cret"_s);
     databasesPage.screen.click("mysqlRememberCheck");
-    databasesPage.waitForKeyringLookup();
+    waitForReplies(databasesPage.keyring);
     QCOMPARE(databasesPage.keyring.entries,
              (QMap<QString, QString>{{kMysqlKeyringEntry, u"s3cret"_s}}));
     QVERIFY(databasesPage.showsText(u"in the keyring, not in the plan"_s));
     databasesPage.screen.click("mysqlRememberCheck");
-    databasesPage.waitForKeyringLookup();
+    waitForReplies(databasesPage.keyring);
     QVERIFY(databasesPage.keyring.entries.isEmpty());
     QVERIFY(!databasesPage.screen.find<QCheckBox>("mysqlRememberCheck")->isChecked());
     QCOMPARE(databasesPage.databasePassword(), u"s3cret"_s);
@@ -163,10 +174,10 @@ void TestRememberedPasswords::remembered_password_is_kept_up_to_date()
 {
     const DatabasesFixture databasesPage({{kMysqlKeyringEntry, u"s3cret"_s}});
     databasesPage.screen.fill("mysqlPasswordEdit", u"new"_s);
-    databasesPage.waitForKeyringLookup();
+    waitForReplies(databasesPage.keyring);
     QCOMPARE(databasesPage.keyring.entries.value(kMysqlKeyringEntry), u"new"_s);
     databasesPage.screen.fill("mysqlPasswordEdit", {});
-    databasesPage.waitForKeyringLookup();
+    waitForReplies(databasesPage.keyring);
     QVERIFY(databasesPage.keyring.entries.isEmpty());
 }
 
@@ -175,7 +186,7 @@ void TestRememberedPasswords::locked_keyring_is_reported()
     const DatabasesFixture databasesPage({}, KeyringReply::Denied);
     databasesPage.screen.fill("mysqlPasswordEdit", u"s3cret"_s);
     databasesPage.screen.click("mysqlRememberCheck");
-    databasesPage.waitForKeyringLookup();
+    waitForReplies(databasesPage.keyring);
     QVERIFY(databasesPage.showsText(u"The keyring is locked"_s));
     QVERIFY(!databasesPage.screen.find<QCheckBox>("mysqlRememberCheck")->isChecked());
 }
@@ -187,9 +198,12 @@ void TestRememberedPasswords::keyring_reply_for_a_destroyed_session_is_ignored()
         PlanSession session;
         session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         RememberedPasswords::of(session).setKeyring(keyring);
-        QTRY_COMPARE(keyring.readCount, 2);
+        // Process one batch of events at a time, so that the replies are still pending afterwards.
+        while (keyring.readCount == 0)
+            QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+        QCOMPARE(keyring.pendingReplyCount, 2);
     }
-    QTest::qWait(50);
+    waitForReplies(keyring);
 }
 
 const test::Registration<TestRememberedPasswords, QApplication> registration;

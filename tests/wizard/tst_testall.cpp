@@ -29,7 +29,7 @@ constexpr auto Failed = ProbeStatus::Failed;
 constexpr auto Skipped = ProbeStatus::Skipped;
 
 /// Returns a connection test that reads one byte from a real socket on `port`, as the real tests
-/// do.
+/// do. Its timeout is long enough for a silent server to keep it running until it is cancelled.
 ProbeTask connectionTestThatReadsSocket(const QString &probe, const QString &where, int port)
 {
     ProbeTask task;
@@ -38,7 +38,8 @@ ProbeTask connectionTestThatReadsSocket(const QString &probe, const QString &whe
     task.where = where;
     task.checks = {{u"server"_s, u"Server"_s}};
     task.run = [port](ProbeRun &run) {
-        ProbeSocket socket(run, u"127.0.0.1"_s, port);
+        ProbeRun longerRun = run.withSeparateTimeout(std::chrono::minutes(5));
+        ProbeSocket socket(longerRun, u"127.0.0.1"_s, port);
         if (socket.connectToHost() && socket.read(1).size() == 1)
             run.report(u"server"_s, Passed, u"It answers"_s, {}, {{u"version"_s, u"5.7.44-log"_s}});
         else

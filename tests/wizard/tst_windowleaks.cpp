@@ -2,6 +2,7 @@
 #include "review/plannedchanges.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
+#include "support/keyringsession.h"
 #include "support/leakhunt.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
@@ -21,9 +22,11 @@
 #include <QPlainTextEdit>
 #include <QRegularExpression>
 #include <QSettings>
+#include <QStandardPaths>
 #include <QTabWidget>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QThreadPool>
 #include <QTreeView>
 
 using namespace Qt::StringLiterals;
@@ -143,6 +146,7 @@ private slots:
 
 private:
     void goTo(const QString &step);
+    void waitUntilPageIsIdle();
     void copyFromAllWidgets();
     void verifyClipboardHasNoPassword(const QString &copySource) const;
     void verifyWindowsShowNoPassword() const;
@@ -186,7 +190,17 @@ void TestWindowLeaks::initTestCase()
 void TestWindowLeaks::goTo(const QString &step)
 {
     QVERIFY(m_user->driver().wizard().goToStep(step));
-    QTest::qWait(100);
+    waitUntilPageIsIdle();
+}
+
+void TestWindowLeaks::waitUntilPageIsIdle()
+{
+    QCoreApplication::processEvents();
+    const auto *page = m_user->driver().wizard().page(m_user->driver().step());
+    QTRY_VERIFY_WITH_TIMEOUT(page->status().state != StepState::Running, kBackgroundWorkTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(QThreadPool::globalInstance()->activeThreadCount(), 0,
+                              kBackgroundWorkTimeoutMs);
+    QCoreApplication::processEvents();
 }
 
 void TestWindowLeaks::no_page_leaks_a_password_data()
@@ -206,7 +220,7 @@ void TestWindowLeaks::no_page_leaks_a_password()
     for (QTabWidget *tab : tabWidgets) {
         for (int i = 0; i < tab->count(); ++i) {
             tab->setCurrentIndex(i);
-            QTest::qWait(50);
+            waitUntilPageIsIdle();
             copyFromAllWidgets();
         }
         tab->setCurrentIndex(0);
@@ -350,9 +364,7 @@ void TestWindowLeaks::no_deployment_method_leaks_a_password()
     QTRY_VERIFY2_WITH_TIMEOUT(m_user->driver().isNextEnabled(),
                               qPrintable(m_user->driver().reason()), kBackgroundWorkTimeoutMs);
     m_user->click(u"nextButton"_s);
-    const auto *page = m_user->driver().wizard().page(u"write"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(page->status().state != StepState::Running, kBackgroundWorkTimeoutMs);
-    QTest::qWait(500);
+    waitUntilPageIsIdle();
     verifyWindowsShowNoPassword();
     copyFromAllWidgets();
 }
@@ -360,8 +372,10 @@ void TestWindowLeaks::no_deployment_method_leaks_a_password()
 void TestWindowLeaks::saving_and_recovery_leak_no_password()
 {
     PlanSession &session = m_user->driver().session();
-    session.update(u"change"_s, [](ClusterPlan &plan) { plan.cluster.domain += u"x"_s; });
-    QTest::qWait(1500); // The recovery file is written one second after the change.
+    session.update(u"change"_s,
+                   [](ClusterPlan &plan) { plan.cluster.domain = u"unsaved.domain"_s; });
+    const QString dataFolder = QStandardPaths::writableLocation(QStandardPaths::AppDataLocation);
+    QTRY_VERIFY(!test::filesContaining("unsaved.domain", dataFolder).isEmpty());
     verifyNoFileLeaks();
     m_user->driver().dialogs().path = m_root.filePath(u"saved.dasplan"_s);
     m_user->press(Qt::Key_S, Qt::ControlModifier);
