@@ -82,6 +82,23 @@ slow() {
     ctest --preset release -L slow -j 4
 }
 
+# Checks that the quick tests depend neither on their order nor on the speed of this computer. They run twice, each time with the
+# tests and their functions in a new random order, while four other processes keep the processor busy.
+shuffled() (
+    busy=
+    trap 'kill $busy' EXIT
+    trap exit INT TERM
+    for _ in 1 2 3 4; do
+        while :; do :; done &
+        busy="$busy $!"
+    done
+    for _ in 1 2; do
+        seed=$(date +%s)
+        echo "DAS_SETUP_SHUFFLE=$seed"
+        DAS_SETUP_SHUFFLE=$seed sh packaging/test.sh
+    done
+)
+
 # build_with PRESET TARGET: configures the preset and builds the target.
 build_with() {
     cmake --preset "$1" && nice cmake --build --preset "$1" --target "$2"

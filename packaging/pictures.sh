@@ -19,5 +19,5 @@ cp "$work/pictures/"*-nodes.png "$folder/nodes.png"
 
 cmake --build --preset release --target tst_clusterpage
 (cd "$work" && LC_ALL=C.UTF-8 LANGUAGE='' QT_QPA_PLATFORM=offscreen DAS_SETUP_PALETTE=light DAS_REQUIRE_SERVERS=1 \
-    "$OLDPWD/build/release/tests/server_tests" tst_clusterpage running_cluster_is_green_only_while_it_is_watched)
+    "$OLDPWD/build/release/tests/server_tests" tst_clusterpage page_follows_a_running_cluster)
 cp "$work/screenshots/cluster-page.png" "$folder/cluster.png"

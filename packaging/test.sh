@@ -20,7 +20,7 @@ if [ $# -gt 0 ]; then
     ctest --preset release -R "^(${names#|})\$" || status=$?
 else
     cmake --build --preset release --target das-setup das-setup-wizard das_quick_tests
-    ctest --preset release -LE slow -j "$(nproc)" || status=$?
+    ctest --preset release -LE slow -j "$(nproc)" ${DAS_SETUP_SHUFFLE:+--schedule-random} || status=$?
 fi
 echo
 sh packaging/skipped.sh build/release/Testing/Temporary/LastTest.log

@@ -9,6 +9,7 @@
 #include "support/networksandbox.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
+#include "support/scenario.h"
 #include "support/serverprocess.h"
 #include "support/standinjava.h"
 #include "support/testmain.h"
@@ -54,19 +55,19 @@ exec "$program" "$@"
 } // namespace
 
 /// Deploys two receivers with the real Ansible and node.sh, but without root and without a network.
-/// The test functions build on each other.
 class TestDeployCommand : public QObject {
     Q_OBJECT
 
     test::NetworkSandbox m_network;
-    QTemporaryDir m_folder;
-    test::StandInJava m_fakeJava;
+    const QByteArray m_searchPath = qgetenv("PATH");
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<test::StandInJava> m_fakeJava;
     ClusterPlan m_plan;
     qsizetype m_firstNodeStartCount = 0;
 
     void createFile(const QString &name, const QByteArray &bytes) const
     {
-        QVERIFY_OK(writeFile(m_folder.filePath(name), bytes, kPublicFileMode));
+        QVERIFY_OK(writeFile(m_folder->filePath(name), bytes, kPublicFileMode));
     }
 
     test::CliRun run(const QString &command, const QStringList &options = {}) const
@@ -75,9 +76,9 @@ class TestDeployCommand : public QObject {
         // The servers run as the user of this test, who may be root.
         const QStringList acceptRoot =
             command == "deploy"_L1 ? QStringList{u"--accept"_s, u"root"_s} : QStringList();
-        return test::runCliCommand(QStringList{command, m_folder.filePath(u"cluster.dasplan"_s),
+        return test::runCliCommand(QStringList{command, m_folder->filePath(u"cluster.dasplan"_s),
                                                u"--no-databases"_s, u"--yes"_s, u"--settings"_s,
-                                               m_folder.filePath(u"settings.yml"_s)} +
+                                               m_folder->filePath(u"settings.yml"_s)} +
                                    acceptRoot + options);
     }
 
@@ -86,10 +87,11 @@ class TestDeployCommand : public QObject {
     test::CliRun runOnFakeNodes(const test::FakeNodes &nodes, const QString &command,
                                 const QStringList &options = {}) const
     {
-        const QString planFile = m_folder.filePath(u"cluster.dasplan"_s);
+        const QString planFile = m_folder->filePath(u"cluster.dasplan"_s);
         createFile(u"cluster.dasplan"_s, planToJson(m_plan));
         nodes.prepareForDeployment({m_plan, secretsFromEnvironment(),
-                                    m_folder.filePath(m_plan.source), profileById(m_plan.product)});
+                                    m_folder->filePath(m_plan.source),
+                                    profileById(m_plan.product)});
         const QTemporaryDir records;
         const auto restoreRecords =
             qScopeGuard([folder = qgetenv("XDG_DATA_HOME")] { qputenv("XDG_DATA_HOME", folder); });
@@ -114,7 +116,7 @@ class TestDeployCommand : public QObject {
         createFile(u"lose"_s, pattern + '\n');
         const test::CliRun failedRun = run(u"deploy"_s);
         createFile(u"lose"_s, {});
-        QVERIFY(QFile::remove(m_folder.filePath(u"lost"_s)));
+        QVERIFY(QFile::remove(m_folder->filePath(u"lost"_s)));
         QVERIFY2(failedRun.exitCode == ExitIssuesFound &&
                      failedRun.out.contains("failed      receiver2  "),
                  (failedRun.out + failedRun.err).constData());
@@ -133,11 +135,11 @@ class TestDeployCommand : public QObject {
     test::CliRun deployWithDatabaseUser(const QString &user)
     {
         const qsizetype startCountBefore =
-            m_fakeJava.startedServerFolders().count(m_plan.nodes[0].home);
+            m_fakeJava->startedServerFolders().count(m_plan.nodes[0].home);
         m_plan.connection().user = user;
         const test::CliRun result = run(u"deploy"_s);
         m_firstNodeStartCount =
-            m_fakeJava.startedServerFolders().count(m_plan.nodes[0].home) - startCountBefore;
+            m_fakeJava->startedServerFolders().count(m_plan.nodes[0].home) - startCountBefore;
         return result;
     }
 
@@ -148,28 +150,36 @@ private slots:
         // Hide the servers' ports from other tests. Only root can do this, but the tests that look
         // for used ports need root too.
         std::ignore = m_network.enterNamespaces();
-        m_plan = test::samplePlanWithHomes(m_folder.path());
+    }
+
+    void init()
+    {
+        m_fakeJava = std::make_unique<test::StandInJava>();
+        m_folder = std::make_unique<QTemporaryDir>();
+        m_plan = test::samplePlanWithHomes(m_folder->path());
         m_plan.nodes.resize(2);
         m_plan.nodes[0].roles = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
         m_plan.nodes[1].ip = u"192.0.2.21"_s;
         m_plan.pattern = Pattern::Custom;
         m_plan.spark = {};
         m_plan.connection().user = u"first"_s;
+        createFile(u"mysql-connector-java-5.1.49.jar"_s, "driver");
+        m_plan.connection().driverJar = m_folder->filePath(u"mysql-connector-java-5.1.49.jar"_s);
         m_plan.source = u"sample/wso2das-3.0.0-sample.zip"_s;
-        QCOMPARE(
-            test::runCliCommand({u"sample"_s, u"--out"_s, m_folder.filePath(u"sample"_s)}).exitCode,
-            0);
-        QVERIFY(QDir(m_folder.path()).mkdir(u"bin"_s));
+        QCOMPARE(test::runCliCommand({u"sample"_s, u"--out"_s, m_folder->filePath(u"sample"_s)})
+                     .exitCode,
+                 0);
+        QVERIFY(QDir(m_folder->path()).mkdir(u"bin"_s));
         createFile(u"bin/ssh"_s, kFakeSshScript);
-        QCOMPARE(::chmod(qPrintable(m_folder.filePath(u"bin/ssh"_s)), 0755), 0);
+        QCOMPARE(::chmod(qPrintable(m_folder->filePath(u"bin/ssh"_s)), 0755), 0);
         createFile(u"bin/ansible-playbook"_s, kAnsibleStartCounterScript);
-        QCOMPARE(::chmod(qPrintable(m_folder.filePath(u"bin/ansible-playbook"_s)), 0755), 0);
+        QCOMPARE(::chmod(qPrintable(m_folder->filePath(u"bin/ansible-playbook"_s)), 0755), 0);
         createFile(u"settings.yml"_s, "{das_check_hosts: false, das_manage_hosts: false, "
                                       "das_service: false, das_free_megabytes: 1, das_timeout: 60, "
                                       "das_java_home: " +
-                                          m_fakeJava.home().toUtf8() + "}\n");
-        qputenv("PATH", m_folder.filePath(u"bin:"_s).toUtf8() + qgetenv("PATH"));
-        qputenv("XDG_DATA_HOME", m_folder.filePath(u"data"_s).toUtf8());
+                                          m_fakeJava->home().toUtf8() + "}\n");
+        qputenv("PATH", m_folder->filePath(u"bin:"_s).toUtf8() + m_searchPath);
+        qputenv("XDG_DATA_HOME", m_folder->filePath(u"data"_s).toUtf8());
         qputenv("ANSIBLE_SSH_RETRIES", "0");
         // Deliberately use the password "das", which is also a substring of the cluster domain and
         // of the paths.
@@ -179,20 +189,19 @@ private slots:
 
     void node_without_a_jdbc_driver_is_refused()
     {
+        m_plan.connection().driverJar.clear();
         const test::CliRun refusedRun = run(u"deploy"_s);
         QVERIFY2(refusedRun.out.contains("JDBC driver is missing"),
                  (refusedRun.out + refusedRun.err).constData());
         QCOMPARE(refusedRun.exitCode, int(ExitIssuesFound));
         QVERIFY(!hasDatabaseUser(0, "first"));
-        createFile(u"mysql-connector-java-5.1.49.jar"_s, "driver");
-        m_plan.connection().driverJar = m_folder.filePath(u"mysql-connector-java-5.1.49.jar"_s);
     }
 
     void local_check_inspects_the_folders_without_ssh()
     {
         createFile(u"lost"_s, {});
         const test::CliRun checkRun = run(u"deploy"_s, {u"--local"_s, u"--check"_s});
-        QVERIFY(QFile::remove(m_folder.filePath(u"lost"_s)));
+        QVERIFY(QFile::remove(m_folder->filePath(u"lost"_s)));
         QVERIFY2(checkRun.exitCode == ExitDone && checkRun.out.count("Java 1.8") == 2,
                  (checkRun.out + checkRun.err).constData());
     }
@@ -253,61 +262,88 @@ private slots:
     void mounts_that_delete_need_their_own_confirmation_data()
     {
         QTest::addColumn<QStringList>("arguments");
-        const QString out = m_folder.filePath(u"refused"_s);
         QTest::newRow("over SSH") << QStringList{u"deploy"_s, u"--yes"_s, u"--settings"_s,
-                                                 m_folder.filePath(u"settings.yml"_s)};
+                                                 u"FOLDER/settings.yml"_s};
         QTest::newRow("local folders") << QStringList{u"deploy"_s, u"--yes"_s, u"--local"_s};
+        const QString out = u"FOLDER/refused"_s;
         QTest::newRow("bundles") << QStringList{u"bundle"_s, u"--out"_s, out};
         QTest::newRow("full bundles") << QStringList{u"bundle"_s, u"--full"_s, u"--out"_s, out};
         QTest::newRow("playbook") << QStringList{u"ansible"_s, u"--out"_s, out};
     }
+
     void mounts_that_delete_need_their_own_confirmation()
     {
         QFETCH(QStringList, arguments);
         ClusterPlan plan = m_plan;
         plan.registry.mount = RegistryMountMode::DiscardExisting;
         createFile(u"replace.dasplan"_s, planToJson(plan));
-        arguments.insert(1, m_folder.filePath(u"replace.dasplan"_s));
+        arguments.replaceInStrings(u"FOLDER"_s, m_folder->path());
+        arguments.insert(1, m_folder->filePath(u"replace.dasplan"_s));
         const test::CliRun refusedRun = test::runCliCommand(arguments);
         QVERIFY2(refusedRun.exitCode == ExitUsage &&
                      refusedRun.err.contains("use --accept registry-loss"),
                  (refusedRun.out + refusedRun.err).constData());
         QVERIFY(!hasDatabaseUser(0, "first") &&
-                !QFileInfo::exists(m_folder.filePath(u"refused"_s)));
+                !QFileInfo::exists(m_folder->filePath(u"refused"_s)));
     }
 
-    void host_lost_before_installation_leaves_both_nodes_unchanged_data()
+    void deployment_is_resumed_after_lost_hosts_and_undone()
     {
-        QTest::addColumn<QByteArray>("pattern");
-        QTest::newRow("lost during the status query") << QByteArray("status'? '?--members");
-        QTest::newRow("lost during the host check") << QByteArray("check'? '?--free-megabytes");
-        QTest::newRow("lost during the installation") << QByteArray("node.sh\" install --");
+        DAS_RUN_STEP(host_lost_before_installation_leaves_both_nodes_unchanged());
+        DAS_RUN_STEP(first_node_keeps_running_if_the_second_host_is_lost_at_server_start());
+        DAS_RUN_STEP(deployment_fails_if_a_host_disconnects_during_lock_release());
+        DAS_RUN_STEP(each_deployment_has_started_ansible_only_once());
+        DAS_RUN_STEP(repeated_deploy_finishes_without_a_question_or_a_restart());
+        DAS_RUN_STEP(host_lost_during_a_change_stops_no_server());
+        DAS_RUN_STEP(foreign_deployment_lock_requires_the_take_over_option());
+        DAS_RUN_STEP(undo_continues_to_work_after_a_failed_change());
+        DAS_RUN_STEP(cluster_is_deployed());
     }
+
+    void changes_of_a_running_cluster_are_reported_truthfully()
+    {
+        DAS_RUN_STEP(cluster_is_deployed());
+        DAS_RUN_STEP(mounts_of_version_2_0_become_virtual_without_a_restart());
+        DAS_RUN_STEP(deploy_and_undo_fail_if_the_diagnosis_has_an_error());
+        DAS_RUN_STEP(deploy_fails_if_a_server_has_not_finished_its_start());
+        DAS_RUN_STEP(dry_run_warns_that_a_restart_can_lose_events());
+        DAS_RUN_STEP(indexer_that_drops_out_of_the_indexer_group_is_restarted());
+        DAS_RUN_STEP(indexer_that_never_rejoins_is_reported_and_keeps_its_new_files());
+        DAS_RUN_STEP(resumed_deployment_restarts_the_indexer_again());
+        DAS_RUN_STEP(node_is_not_rolled_back_if_it_awaits_a_cluster_leader());
+    }
+
+private:
+    // The steps of the scenarios, in order.
+
     void host_lost_before_installation_leaves_both_nodes_unchanged()
     {
-        QFETCH(QByteArray, pattern);
-        deployWithHostOutageAt(pattern);
-        QVERIFY(!hasDatabaseUser(0, "first") && !hasDatabaseUser(1, "first"));
-        QCOMPARE(m_fakeJava.runningServerCount(), 0);
+        // The host is lost during the status query, the host check and the installation.
+        for (const char *pattern :
+             {"status'? '?--members", "check'? '?--free-megabytes", "node.sh\" install --"}) {
+            deployWithHostOutageAt(pattern);
+            QVERIFY2(!hasDatabaseUser(0, "first") && !hasDatabaseUser(1, "first"), pattern);
+            QCOMPARE(m_fakeJava->runningServerCount(), 0);
+        }
     }
 
     void first_node_keeps_running_if_the_second_host_is_lost_at_server_start()
     {
         deployWithHostOutageAt("node.sh\" start --");
-        QCOMPARE(m_fakeJava.startedServerFolders(), QStringList{m_plan.nodes[0].home});
+        QCOMPARE(m_fakeJava->startedServerFolders(), QStringList{m_plan.nodes[0].home});
     }
 
     void deployment_fails_if_a_host_disconnects_during_lock_release()
     {
         deployWithHostOutageAt("node.sh\" unlock --");
-        QCOMPARE(m_fakeJava.runningServerCount(), 2);
+        QCOMPARE(m_fakeJava->runningServerCount(), 2);
     }
 
     void each_deployment_has_started_ansible_only_once()
     {
-        // The earlier test functions ran three deployments that needed Ansible. Each deployment
+        // The earlier steps ran three deployments that needed Ansible. Each deployment
         // must have started Ansible only once, however many steps it had.
-        QCOMPARE(readFile(m_folder.filePath(u"bin/ansible-starts"_s)).value_or(QByteArray()),
+        QCOMPARE(readFile(m_folder->filePath(u"bin/ansible-starts"_s)).value_or(QByteArray()),
                  QByteArray("start\n").repeated(3));
     }
 
@@ -322,28 +358,25 @@ private slots:
         QVERIFY2(successfulRun.out.contains("Both nodes are running.") &&
                      successfulRun.out.contains("Dashboards: https://"),
                  successfulRun.out.constData());
-        QCOMPARE(m_fakeJava.startedServerFolders().size(), 2);
+        QCOMPARE(m_fakeJava->startedServerFolders().size(), 2);
     }
 
-    void host_lost_during_a_change_stops_no_server_data()
-    {
-        QTest::addColumn<QByteArray>("pattern");
-        QTest::newRow("lost while taking the snapshot") << QByteArray("digest_salt=[0-9a-f]{32}");
-        QTest::newRow("lost while acquiring the lock") << QByteArray("node.sh\" lock --");
-        QTest::newRow("lost during the restart") << QByteArray("node.sh\" restart --");
-    }
     void host_lost_during_a_change_stops_no_server()
     {
-        QFETCH(QByteArray, pattern);
         m_plan.connection().user = u"second"_s;
-        deployWithHostOutageAt(pattern);
-        QVERIFY(hasDatabaseUser(0, "first") && hasDatabaseUser(1, "first"));
-        QCOMPARE(m_fakeJava.startStopHistory().size(), 2);
+        // The host is lost while the snapshot is taken, while the lock is acquired, and during the
+        // restart.
+        for (const char *pattern :
+             {"digest_salt=[0-9a-f]{32}", "node.sh\" lock --", "node.sh\" restart --"}) {
+            deployWithHostOutageAt(pattern);
+            QVERIFY2(hasDatabaseUser(0, "first") && hasDatabaseUser(1, "first"), pattern);
+            QCOMPARE(m_fakeJava->startStopHistory().size(), 2);
+        }
     }
 
     void foreign_deployment_lock_requires_the_take_over_option()
     {
-        QVERIFY(QDir(m_folder.filePath(u"data/das-setup/runs"_s)).removeRecursively());
+        QVERIFY(QDir(m_folder->filePath(u"data/das-setup/runs"_s)).removeRecursively());
         const test::CliRun refusedRun =
             // The interrupted deployment has left its lock on receiver2.
             run(u"deploy"_s);
@@ -359,7 +392,7 @@ private slots:
     void undo_continues_to_work_after_a_failed_change()
     {
         // The last change has made receiver2 the active receiver, so it now restarts last.
-        m_fakeJava.injectServerFailure(u"refused"_s, m_plan.nodes[1].home);
+        m_fakeJava->injectServerFailure(u"refused"_s, m_plan.nodes[1].home);
         qputenv(kDatabasePasswordVariable, "refused-Passw0rd");
         m_plan.connection().user = u"third"_s;
         const test::CliRun failedRun = run(u"deploy"_s);
@@ -372,12 +405,12 @@ private slots:
             QVERIFY(hasDatabaseUser(0, user) && hasDatabaseUser(1, user));
         }
         QCOMPARE(run(u"undo"_s).exitCode, int(ExitDone));
-        QCOMPARE(m_fakeJava.runningServerCount(), 0);
+        QCOMPARE(m_fakeJava->runningServerCount(), 0);
+        m_fakeJava->injectServerFailure(u"refused"_s, {});
     }
 
-    void cluster_can_be_deployed_again_after_the_last_undo()
+    void cluster_is_deployed()
     {
-        m_fakeJava.injectServerFailure(u"refused"_s, {});
         const test::CliRun successfulRun = deployWithDatabaseUser(u"first"_s);
         QVERIFY2(successfulRun.exitCode == ExitDone,
                  (successfulRun.out + successfulRun.err).constData());
@@ -387,14 +420,14 @@ private slots:
     void mounts_of_version_2_0_become_virtual_without_a_restart()
     {
         const QString registryXml = m_plan.nodes[0].home + u"/repository/conf/registry.xml"_s;
-        const QStringList startsAndStops = m_fakeJava.startStopHistory();
+        const QStringList startsAndStops = m_fakeJava->startStopHistory();
         m_plan.registry.mount = RegistryMountMode::DiscardExisting;
         QCOMPARE(run(u"deploy"_s, {u"--accept"_s, u"registry-loss"_s}).exitCode, int(ExitDone));
         QCOMPARE(readFile(registryXml).value().count("overwrite=\"virtual\""), 0);
         m_plan.registry.mount.reset();
         QCOMPARE(run(u"deploy"_s).exitCode, int(ExitDone));
         QCOMPARE(readFile(registryXml).value().count("overwrite=\"virtual\""), 2);
-        QCOMPARE(m_fakeJava.startStopHistory(), startsAndStops);
+        QCOMPARE(m_fakeJava->startStopHistory(), startsAndStops);
     }
 
     void deploy_and_undo_fail_if_the_diagnosis_has_an_error()
@@ -473,7 +506,7 @@ private slots:
     void node_is_not_rolled_back_if_it_awaits_a_cluster_leader()
     {
         simulateServerStartupFault(u"leaderless-starts"_s, 1);
-        const QByteArray settings = readFile(m_folder.filePath(u"settings.yml"_s)).value();
+        const QByteArray settings = readFile(m_folder->filePath(u"settings.yml"_s)).value();
         createFile(u"settings.yml"_s,
                    QByteArray(settings).replace("das_timeout: 60", "das_timeout: 30"));
         const test::CliRun failedRun = deployWithDatabaseUser(u"sixth"_s);

@@ -27,6 +27,13 @@ const QString kDroppedEventsLogMessage = QStringLiteral(
 /// A function that adds one problem to the simulated logs of a healthy cluster.
 using LogMutation = void (*)(LogCluster &cluster);
 
+struct LogFault {
+    const char *name;
+    /// The issues that must be reported, each as node name and issue ID. Others may appear too.
+    QStringList expectedIssues;
+    LogMutation mutateLogs;
+};
+
 ClusterPlan sevenNodePlan()
 {
     return samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
@@ -35,6 +42,14 @@ ClusterPlan sevenNodePlan()
 QList<NodeLogAssessment> verdictsFromLogs(const ClusterPlan &plan, const LogCluster &cluster)
 {
     return evaluateClusterLogs(*profileById(plan.product), plan, cluster.parsedLogs());
+}
+
+QList<NodeLogAssessment> verdictsWithFault(LogMutation mutateLogs)
+{
+    LogCluster cluster(sevenNodePlan());
+    cluster.startAll();
+    mutateLogs(cluster);
+    return verdictsFromLogs(sevenNodePlan(), cluster);
 }
 
 NodeLogAssessment verdictForNode(const QList<NodeLogAssessment> &verdicts, const QString &node)
@@ -72,6 +87,13 @@ class TestClusterVerdict : public QObject {
     Q_OBJECT
 
 private slots:
+    void initTestCase()
+    {
+        addLogAndStartupFaultRows();
+        addClusteringFaultRows();
+        addNodeRoleFaultRows();
+    }
+
     void cluster_started_node_by_node_has_no_issues_data()
     {
         QTest::addColumn<ClusterPlan>("plan");
@@ -278,28 +300,21 @@ private slots:
     void each_problem_is_reported_on_the_affected_node_data()
     {
         QTest::addColumn<LogMutation>("mutateLogs");
-        /// The issues that must be reported, each as node name and issue ID. Others may appear too.
         QTest::addColumn<QStringList>("expectedIssues");
-        addLogAndStartupFaultRows();
-        addClusteringFaultRows();
-        addNodeRoleFaultRows();
+        for (const LogFault &fault : std::as_const(m_faults))
+            QTest::newRow(fault.name) << fault.mutateLogs << fault.expectedIssues;
     }
     void each_problem_is_reported_on_the_affected_node()
     {
         QFETCH(const LogMutation, mutateLogs);
         QFETCH(const QStringList, expectedIssues);
-        LogCluster cluster(sevenNodePlan());
-        cluster.startAll();
-        mutateLogs(cluster);
-        const QList<NodeLogAssessment> verdicts = verdictsFromLogs(sevenNodePlan(), cluster);
         QStringList reportedIssues;
-        for (const NodeLogAssessment &verdict : verdicts) {
+        for (const NodeLogAssessment &verdict : verdictsWithFault(mutateLogs)) {
             for (const Issue &issue : verdict.issues) {
                 reportedIssues.append(verdict.node + u' ' + issue.id);
                 QVERIFY2(!issue.message.isEmpty() && !issue.message.contains("%1"_L1) &&
                              !issue.fix.label.isEmpty(),
                          qPrintable(reportedIssues.last()));
-                m_reportedIssueIds.insert(issue.id);
             }
         }
         for (const QString &issueKey : expectedIssues)
@@ -312,8 +327,14 @@ private slots:
 
     void every_issue_id_has_a_test_row()
     {
-        for (const QString &id : logCheckIds())
-            QVERIFY2(m_reportedIssueIds.contains(id), qPrintable(id));
+        QStringList untestedIds = logCheckIds();
+        for (const LogFault &fault : std::as_const(m_faults)) {
+            for (const NodeLogAssessment &verdict : verdictsWithFault(fault.mutateLogs)) {
+                for (const Issue &issue : verdict.issues)
+                    untestedIds.removeAll(issue.id);
+            }
+        }
+        QCOMPARE(untestedIds.join(u' '), QString());
     }
 
     void issue_points_to_its_log_line()
@@ -560,13 +581,12 @@ private slots:
     }
 
 private:
-    static void addFaultRow(const char *name, const QStringList &expectedIssues,
-                            LogMutation mutateLogs)
+    void addFaultRow(const char *name, const QStringList &expectedIssues, LogMutation mutateLogs)
     {
-        QTest::newRow(name) << mutateLogs << expectedIssues;
+        m_faults.append({name, expectedIssues, mutateLogs});
     }
 
-    static void addLogAndStartupFaultRows()
+    void addLogAndStartupFaultRows()
     {
         addFaultRow("empty log", {u"indexer1 log.empty"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"indexer1"_s, cluster.log(u"indexer1"_s), "not a log\n");
@@ -614,7 +634,7 @@ private:
         });
     }
 
-    static void addClusteringFaultRows()
+    void addClusteringFaultRows()
     {
         addFaultRow("clustering off", {u"indexer1 cluster.off"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"indexer1"_s, "Clustering has been enabled",
@@ -664,7 +684,7 @@ private:
                     });
     }
 
-    static void addNodeRoleFaultRows()
+    void addNodeRoleFaultRows()
     {
         addFaultRow("Spark in local mode", {u"analyzer1 spark.alone"_s}, [](LogCluster &cluster) {
             cluster.add(u"analyzer1"_s, u"INFO"_s, u"a.SparkAnalyticsExecutor"_s,
@@ -758,7 +778,7 @@ private:
                     });
     }
 
-    QSet<QString> m_reportedIssueIds;
+    QList<LogFault> m_faults;
 };
 
 const test::Registration<TestClusterVerdict> registration;

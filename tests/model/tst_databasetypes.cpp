@@ -105,7 +105,7 @@ private slots:
         for (const Issue &issue : validate(plan, profileById(plan.product), {}))
             QVERIFY2(issue.severity != Severity::Error, qPrintable(issue.message));
 
-        const test::InMemoryHomes homes(plan, type);
+        const test::InMemoryHomes homes(plan);
         const QString master = QString::fromUtf8(
             homes.bytes(0, u"repository/conf/datasources/master-datasources.xml"_s));
         const DatabaseType &expectedType = *plan.connection().type;

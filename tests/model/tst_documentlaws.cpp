@@ -22,15 +22,14 @@ namespace {
 /// A value with characters that need escaping in each file format.
 const QString kNewValue = u"n€w <&\"'> \\ value"_s;
 
-void addRowPerOriginalFile(const QStringList &patterns)
+QStringList originalFiles(const QStringList &patterns)
 {
-    QTest::addColumn<QString>("path");
-    const QDir packsFolder(test::unpackedPacksFolder());
-    QDirIterator files(packsFolder.path(), patterns, QDir::Files, QDirIterator::Subdirectories);
-    while (files.hasNext()) {
-        const QString path = files.next();
-        QTest::newRow(qPrintable(packsFolder.relativeFilePath(path))) << path;
-    }
+    QStringList paths;
+    QDirIterator files(test::unpackedPacksFolder(), patterns, QDir::Files,
+                       QDirIterator::Subdirectories);
+    while (files.hasNext())
+        paths.append(files.next());
+    return paths;
 }
 
 /// The approximate number of XML locations that are tested in each file. Testing all of them would
@@ -116,76 +115,77 @@ class TestDocumentLaws : public QObject {
 private slots:
     void initTestCase() { DAS_NEEDS_PRODUCT_PACKS(); }
 
-    void xml_values_can_be_set_data() { addRowPerOriginalFile({u"*.xml"_s}); }
     void xml_values_can_be_set()
     {
-        QFETCH(const QString, path);
-        const Result<QByteArray> bytes = readFile(path);
-        QVERIFY_OK(bytes);
-        const Result<SourceText> source = decodeDocument(DocumentKind::Xml, *bytes, path);
-        QVERIFY_OK(source);
-        QCOMPARE(source->bytes(), *bytes);
-        const QStringList parsedValues = parsedXmlValues(*bytes);
-        const Result<XmlIndex> index = XmlIndex::build(*source);
-        QVERIFY_OK(index);
-        QStringList xmlPaths;
-        for (int id = 0; id < index->elements().size(); ++id) {
-            XmlPath location = test::xmlPathToElement(*index, id);
-            if (index->find(location).size() != 1)
-                continue;
-            if (index->element(id).children.isEmpty())
-                xmlPaths += location.text();
-            for (const XmlAttribute &attribute : index->element(id).attributes) {
-                location.attribute = attribute.name;
-                xmlPaths += location.text();
+        qsizetype locationCount = 0;
+        for (const QString &path : originalFiles({u"*.xml"_s})) {
+            const Result<QByteArray> bytes = readFile(path);
+            QVERIFY_OK(bytes);
+            const Result<SourceText> source = decodeDocument(DocumentKind::Xml, *bytes, path);
+            QVERIFY_OK(source);
+            QCOMPARE(source->bytes(), *bytes);
+            const QStringList parsedValues = parsedXmlValues(*bytes);
+            const Result<XmlIndex> index = XmlIndex::build(*source);
+            QVERIFY_OK(index);
+            QStringList xmlPaths;
+            for (int id = 0; id < index->elements().size(); ++id) {
+                XmlPath location = test::xmlPathToElement(*index, id);
+                if (index->find(location).size() != 1)
+                    continue;
+                if (index->element(id).children.isEmpty())
+                    xmlPaths += location.text();
+                for (const XmlAttribute &attribute : index->element(id).attributes) {
+                    location.attribute = attribute.name;
+                    xmlPaths += location.text();
+                }
+            }
+            locationCount += xmlPaths.size();
+            const qsizetype step =
+                std::max(qsizetype(1), xmlPaths.size() / kTestedLocationsPerFile);
+            for (qsizetype i = 0; i < xmlPaths.size(); i += step) {
+                const QString &location = xmlPaths[i];
+                const Result<SourceText> edited =
+                    applyAndVerifyEdit(DocumentKind::Xml, *source, makeSetValueEdit(location));
+                QVERIFY_OK(edited);
+                QVERIFY2(countDifferences(parsedValues, parsedXmlValues(edited->bytes())) == 1,
+                         qPrintable(path + u": "_s + location));
             }
         }
-        const qsizetype step = std::max(qsizetype(1), xmlPaths.size() / kTestedLocationsPerFile);
-        for (qsizetype i = 0; i < xmlPaths.size(); i += step) {
-            const QString &location = xmlPaths[i];
-            const Result<SourceText> edited =
-                applyAndVerifyEdit(DocumentKind::Xml, *source, makeSetValueEdit(location));
-            QVERIFY_OK(edited);
-            QVERIFY2(countDifferences(parsedValues, parsedXmlValues(edited->bytes())) == 1,
-                     qPrintable(location));
-        }
-        m_xmlLocationCount += xmlPaths.size();
+        QCOMPARE_GT(locationCount, 3000);
     }
 
-    void more_than_3000_xml_values_were_tested() { QCOMPARE_GT(m_xmlLocationCount, 3000); }
-
-    void properties_can_be_set_data()
-    {
-        addRowPerOriginalFile({u"*.properties"_s, u"spark-defaults.conf"_s});
-    }
     void properties_can_be_set()
     {
-        QFETCH(const QString, path);
-        const Result<QByteArray> bytes = readFile(path);
-        QVERIFY_OK(bytes);
-        const Result<SourceText> source = decodeDocument(DocumentKind::Properties, *bytes, path);
-        QVERIFY_OK(source);
-        QCOMPARE(source->bytes(), *bytes);
-        for (const QString &line : splitLines(*source)) {
-            const QString key = line.trimmed().section(QRegularExpression(u"[ \t=:]"_s), 0, 0);
-            if (key.isEmpty() || key.startsWith(u'#') || key.contains(u'\\') ||
-                key.startsWith(u'!'))
-                continue;
-            const EditOp op = makeSetValueEdit(key);
-            if (const Result<QString> value = currentValue(DocumentKind::Properties, *source, op);
-                !value || value->isEmpty() || line.endsWith(u'\\'))
-                continue;
-            const Result<SourceText> edited =
-                applyAndVerifyEdit(DocumentKind::Properties, *source, op);
-            if (!edited && edited.error().message.contains("several times"_L1))
-                continue;
-            QVERIFY_OK(edited);
-            QCOMPARE(countDifferences(splitLines(*source), splitLines(*edited)), 1);
-            ++m_propertyKeyCount;
+        int testedKeyCount = 0;
+        for (const QString &path : originalFiles({u"*.properties"_s, u"spark-defaults.conf"_s})) {
+            const Result<QByteArray> bytes = readFile(path);
+            QVERIFY_OK(bytes);
+            const Result<SourceText> source =
+                decodeDocument(DocumentKind::Properties, *bytes, path);
+            QVERIFY_OK(source);
+            QCOMPARE(source->bytes(), *bytes);
+            for (const QString &line : splitLines(*source)) {
+                const QString key = line.trimmed().section(QRegularExpression(u"[ \t=:]"_s), 0, 0);
+                if (key.isEmpty() || key.startsWith(u'#') || key.contains(u'\\') ||
+                    key.startsWith(u'!'))
+                    continue;
+                const EditOp op = makeSetValueEdit(key);
+                if (const Result<QString> value =
+                        currentValue(DocumentKind::Properties, *source, op);
+                    !value || value->isEmpty() || line.endsWith(u'\\'))
+                    continue;
+                const Result<SourceText> edited =
+                    applyAndVerifyEdit(DocumentKind::Properties, *source, op);
+                if (!edited && edited.error().message.contains("several times"_L1))
+                    continue;
+                QVERIFY_OK(edited);
+                QVERIFY2(countDifferences(splitLines(*source), splitLines(*edited)) == 1,
+                         qPrintable(path + u": "_s + key));
+                ++testedKeyCount;
+            }
         }
+        QCOMPARE_GT(testedKeyCount, 300);
     }
-
-    void more_than_300_property_keys_were_tested() { QCOMPARE_GT(m_propertyKeyCount, 300); }
 
     void uncommenting_changes_one_line_and_yields_the_value_data()
     {
@@ -244,10 +244,6 @@ private slots:
         QVERIFY_OK(edits);
         QCOMPARE(edits->size(), 1);
     }
-
-private:
-    qsizetype m_xmlLocationCount = 0;
-    qsizetype m_propertyKeyCount = 0;
 };
 
 const test::Registration<TestDocumentLaws> registration;

@@ -130,14 +130,14 @@ private slots:
         plan.eventProcessor.persistsState = !profileById(product)->traits.supportsHaPersistence;
         plan.nodes[0].port = 4010;
         plan.nodes[0].portOffset += 2;
-        InMemoryHomes homes(plan, u"other values"_s);
+        InMemoryHomes homes(plan);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         QCOMPARE(planToJson(imported->plan), planToJson(withoutUnimportableValues(plan)));
 
         plan.deploymentSync = {};
         plan.spark.symbolicLink.clear();
-        const auto importOfMinimalPlan = importHomes(InMemoryHomes(plan, u"few values"_s).opened);
+        const auto importOfMinimalPlan = importHomes(InMemoryHomes(plan).opened);
         QVERIFY_OK(importOfMinimalPlan);
         QCOMPARE(planToJson(importOfMinimalPlan->plan),
                  planToJson(withoutUnimportableValues(plan)));
@@ -395,7 +395,7 @@ private slots:
     {
         ClusterPlan plan = sevenNodePlan();
         plan.cluster.wellKnownMembers = Role::Receiver;
-        const auto imported = importHomes(InMemoryHomes(plan, u"receivers only"_s).opened);
+        const auto imported = importHomes(InMemoryHomes(plan).opened);
         QVERIFY_OK(imported);
         QCOMPARE(planToJson(imported->plan), planToJson(withoutUnimportableValues(plan)));
         QVERIFY(!issueIdsAndKeys(*imported).join(u' ').contains(u"import.member"_s));
@@ -405,7 +405,7 @@ private slots:
     {
         ClusterPlan plan = sevenNodePlan();
         plan.cluster.usesSecureVault = true;
-        InMemoryHomes homes(plan, u"vault"_s);
+        InMemoryHomes homes(plan);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         QCOMPARE(planToJson(imported->plan), planToJson(withoutUnimportableValues(plan)));
@@ -652,7 +652,7 @@ private slots:
         ClusterPlan plan =
             test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2ei-6.2.0"_s);
         plan.spark.symbolicLink.clear();
-        const auto imported = importHomes(InMemoryHomes(plan, u"copies"_s).opened);
+        const auto imported = importHomes(InMemoryHomes(plan).opened);
         QVERIFY_OK(imported);
         const auto link =
             std::ranges::find(imported->issues, u"spark.symbolic-link.missing"_s, &Issue::id);

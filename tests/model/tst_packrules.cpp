@@ -107,9 +107,6 @@ private slots:
     void expired_certificate_is_renewed_with_the_same_key();
     void every_pack_rule_has_a_test_row();
     void jars_in_the_pack_remove_the_missing_jar_hints();
-
-private:
-    QSet<QString> m_testedRuleIds;
 };
 
 void TestPackRules::original_pack_shows_no_traces_of_use_data()
@@ -338,17 +335,22 @@ void TestPackRules::unusable_pack_reports_the_reason()
     QCOMPARE(inspectInstallationFolders({folder.path(), folder.path()}, {}).size(), 1);
 }
 
-void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
-{
-    QTest::addColumn<QStringList>("lines");
-    QTest::addColumn<QString>("text"); // A part of the first issue's message.
-    QTest::addColumn<InputMutation>("spoil");
+namespace {
 
-    const auto addRow = [this](const char *name, const QStringList &lines, const QString &text,
-                               const InputMutation &spoil) {
-        for (const QString &line : lines)
-            m_testedRuleIds.insert(line.section(u' ', 1, 1));
-        QTest::newRow(name) << lines << text << spoil;
+struct Trace {
+    const char *name;
+    QStringList
+        issueLines; ///< The severity, the ID and the key of each issue that must be reported.
+    QString text;
+    InputMutation spoil;
+};
+
+QList<Trace> tracesOfEarlierUse()
+{
+    QList<Trace> rows;
+    const auto addRow = [&rows](const char *name, const QStringList &lines, const QString &text,
+                                const InputMutation &spoil) {
+        rows.append({name, lines, text, spoil});
     };
     const auto addInspectionForNode = [](ClusterPlan &plan, PackInspectionResults &packs,
                                          qsizetype node) -> PackInspectionResult & {
@@ -591,6 +593,18 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
                packs.source->installedJarNames.removeFirst();
                plan.deploymentSync = {};
            });
+    return rows;
+}
+
+} // namespace
+
+void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
+{
+    QTest::addColumn<QStringList>("lines");
+    QTest::addColumn<QString>("text"); // A part of the first issue's message.
+    QTest::addColumn<InputMutation>("spoil");
+    for (const Trace &trace : tracesOfEarlierUse())
+        QTest::newRow(trace.name) << trace.issueLines << trace.text << trace.spoil;
 }
 
 void TestPackRules::each_trace_of_earlier_use_gives_an_issue()
@@ -637,10 +651,13 @@ void TestPackRules::expired_certificate_is_renewed_with_the_same_key()
 
 void TestPackRules::every_pack_rule_has_a_test_row()
 {
-    if (m_testedRuleIds.isEmpty())
-        QSKIP("needs the rows of each_trace_of_earlier_use_gives_an_issue");
+    QSet<QString> testedRuleIds;
+    for (const Trace &trace : tracesOfEarlierUse()) {
+        for (const QString &line : trace.issueLines)
+            testedRuleIds.insert(line.section(u' ', 1, 1));
+    }
     for (const QString &id : ruleIds())
-        QVERIFY2(!isPackContentRule(id) || m_testedRuleIds.contains(id),
+        QVERIFY2(!isPackContentRule(id) || testedRuleIds.contains(id),
                  qPrintable(id + u" has no row"_s));
 }
 

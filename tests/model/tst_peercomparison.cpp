@@ -45,9 +45,7 @@ private slots:
                 plan.nodes[1].port += 2;
                 plan.nodes[1].heapSize = u"6g"_s;
                 plan.nodes[1].databaseUser = u"own"_s;
-                QCOMPARE(
-                    reportedDifferences(InMemoryHomes(plan, patternName(pattern) + u" uneven"_s)),
-                    QString());
+                QCOMPARE(reportedDifferences(InMemoryHomes(plan)), QString());
             }
         }
     }
@@ -118,7 +116,7 @@ private slots:
 
     void only_nodes_with_the_same_role_are_compared()
     {
-        InMemoryHomes homes(makePlan(Pattern::FullyDistributed), u"seven"_s);
+        InMemoryHomes homes(makePlan(Pattern::FullyDistributed));
         homes.edited[0]->files.insert(kConfFolder + u"own.xml"_s, "<a/>");
         QCOMPARE(reportedDifferences(homes),
                  u"0 receiver2: own.xml is missing, but receiver1 has it"_s);

@@ -312,7 +312,7 @@ private slots:
         ClusterPlan plan =
             test::samplePlanWithWso2GuideHomes(planVariants()[variantIndex].pattern, product);
         planVariants()[variantIndex].customize(plan);
-        const InMemoryHomes homes(plan, QString::fromLatin1(planVariants()[variantIndex].name));
+        const InMemoryHomes homes(plan);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         const QString difference =

@@ -69,7 +69,7 @@ private slots:
 
     void non_dashboard_nodes_get_the_portal_address_only_if_they_sync_artifacts()
     {
-        InMemoryHomes homes(makePlan(Pattern::FullyDistributed), u"seven"_s);
+        InMemoryHomes homes(makePlan(Pattern::FullyDistributed));
         addTomcatAndPortalConfigs(homes);
         homes.plan.cluster.loadBalancerHostName = kPublicHostName;
         const QList<FileChange> files = homes.changes(0).value().files;
@@ -96,7 +96,7 @@ private slots:
 
     void single_dashboard_node_is_recognised_by_its_proxy_port()
     {
-        InMemoryHomes homes(makePlan(Pattern::FullyDistributed), u"seven"_s);
+        InMemoryHomes homes(makePlan(Pattern::FullyDistributed));
         addTomcatAndPortalConfigs(homes);
         QCOMPARE(importHomes(homes.opened)->plan.cluster.loadBalancerHostName, QString());
         homes.plan.cluster.loadBalancerHostName = kPublicHostName;

@@ -131,9 +131,6 @@ private slots:
     void empty_plan_reports_missing_values();
     void no_issue_shows_a_password();
     void fixes_separate_the_ports_of_nodes_on_one_host();
-
-private:
-    QSet<QString> m_testedRuleIds;
 };
 
 void TestRules::valid_plan_has_no_issues()
@@ -157,15 +154,18 @@ void TestRules::sample_plans_have_no_errors()
         QVERIFY2(issue.severity == Severity::Hint, qPrintable(issue.message));
 }
 
-void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
-{
-    QTest::addColumn<QString>("line");
-    QTest::addColumn<PlanMutation>("change");
+namespace {
 
-    const auto addRow = [this](const char *line, const PlanMutation &change) {
-        const QString text = QString::fromLatin1(line);
-        m_testedRuleIds.insert(text.section(u' ', 1, 1));
-        QTest::addRow("%d %s", int(m_testedRuleIds.size()), line) << text << change;
+struct Mistake {
+    QString issueLine; ///< The severity, the ID and the key of the issue that must be reported.
+    PlanMutation change;
+};
+
+QList<Mistake> mistakes()
+{
+    QList<Mistake> rows;
+    const auto addRow = [&rows](const char *line, const PlanMutation &change) {
+        rows.append({QString::fromLatin1(line), change});
     };
 
     addRow("error product.unsupported product",
@@ -613,6 +613,19 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
            [](ClusterPlan &plan) { plan.connection().user = u"root\n"_s; });
     addRow("error text.blanks connections/main/user",
            [](ClusterPlan &plan) { plan.connection().user = u" root"_s; });
+    return rows;
+}
+
+} // namespace
+
+void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
+{
+    QTest::addColumn<QString>("line");
+    QTest::addColumn<PlanMutation>("change");
+    int number = 0;
+    for (const Mistake &mistake : mistakes())
+        QTest::addRow("%d %s", ++number, qPrintable(mistake.issueLine))
+            << mistake.issueLine << mistake.change;
 }
 
 void TestRules::each_mistake_is_reported_and_its_fix_resolves_it()
@@ -674,19 +687,20 @@ void TestRules::home_starting_with_a_tilde_is_not_absolute()
 
 void TestRules::every_rule_has_a_test_row()
 {
-    if (m_testedRuleIds.isEmpty())
-        QSKIP("needs the rows of each_mistake_is_reported_and_its_fix_resolves_it");
+    QSet<QString> testedRuleIds;
+    for (const Mistake &mistake : mistakes())
+        testedRuleIds.insert(mistake.issueLine.section(u' ', 1, 1));
     // unsupported_pattern_is_reported() tests this rule.
-    m_testedRuleIds.insert(u"pattern.unsupported"_s);
+    testedRuleIds.insert(u"pattern.unsupported"_s);
     // This rule needs a pack, so tst_packrules tests it.
-    m_testedRuleIds.insert(u"security.admin-password"_s);
+    testedRuleIds.insert(u"security.admin-password"_s);
     // The rules about the content of jars are tested in tst_jars.
-    m_testedRuleIds +=
+    testedRuleIds +=
         {u"jar.unreadable"_s, u"mysql.driver-jar.not-a-driver"_s, u"sync.client-jars.no-bundle"_s};
     // The rules about the plan's keystore are tested in tst_keyscommand.
     for (const QString &id : ruleIds())
         QVERIFY2(isPackContentRule(id) || id.startsWith("keystore."_L1) ||
-                     m_testedRuleIds.contains(id),
+                     testedRuleIds.contains(id),
                  qPrintable(id + u" has no row"_s));
 }
 

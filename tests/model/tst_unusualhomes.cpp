@@ -432,7 +432,7 @@ private slots:
         ClusterPlan plan =
             test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.connection().url = u"jdbc:db2://db.example:50000/{database}"_s;
-        const InMemoryHomes homes(plan, u"on DB2"_s);
+        const InMemoryHomes homes(plan);
         const QByteArray file = homes.bytes(0, u"repository/conf/"_s + kMasterDatasources);
         QCOMPARE(file.count("<validationQuery>SELECT 1 FROM SYSIBM.SYSDUMMY1<"), 3);
     }
@@ -512,7 +512,7 @@ private slots:
         ClusterPlan plan =
             test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.registry.configPath = u"/_system/nodes"_s;
-        InMemoryHomes homes(plan, u"own config path"_s);
+        InMemoryHomes homes(plan);
         homes.edit(
             0, u"repository/conf/registry.xml"_s,
             u"(?s)<mount path=\"/_system/config\" overwrite=\"virtual\">\\s*<instanceId>gov.*?</mount>"_s,
@@ -622,7 +622,7 @@ private slots:
         thirdNode.ip = u"192.0.2.23"_s;
         thirdNode.home = u"/srv/third"_s;
         plan.nodes.append(thirdNode);
-        InMemoryHomes homes(plan, u"with a third"_s);
+        InMemoryHomes homes(plan);
         const QString axis2 = u"repository/conf/axis2/axis2.xml"_s;
         homes.edited[2]->files = {{axis2, homes.bytes(2, axis2)}};
         // On the third server, only axis2.xml is configured. No node enables <static-quorum> yet,

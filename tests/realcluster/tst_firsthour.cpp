@@ -1,6 +1,7 @@
 #include "diagram/diagramview.h"
 #include "session/plansession.h"
 #include "support/keyboarduser.h"
+#include "support/scenario.h"
 #include "support/testmain.h"
 #include "widgets/elidedlabel.h"
 
@@ -26,19 +27,24 @@ class FirstHour : public QObject {
     Q_OBJECT
 
     test::KeyboardUser m_keyboardUser;
-    bool m_hasFailed = false;
 
     test::WizardDriver &driver() { return m_keyboardUser.simulatedUser().driver(); }
     QString headline() { return driver().find<QLabel>(u"writeHeadline"_s)->text(); }
 
 private slots:
-    void init() { QVERIFY(!m_hasFailed); }
+    void cleanup() { driver().saveScreenshot(u"firsthour"_s); }
 
-    void cleanup()
+    void new_user_deploys_a_pair_and_sends_an_event()
     {
-        m_hasFailed = QTest::currentTestFailed();
-        driver().saveScreenshot(u"firsthour-"_s + QLatin1StringView(QTest::currentTestFunction()));
+        DAS_RUN_STEP(plan_needs_only_five_typed_values());
+        DAS_RUN_STEP(fresh_hosts_are_ready_once_their_keys_are_trusted());
+        DAS_RUN_STEP(both_nodes_are_deployed_and_join_the_cluster());
+        DAS_RUN_STEP(cluster_page_shows_the_active_and_the_standby_node());
+        DAS_RUN_STEP(test_event_is_stored_and_indexed());
     }
+
+private:
+    // The steps of the scenario, in order.
 
     void plan_needs_only_five_typed_values()
     {

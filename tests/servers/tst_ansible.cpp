@@ -7,6 +7,7 @@
 #include "support/networksandbox.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
+#include "support/scenario.h"
 #include "support/sshcluster.h"
 #include "support/testmain.h"
 
@@ -132,6 +133,24 @@ private slots:
         writeSettingsAndVault();
     }
 
+    void playbooks_deploy_change_and_restore_the_cluster()
+    {
+        DAS_RUN_STEP(playbooks_pass_ansible_lint());
+        DAS_RUN_STEP(check_run_shows_the_changes_and_makes_none());
+        DAS_RUN_STEP(hand_edited_file_on_one_host_leaves_every_host_unchanged());
+        DAS_RUN_STEP(unwritable_host_leaves_every_host_unchanged());
+        DAS_RUN_STEP(lost_host_is_reported_and_the_others_are_restored());
+        DAS_RUN_STEP(first_run_configures_and_starts_every_node());
+        DAS_RUN_STEP(second_run_changes_nothing());
+        DAS_RUN_STEP(lock_of_another_deployment_is_respected_until_it_is_taken_over());
+        DAS_RUN_STEP(edited_file_blocks_the_rollback_on_every_host());
+        DAS_RUN_STEP(rollback_restores_every_byte());
+        DAS_RUN_STEP(missing_folder_is_unpacked_and_changed_files_restart_the_servers());
+    }
+
+private:
+    // The steps of the scenario, in order.
+
     void playbooks_pass_ansible_lint()
     {
         DAS_NEEDS_PROGRAM("ansible-lint");
@@ -216,7 +235,7 @@ private slots:
                                                m_cluster.homeSnapshots[node.id]),
                          QString());
         }
-        // The lost host is reachable again, but still holds the deployment lock. The next test
+        // The lost host is reachable again, but still holds the deployment lock. The next step
         // therefore has to resume this unfinished deployment.
         QVERIFY(QFileInfo::exists(path(u"out/unfinished-run.json"_s)));
         const auto restartedServer =

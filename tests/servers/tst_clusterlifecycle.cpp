@@ -9,6 +9,7 @@
 #include "support/networksandbox.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
+#include "support/scenario.h"
 #include "support/sshcluster.h"
 #include "support/testmain.h"
 
@@ -115,6 +116,23 @@ private slots:
         verifyAllNodesRunWithCurrentFiles();
         takeServerStartsAndStops();
     }
+
+    void cluster_stays_available_during_maintenance()
+    {
+        DAS_RUN_STEP(servers_run_as_the_owner_of_their_installation_folder());
+        DAS_RUN_STEP(new_password_restarts_one_node_after_another());
+        DAS_RUN_STEP(manual_edit_survives_later_deployments());
+        DAS_RUN_STEP(new_node_joins_while_the_others_keep_running());
+        DAS_RUN_STEP(one_node_is_replaced_and_one_removed());
+        DAS_RUN_STEP(server_starts_again_after_its_host_reboots());
+        DAS_RUN_STEP(change_that_fails_half_way_can_be_undone());
+        DAS_RUN_STEP(deploying_to_a_copied_home_leaves_the_original_cluster_alone());
+        DAS_RUN_STEP(receiver_and_indexer_roles_were_available_at_all_times());
+        DAS_RUN_STEP(plan_imported_from_the_homes_shows_no_difference());
+    }
+
+private:
+    // The steps of the scenario, in order.
 
     /// Root has deployed the cluster, and the plan specifies no user. The servers must still run as
     /// the owner of their installation folder, and not as root.
@@ -281,7 +299,7 @@ private slots:
         QTRY_COMPARE(m_cluster.java.runningServerCount(), m_plan.nodes.size());
     }
 
-    /// Replays the server starts and stops of all previous tests, and verifies that at least one
+    /// Replays the server starts and stops of all previous steps, and verifies that at least one
     /// receiver and one indexer were always running once the cluster was up.
     void receiver_and_indexer_roles_were_available_at_all_times()
     {

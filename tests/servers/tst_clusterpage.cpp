@@ -11,6 +11,7 @@
 #include "support/fileio.h"
 #include "support/networksandbox.h"
 #include "support/samplehomes.h"
+#include "support/scenario.h"
 #include "support/serverprocess.h"
 #include "support/standinjava.h"
 #include "support/standinreceiver.h"
@@ -186,6 +187,7 @@ private slots:
         QTest::newRow("SSH") << u"SSH"_s << u"Access denied"_s;
         QTest::newRow("sudo") << u"sudo"_s << u"The password for sudo is wrong"_s;
     }
+
     void mistyped_password_is_asked_again_and_the_right_one_is_kept()
     {
         QFETCH(const QString, program);
@@ -232,6 +234,75 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(driver.wizard().page(u"cluster"_s)->status().summary,
                                   u"0 of 2 running"_s, kCheckTimeoutMs);
     }
+
+    void test_event_highlights_its_route_in_the_diagram_data()
+    {
+        QTest::addColumn<bool>("isPasswordRight");
+        QTest::newRow("arrives") << true;
+        QTest::newRow("access denied") << false;
+    }
+
+    void test_event_highlights_its_route_in_the_diagram()
+    {
+        QFETCH(const bool, isPasswordRight);
+        const QTemporaryDir folder;
+        ClusterPlan plan = test::samplePlanWithHomes(folder.path());
+        const QSslConfiguration tls = test::selfSignedConfiguration(u"localhost"_s);
+        test::FakeClusterState backend;
+        backend.password = "other";
+        std::list<test::StandInReceiver> servers;
+        for (NodePlan &node : plan.nodes) {
+            node.portOffset = 100;
+            servers.emplace_back(node, tls, backend);
+        }
+        QTimer artifactDeploymentTimer;
+        artifactDeploymentTimer.callOnTimeout([&] {
+            for (test::StandInReceiver &server : servers)
+                server.deployArtifactsFrom(plan.node(plan.deploymentSync.autoCommitNodeId)->home);
+        });
+        artifactDeploymentTimer.start(50);
+
+        ClusterPageFixture page(plan);
+        QTRY_VERIFY_WITH_TIMEOUT(page.driver.find(u"sendTestEventButton"_s)->isEnabled(),
+                                 kCheckTimeoutMs);
+        page.driver.click(u"sendTestEventButton"_s);
+        QCOMPARE(ClusterPageFixture::enterPassword(isPasswordRight ? u"other"_s : u"wrong"_s),
+                 u"Password of the DAS user admin"_s);
+        const auto *title = page.driver.find<ElidedLabel>(u"clusterDetailsTitle"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(title->text().startsWith("Test event at"_L1), kCheckTimeoutMs);
+        page.driver.saveScreenshot(isPasswordRight ? u"cluster-event"_s
+                                                   : u"cluster-event-denied"_s);
+        QVERIFY2(page.firstIssueTitle().startsWith(isPasswordRight ? "Index"_L1 : "Sign in"_L1),
+                 qPrintable(page.firstIssueTitle()));
+        QCOMPARE(page.arrowColour(kPublisherToReceiverArrowId),
+                 isPasswordRight ? ColourRole::Passed : ColourRole::Error);
+        QCOMPARE(page.arrowColour(kStoreToIndexerArrowId),
+                 isPasswordRight ? ColourRole::Passed : ColourRole::Link);
+    }
+
+    void node_is_not_started_during_a_deployment()
+    {
+        const QString lock = m_plan.nodes[0].home + u"/das-setup-backup/deployment-lock"_s;
+        QVERIFY(QDir().mkpath(lock));
+        QVERIFY(writeFile(lock + u"/0123456789abcdef"_s, "alice@laptop\n", kPrivateFileMode));
+        const Result<> startResult = startServer(m_plan.nodes[0].id);
+        QVERIFY(QDir(lock).removeRecursively());
+        QVERIFY(!startResult);
+        QVERIFY2(startResult.error().message.contains("alice@laptop"_L1),
+                 qPrintable(startResult.error().message));
+    }
+
+    void page_follows_a_running_cluster()
+    {
+        DAS_RUN_STEP(running_cluster_is_green_only_while_it_is_watched());
+        DAS_RUN_STEP(killed_node_turns_red_shows_its_log_and_can_be_started());
+        DAS_RUN_STEP(restart_asks_for_confirmation());
+        DAS_RUN_STEP(log_is_limited_to_its_last_lines());
+        DAS_RUN_STEP(no_status_is_green_when_all_servers_are_down());
+    }
+
+private:
+    // The steps of the scenario, in order.
 
     void running_cluster_is_green_only_while_it_is_watched()
     {
@@ -326,61 +397,6 @@ private slots:
         QVERIFY(!page.hasGreenIcon());
         QCOMPARE(page.driver.find<StateIcon>(u"clusterIcon"_s)->iconName(), u"error"_s);
         page.driver.saveScreenshot(u"cluster-dead"_s);
-    }
-
-    void test_event_highlights_its_route_in_the_diagram_data()
-    {
-        QTest::addColumn<bool>("isPasswordRight");
-        QTest::newRow("arrives") << true;
-        QTest::newRow("access denied") << false;
-    }
-    void test_event_highlights_its_route_in_the_diagram()
-    {
-        QFETCH(const bool, isPasswordRight);
-        const QTemporaryDir folder;
-        ClusterPlan plan = test::samplePlanWithHomes(folder.path());
-        const QSslConfiguration tls = test::selfSignedConfiguration(u"localhost"_s);
-        test::FakeClusterState backend;
-        backend.password = "other";
-        std::list<test::StandInReceiver> servers;
-        for (NodePlan &node : plan.nodes) {
-            node.portOffset = 100;
-            servers.emplace_back(node, tls, backend);
-        }
-        QTimer artifactDeploymentTimer;
-        artifactDeploymentTimer.callOnTimeout([&] {
-            for (test::StandInReceiver &server : servers)
-                server.deployArtifactsFrom(plan.node(plan.deploymentSync.autoCommitNodeId)->home);
-        });
-        artifactDeploymentTimer.start(50);
-
-        ClusterPageFixture page(plan);
-        QTRY_VERIFY_WITH_TIMEOUT(page.driver.find(u"sendTestEventButton"_s)->isEnabled(),
-                                 kCheckTimeoutMs);
-        page.driver.click(u"sendTestEventButton"_s);
-        QCOMPARE(ClusterPageFixture::enterPassword(isPasswordRight ? u"other"_s : u"wrong"_s),
-                 u"Password of the DAS user admin"_s);
-        const auto *title = page.driver.find<ElidedLabel>(u"clusterDetailsTitle"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(title->text().startsWith("Test event at"_L1), kCheckTimeoutMs);
-        page.driver.saveScreenshot(isPasswordRight ? u"cluster-event"_s
-                                                   : u"cluster-event-denied"_s);
-        QVERIFY2(page.firstIssueTitle().startsWith(isPasswordRight ? "Index"_L1 : "Sign in"_L1),
-                 qPrintable(page.firstIssueTitle()));
-        QCOMPARE(page.arrowColour(kPublisherToReceiverArrowId),
-                 isPasswordRight ? ColourRole::Passed : ColourRole::Error);
-        QCOMPARE(page.arrowColour(kStoreToIndexerArrowId),
-                 isPasswordRight ? ColourRole::Passed : ColourRole::Link);
-    }
-
-    void node_is_not_started_during_a_deployment()
-    {
-        const QString lock = m_plan.nodes[0].home + u"/das-setup-backup/deployment-lock"_s;
-        QVERIFY(QDir().mkpath(lock));
-        QVERIFY(writeFile(lock + u"/0123456789abcdef"_s, "alice@laptop\n", kPrivateFileMode));
-        const Result<> startResult = startServer(m_plan.nodes[0].id);
-        QVERIFY(!startResult);
-        QVERIFY2(startResult.error().message.contains("alice@laptop"_L1),
-                 qPrintable(startResult.error().message));
     }
 };
 

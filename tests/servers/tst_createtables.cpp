@@ -192,6 +192,7 @@ private slots:
     {
         ProbeInput input = probeInputFor(u"wso2das-3.0.0"_s);
         m_mysql.configurePlan(input.plan, u"das"_s);
+        dropDatabases(input.plan);
         QVERIFY_OK(createMissingDatabases(input));
         QVERIFY_ERROR(createMissingTables(input, {}),
                       u"The product pack does not contain dbscripts/mysql.sql"_s);

@@ -102,6 +102,10 @@ private slots:
     {
         QVERIFY(m_server.execute(
             {u"SET GLOBAL innodb_force_primary_key = ON, enforce_storage_engine = InnoDB"_s}));
+        const auto resetServer = qScopeGuard([this] {
+            QVERIFY(m_server.execute(
+                {u"SET GLOBAL innodb_force_primary_key = OFF, enforce_storage_engine = NULL"_s}));
+        });
         clickWhenShown(u"Test connect"_s);
         clickWhenShown(u"Use InnoDB"_s);
         QVERIFY(m_user->plan().eventStore.innoDb);

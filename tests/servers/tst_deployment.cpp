@@ -12,6 +12,7 @@
 #include "support/packzip.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
+#include "support/scenario.h"
 #include "support/sshcluster.h"
 #include "support/stock.h"
 #include "support/testmain.h"
@@ -87,6 +88,21 @@ private slots:
         qputenv(kDatabasePasswordVariable, "mysql-{{ &<\"'\\ -Passw0rd");
         qputenv(kSvnPasswordVariable, "svn-$x €{% -Passw0rd");
     }
+
+    void deployment_is_resumed_after_each_failure_and_undone()
+    {
+        DAS_RUN_STEP(unreachable_host_leaves_every_host_unchanged());
+        DAS_RUN_STEP(failed_database_creation_prevents_every_server_start());
+        DAS_RUN_STEP(killing_the_program_ends_the_run_and_removes_its_passwords());
+        DAS_RUN_STEP(stop_takes_effect_after_the_current_server_start());
+        DAS_RUN_STEP(server_in_its_own_cluster_does_not_count_as_joined());
+        DAS_RUN_STEP(failed_start_reports_the_reason());
+        DAS_RUN_STEP(next_run_resumes_after_the_failure());
+        DAS_RUN_STEP(undo_restores_every_byte());
+    }
+
+private:
+    // The steps of the scenario, in order.
 
     void unreachable_host_leaves_every_host_unchanged()
     {
@@ -222,7 +238,7 @@ private slots:
                  m_cluster.plan.nodes.size() + 2);
         QCOMPARE(m_mysql.rows(tableCountQuery + u"'METRIC_GAUGE'"_s).value(0).value(0).toInt(), 1);
         // Expect one start per node, plus two for the nodes whose first start failed in earlier
-        // tests.
+        // steps.
         QCOMPARE(m_cluster.java.startedServerFolders().size(), m_cluster.plan.nodes.size() + 2);
         QCOMPARE(m_cluster.java.startedServerFolders().last(),
                  m_cluster.plan.node(u"dashboard"_s)->home);

@@ -1,5 +1,6 @@
 #include "keyring/desktopkeyring.h"
 #include "support/keyringsession.h"
+#include "support/scenario.h"
 #include "support/serverprocess.h"
 #include "support/silentkeyring.h"
 #include "support/testmain.h"
@@ -54,22 +55,26 @@ KeyringReply::Kind removePassword(Keyring &keyring, const QString &key)
 } // namespace
 
 /// Tests DesktopKeyring on a private D-Bus session. The libraries cache the bus of a process, so
-/// all tests share one session and must run in the order of their declaration.
+/// all test functions share one session.
 class TestKeyring : public QObject {
     Q_OBJECT
 
 private slots:
     void initTestCase();
+    void init() { m_session.exportEnvironmentVariables(); }
+    void cleanup() { m_session.stopKeyring(); }
     void missing_session_bus_reports_no_keyring();
     void bus_without_a_keyring_service_reports_no_keyring();
     void without_libsecret_nothing_is_written_in_plain_text();
     void silent_keyring_times_out();
-    void password_is_stored_read_and_deleted();
-    void locked_keyring_refuses_reads_and_writes();
+    void keyring_works_until_it_is_locked();
     void no_reply_arrives_after_the_keyring_object_is_destroyed();
     void cleanupTestCase();
 
 private:
+    void password_is_stored_read_and_deleted();
+    void locked_keyring_refuses_reads_and_writes();
+
     test::KeyringSession m_session;
 };
 
@@ -77,13 +82,12 @@ void TestKeyring::initTestCase()
 {
     DAS_NEEDS_PROGRAM("dbus-daemon");
     DAS_NEEDS_PROGRAM("gnome-keyring-daemon");
-    m_session.exportEnvironmentVariables();
-    qunsetenv("DBUS_SESSION_BUS_ADDRESS");
     QVERIFY(m_session.start());
 }
 
 void TestKeyring::missing_session_bus_reports_no_keyring()
 {
+    qunsetenv("DBUS_SESSION_BUS_ADDRESS");
     DesktopKeyring keyring(10s);
     QCOMPARE(readPassword(keyring, kKeyringEntryName).kind, KeyringReply::NoKeyring);
     QCOMPARE(writePassword(keyring, kKeyringEntryName, u"x"_s), KeyringReply::NoKeyring);
@@ -92,7 +96,6 @@ void TestKeyring::missing_session_bus_reports_no_keyring()
 
 void TestKeyring::bus_without_a_keyring_service_reports_no_keyring()
 {
-    qputenv("DBUS_SESSION_BUS_ADDRESS", m_session.address().toUtf8());
     DesktopKeyring keyring(60s);
     QCOMPARE(readPassword(keyring, kKeyringEntryName).kind, KeyringReply::NoKeyring);
     QCOMPARE(writePassword(keyring, kKeyringEntryName, QString::fromUtf8(kPassword)),
@@ -130,6 +133,14 @@ void TestKeyring::silent_keyring_times_out()
     QCOMPARE(writePassword(keyring, kKeyringEntryName, QString::fromUtf8(kPassword)),
              KeyringReply::NoKeyring);
     QVERIFY(silentKeyring.callCount() > 0);
+}
+
+/// libsecret keeps its session with the first keyring service of a process, and cannot write to a
+/// later one. Only this function may therefore start the service.
+void TestKeyring::keyring_works_until_it_is_locked()
+{
+    DAS_RUN_STEP(password_is_stored_read_and_deleted());
+    DAS_RUN_STEP(locked_keyring_refuses_reads_and_writes());
 }
 
 void TestKeyring::password_is_stored_read_and_deleted()

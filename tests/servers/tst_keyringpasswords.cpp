@@ -1,4 +1,5 @@
 #include "keyring/desktopkeyring.h"
+#include "support/fileio.h"
 #include "support/hangguard.h"
 #include "support/keyringsession.h"
 #include "support/serverprocess.h"
@@ -28,6 +29,7 @@ class TestKeyringPasswords : public QObject {
 
 private slots:
     void initTestCase();
+    void cleanup() { m_session.stopKeyring(); }
     void passwords_are_read_from_the_keyring();
     void password_of_another_server_is_not_used();
     void environment_takes_precedence_over_the_keyring();
@@ -40,6 +42,7 @@ private slots:
 private:
     ProcessResult runDiff(const QProcessEnvironment &environment,
                           const QString &plan = u"sample.dasplan"_s);
+    void writePlanWithDatabaseHost(const QString &name, const QByteArray &host);
     void storePassword(const QString &key, const QString &password);
 
     test::KeyringSession m_session;
@@ -58,6 +61,20 @@ void TestKeyringPasswords::initTestCase()
     sampleCommandProcess.start(QStringLiteral(DAS_SETUP_PROGRAM),
                                {u"sample"_s, u"--out"_s, m_session.path(u"cluster"_s)});
     QVERIFY(sampleCommandProcess.waitForFinished() && sampleCommandProcess.exitCode() == 0);
+    // The keyring keeps these passwords in its files, so each function can start it again.
+    QVERIFY(m_session.startKeyring());
+    storePassword(u"mysql://root@192.0.2.53:3306"_s, u"of the ring"_s);
+    storePassword(u"mysql://root@192.0.2.55:3306"_s, u"of the ring ${"_s);
+    storePassword(u"svn das http://svn.example.com/svn/das300rc_repo"_s, u"of the ring"_s);
+    m_session.stopKeyring();
+}
+
+/// Writes a copy of the sample plan with the database server `host` to the file `name`.
+void TestKeyringPasswords::writePlanWithDatabaseHost(const QString &name, const QByteArray &host)
+{
+    QByteArray plan = readFile(m_session.path(u"cluster/sample.dasplan"_s)).value();
+    QVERIFY(writeFile(m_session.path(u"cluster/"_s + name),
+                      plan.replace("\"192.0.2.53\"", '"' + host + '"'), kPublicFileMode));
 }
 
 ProcessResult TestKeyringPasswords::runDiff(const QProcessEnvironment &environment,
@@ -86,13 +103,11 @@ void TestKeyringPasswords::storePassword(const QString &key, const QString &pass
 void TestKeyringPasswords::passwords_are_read_from_the_keyring()
 {
     QVERIFY(m_session.startKeyring());
-    storePassword(u"mysql://root@192.0.2.53:3306"_s, u"of the ring ${"_s);
-    storePassword(u"svn das http://svn.example.com/svn/das300rc_repo"_s, u"of the ring"_s);
-    // The password in the keyring contains "${", which das-setup rejects. That error proves that
+    writePlanWithDatabaseHost(u"invalid.dasplan"_s, "192.0.2.55");
+    // The password of that server contains "${", which das-setup rejects. That error proves that
     // the password was read from the keyring.
-    const ProcessResult run = runDiff(m_session.environment());
+    const ProcessResult run = runDiff(m_session.environment(), u"invalid.dasplan"_s);
     QVERIFY2(run.err.contains("mysql.password contains ${"), run.err.constData());
-    storePassword(u"mysql://root@192.0.2.53:3306"_s, u"of the ring"_s);
     const ProcessResult validPasswordRun = runDiff(m_session.environment());
     QCOMPARE(validPasswordRun.exitCode, 1);
     QVERIFY(validPasswordRun.out.contains("+++ b/"));
@@ -101,12 +116,8 @@ void TestKeyringPasswords::passwords_are_read_from_the_keyring()
 
 void TestKeyringPasswords::password_of_another_server_is_not_used()
 {
-    QFile plan(m_session.path(u"cluster/sample.dasplan"_s));
-    QVERIFY(plan.open(QIODevice::ReadOnly));
-    QFile otherPlanFile(m_session.path(u"cluster/other.dasplan"_s));
-    QVERIFY(otherPlanFile.open(QIODevice::WriteOnly));
-    otherPlanFile.write(plan.readAll().replace("\"192.0.2.53\"", "\"192.0.2.54\""));
-    otherPlanFile.close();
+    QVERIFY(m_session.startKeyring());
+    writePlanWithDatabaseHost(u"other.dasplan"_s, "192.0.2.54");
     const ProcessResult run = runDiff(m_session.environment(), u"other.dasplan"_s);
     QCOMPARE(run.exitCode, 2);
     QVERIFY2(run.err.contains(kMissingPasswordMessage), run.err.constData());
@@ -114,6 +125,7 @@ void TestKeyringPasswords::password_of_another_server_is_not_used()
 
 void TestKeyringPasswords::environment_takes_precedence_over_the_keyring()
 {
+    QVERIFY(m_session.startKeyring());
     QProcessEnvironment environment = m_session.environment();
     environment.insert(u"DAS_SETUP_MYSQL_PASSWORD"_s, u"of the environment ${"_s);
     const ProcessResult run = runDiff(environment);
@@ -122,12 +134,10 @@ void TestKeyringPasswords::environment_takes_precedence_over_the_keyring()
 
 void TestKeyringPasswords::password_is_reported_missing_if_the_keyring_is_locked()
 {
-    m_session.stopKeyring();
     QVERIFY(m_session.startKeyring(false));
     const ProcessResult run = runDiff(m_session.environment());
     QCOMPARE(run.exitCode, 2);
     QVERIFY2(run.err.startsWith(kMissingPasswordMessage), run.err.constData());
-    m_session.stopKeyring();
 }
 
 void TestKeyringPasswords::password_is_reported_missing_without_a_keyring_data()

@@ -18,6 +18,7 @@
 #include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QScopeGuard>
 #include <QSslCertificate>
 #include <QTest>
 
@@ -76,7 +77,6 @@ private slots:
         DAS_NEEDS_PROGRAM("openssl");
         QVERIFY2(startServer(m_server.tlsOptions()), m_server.output().constData());
         QVERIFY(m_server.execute(createUserStatements(u"das"_s, u"ALL PRIVILEGES ON *.*"_s)));
-        m_isServerRunning = true;
     }
 
     void init()
@@ -85,10 +85,10 @@ private slots:
         m_server.configurePlan(m_plan, u"das"_s);
         m_plan.connection().urlOptions = u"useSSL=false"_s;
         m_password = kPassword;
-        if (m_isServerRunning)
-            QVERIFY(m_server.execute({u"SET GLOBAL max_connections = 10000"_s,
-                                      u"SET GLOBAL read_only = OFF"_s,
-                                      u"SET GLOBAL sql_mode = 'STRICT_TRANS_TABLES'"_s}));
+        QVERIFY(m_server.execute({u"SET GLOBAL max_connections = 10000"_s,
+                                  u"SET GLOBAL read_only = OFF"_s,
+                                  u"SET GLOBAL sql_mode = 'STRICT_TRANS_TABLES'"_s}));
+        QVERIFY_OK(createMissingDatabases(probeInput()));
     }
 
     void missing_databases_are_created_once()
@@ -114,7 +114,6 @@ private slots:
 
     void healthy_server_passes()
     {
-        QVERIFY_OK(createMissingDatabases(probeInput()));
         const QList<ProbeReport> reports = runProbe();
         QCOMPARE(checksWithStatus(reports, ProbeStatus::Passed).join(u' '),
                  u"server tls sign-in databases rights encoding settings connections driver"_s);
@@ -132,7 +131,6 @@ private slots:
         const QList<QStringList> before = m_server.rows(u"SHOW DATABASES"_s);
         runProbe();
         QCOMPARE(m_server.rows(u"SHOW DATABASES"_s), before);
-        QVERIFY_OK(createMissingDatabases(probeInput()));
     }
 
     void each_problem_affects_only_its_own_check_data()
@@ -520,7 +518,8 @@ private slots:
 
     void missing_encryption_fails_when_it_is_required()
     {
-        m_server.stop();
+        const auto restoreServer =
+            qScopeGuard([this] { QVERIFY(startServer(m_server.tlsOptions())); });
         // Disable TLS explicitly, because MariaDB 11 generates its own certificate.
         QVERIFY2(startServer({u"--skip-ssl"_s}), m_server.output().constData());
         m_plan.connection().urlOptions = u"useSSL=true&requireSSL=true"_s;
@@ -537,7 +536,8 @@ private slots:
 
     void names_differing_by_case_collide_on_a_case_insensitive_server()
     {
-        m_server.stop();
+        const auto restoreServer =
+            qScopeGuard([this] { QVERIFY(startServer(m_server.tlsOptions())); });
         QVERIFY2(startServer({u"--lower-case-table-names=1"_s}), m_server.output().constData());
         m_plan.databases.users.name = u"RegDB"_s;
         const QList<ProbeReport> reports = runProbe();
@@ -547,8 +547,10 @@ private slots:
     }
 
 private:
+    /// Starts the server with `options`, after stopping it if it runs.
     bool startServer(const QStringList &options)
     {
+        m_server.stop();
         return m_server.start(options + QStringList{u"--max-connections=10000"_s,
                                                     u"--thread-handling=pool-of-threads"_s});
     }
@@ -580,7 +582,6 @@ private:
     QTemporaryDir m_folder;
     ClusterPlan m_plan;
     QString m_password;
-    bool m_isServerRunning = false;
 };
 
 const test::Registration<TestMysqlProbe> registration;

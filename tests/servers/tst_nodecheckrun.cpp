@@ -5,6 +5,7 @@
 #include "support/fileio.h"
 #include "support/networksandbox.h"
 #include "support/resultmacros.h"
+#include "support/scenario.h"
 #include "support/sshcluster.h"
 #include "support/testmain.h"
 
@@ -72,6 +73,16 @@ private slots:
         m_cluster.createFile(u"cluster.dasplan"_s, planToJson(plan));
         writeSshSettings();
     }
+
+    void host_is_trusted_checked_and_refused_with_another_key()
+    {
+        DAS_RUN_STEP(new_host_key_is_shown_and_trusted_only_on_request());
+        DAS_RUN_STEP(node_reports_its_missing_requirements());
+        DAS_RUN_STEP(changed_key_is_never_trusted());
+    }
+
+private:
+    // The steps of the scenario, in order.
 
     void new_host_key_is_shown_and_trusted_only_on_request()
     {

@@ -7,6 +7,7 @@
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/sanitizers.h"
+#include "support/scenario.h"
 #include "support/svnservers.h"
 #include "support/testmain.h"
 
@@ -38,39 +39,42 @@ QString toSqlString(QString text)
 } // namespace
 
 /// Runs every command with known passwords, both successfully and with errors. Searches for the
-/// passwords in the output, in the written files and in the calls of other programs. Each test
-/// continues with the files that the previous test left.
+/// passwords in the output, in the written files and in the calls of other programs.
 class TestPasswordLeaks : public QObject {
     Q_OBJECT
 
 private slots:
     void initTestCase();
+    void no_command_leaks_a_password();
+    void keystore_password_is_in_no_output_and_no_process_list();
+
+private:
+    // The steps of no_command_leaks_a_password(). Each one continues with the files that the
+    // previous one left.
     void commands_that_need_no_password_leak_none();
     void deploy_leaks_no_password();
     void connection_test_leaks_no_password();
     void databases_command_leaks_no_password();
-    void diff_bundle_and_apply_leak_no_password_data();
-    void diff_bundle_and_apply_leak_no_password();
+    void diff_bundle_and_apply_leak_no_password(test::PasswordSource passwordSource);
     void password_change_and_restore_leak_no_password();
     void importing_homes_leaks_no_password();
     void importing_snapshots_leaks_no_password();
     void failed_write_leaks_no_password();
-    void kill_during_a_write_leaks_no_password_data();
-    void kill_during_a_write_leaks_no_password();
+    void kill_during_a_write_leaks_no_password(const QString &signal, int when);
     void refused_passwords_are_not_leaked();
     void broken_input_files_do_not_leak_their_passwords();
-    void keystore_password_is_in_no_output_and_no_process_list();
     void every_command_was_tested_for_leaks();
-    void cleanup() { m_leakChecker.verifyNoFileLeaks(); }
 
-private:
     QString path(const QString &name) const { return m_leakChecker.path(name); }
     void storeInKeyring(const QString &key, const QString &password);
     TracedRun run(const QStringList &arguments, test::PasswordSource source = None,
                   const test::TestPasswords &passwords = PasswordLeakChecker::kOldPasswords,
                   const QString &faultInjectionSpec = {})
     {
-        return m_leakChecker.run(arguments, source, passwords, faultInjectionSpec);
+        const TracedRun result =
+            m_leakChecker.run(arguments, source, passwords, faultInjectionSpec);
+        m_leakChecker.verifyNoFileLeaks();
+        return result;
     }
     QString planFile() const { return test::samplePlanPath(path(u"cluster"_s)); }
     QString localServersPlanFile() const { return path(u"servers.dasplan"_s); }
@@ -121,6 +125,27 @@ void TestPasswordLeaks::storeInKeyring(const QString &key, const QString &passwo
     keyring.write(key, password, [&](const KeyringReply &receivedReply) { reply = receivedReply; });
     QVERIFY(QTest::qWaitFor([&] { return reply.has_value(); }, 15000));
     QCOMPARE(reply->kind, KeyringReply::Done);
+}
+
+void TestPasswordLeaks::no_command_leaks_a_password()
+{
+    DAS_RUN_STEP(commands_that_need_no_password_leak_none());
+    DAS_RUN_STEP(deploy_leaks_no_password());
+    DAS_RUN_STEP(connection_test_leaks_no_password());
+    DAS_RUN_STEP(databases_command_leaks_no_password());
+    for (const test::PasswordSource source : {FromKeyring, Environment, File})
+        DAS_RUN_STEP(diff_bundle_and_apply_leak_no_password(source));
+    DAS_RUN_STEP(password_change_and_restore_leak_no_password());
+    DAS_RUN_STEP(importing_homes_leaks_no_password());
+    DAS_RUN_STEP(importing_snapshots_leaks_no_password());
+    DAS_RUN_STEP(failed_write_leaks_no_password());
+    for (const QString &signal : {u"TERM"_s, u"KILL"_s}) {
+        for (const int when : {1, 5, 12})
+            DAS_RUN_STEP(kill_during_a_write_leaks_no_password(signal, when));
+    }
+    DAS_RUN_STEP(refused_passwords_are_not_leaked());
+    DAS_RUN_STEP(broken_input_files_do_not_leak_their_passwords());
+    DAS_RUN_STEP(every_command_was_tested_for_leaks());
 }
 
 void TestPasswordLeaks::commands_that_need_no_password_leak_none()
@@ -181,18 +206,8 @@ void TestPasswordLeaks::databases_command_leaks_no_password()
     QCOMPARE(run({u"databases"_s, path(u"nobody.dasplan"_s), u"--create"_s}, File).exitCode, 3);
 }
 
-void TestPasswordLeaks::diff_bundle_and_apply_leak_no_password_data()
+void TestPasswordLeaks::diff_bundle_and_apply_leak_no_password(test::PasswordSource passwordSource)
 {
-    QTest::addColumn<int>("source");
-    QTest::newRow("keyring") << int(FromKeyring);
-    QTest::newRow("environment") << int(Environment);
-    QTest::newRow("file") << int(File);
-}
-
-void TestPasswordLeaks::diff_bundle_and_apply_leak_no_password()
-{
-    QFETCH(int, source);
-    const auto passwordSource = test::PasswordSource(source);
     QCOMPARE(run({u"diff"_s, planFile()}, passwordSource).exitCode, 1);
     QCOMPARE(run({u"diff"_s, planFile(), u"--json"_s}, passwordSource).exitCode, 1);
     QCOMPARE(
@@ -285,24 +300,11 @@ void TestPasswordLeaks::failed_write_leaks_no_password()
 #endif
 }
 
-void TestPasswordLeaks::kill_during_a_write_leaks_no_password_data()
+void TestPasswordLeaks::kill_during_a_write_leaks_no_password(const QString &signal, int when)
 {
-    QTest::addColumn<QString>("signal");
-    QTest::addColumn<int>("when");
-    for (const QString &signal : {u"TERM"_s, u"KILL"_s}) {
-        for (const int when : {1, 5, 12})
-            QTest::addRow("%s at rename %d", qPrintable(signal), when) << signal << when;
-    }
-}
-
-void TestPasswordLeaks::kill_during_a_write_leaks_no_password()
-{
-    QFETCH(QString, signal);
-    QFETCH(int, when);
     const QString faultInjectionSpec = u"rename:signal=%1:when=%2"_s.arg(signal).arg(when);
     run({u"deploy"_s, u"--local"_s, planFile()}, File, PasswordLeakChecker::kOldPasswords,
         faultInjectionSpec);
-    cleanup();
     QStringList homes;
     for (const NodePlan &node : m_plan.nodes)
         homes.append(node.home);

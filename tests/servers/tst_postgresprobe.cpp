@@ -1,4 +1,5 @@
 #include "export/databasesql.h"
+#include "plan/databases.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "probe/databases/preparation.h"
@@ -86,6 +87,10 @@ private slots:
 
     void missing_databases_are_created_once()
     {
+        QStringList dropStatements;
+        for (const PlannedDatabase &database : plannedDatabases(m_plan))
+            dropStatements.append(u"DROP DATABASE IF EXISTS "_s + quoteSqlName(database.name));
+        QVERIFY(!m_server.run(dropStatements).isEmpty());
         const QList<ProbeReport> reportsBeforeCreation = runProbe();
         QCOMPARE(reportForCheck(reportsBeforeCreation, u"databases"_s).status, ProbeStatus::Warned);
         QVERIFY2(reportForCheck(reportsBeforeCreation, u"databases"_s)

@@ -73,7 +73,6 @@ private slots:
         qputenv("HOME", QFile::encodeName(m_svn->home()));
         qputenv("DAS_SETUP_MYSQL_PASSWORD", kMySqlPassword.toUtf8());
         qputenv("DAS_SETUP_SVN_PASSWORD", kSvnPassword.toUtf8());
-        m_isRunning = true;
     }
 
     void cleanupTestCase()
@@ -84,8 +83,6 @@ private slots:
 
     void init()
     {
-        if (!m_isRunning)
-            return;
         QVERIFY(test::writeZnode(m_zooKeeperPort, u"/hbase/master"_s,
                                  test::masterZnodeData("hbase", m_fakeHBaseMaster.port())));
         m_plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
@@ -289,7 +286,6 @@ private:
     QTemporaryDir m_folder;
     ClusterPlan m_plan;
     int m_zooKeeperPort = 0;
-    bool m_isRunning = false;
 };
 
 const test::Registration<TestProbeCommand> registration;

@@ -96,19 +96,24 @@ private slots:
                             u"-DdisableIndexing=true"_s};
             m_fakeDasServers.emplace_back(node.home, -1, options);
         }
+        QVERIFY(m_network.setUserHomeFolder(m_cluster.path(u"user"_s)));
+    }
+
+    void init()
+    {
         m_cluster.snapshotHomes();
         m_cluster.writeAnsibleAndSshSettings();
         forgetHostKeys();
-        QVERIFY(m_network.setUserHomeFolder(m_cluster.path(u"user"_s)));
     }
 
     void import_does_not_sign_in_to_an_unknown_host()
     {
+        const qsizetype signInCount = m_cluster.servers.front().output().count("Accepted");
         const test::CliRun run = runImport({firstNodeAddress()});
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY2(run.err.contains("SHA256:") && run.err.contains("--new-keys"),
                  run.err.constData());
-        QVERIFY(!m_cluster.servers.front().output().contains("Accepted"));
+        QCOMPARE(m_cluster.servers.front().output().count("Accepted"), signInCount);
     }
 
     void other_members_are_not_contacted_without_confirmation()
@@ -162,7 +167,6 @@ private slots:
 
     void window_imports_remotely_and_shows_changes_without_a_pack()
     {
-        forgetHostKeys();
         test::WizardDriver driver(createInitialPlan(Pattern::FullyDistributed, defaultProductId()));
         driver.click(u"readClusterButton"_s);
         driver.find<QLineEdit>(u"readAddressEdit"_s)->setText(firstNodeAddress());
@@ -195,6 +199,7 @@ private slots:
     {
         m_cluster.servers.pop_back();
         const test::CliRun run = runImport({firstNodeAddress(), u"--new-keys"_s, u"--yes"_s});
+        QVERIFY(m_cluster.servers.emplace_back().start(m_cluster.path(u"key.pub"_s)));
         QVERIFY2(run.err.contains("The member " + m_cluster.plan.nodes.last().ip.toUtf8() +
                                   " was not imported"),
                  run.err.constData());

@@ -5,6 +5,7 @@
 #include "support/fileio.h"
 #include "support/networksandbox.h"
 #include "support/resultmacros.h"
+#include "support/scenario.h"
 #include "support/sshcluster.h"
 #include "support/testmain.h"
 
@@ -95,6 +96,18 @@ private slots:
         takeServerStartsAndStops();
         setParentFolderOfInstallations(u"new"_s);
     }
+
+    void pack_is_updated_and_the_update_is_undone()
+    {
+        DAS_RUN_STEP(dry_run_announces_the_move_to_new_installation_folders());
+        DAS_RUN_STEP(node_that_fails_in_the_new_folder_runs_in_the_old_one_again());
+        DAS_RUN_STEP(nodes_move_to_their_new_folders_one_at_a_time());
+        DAS_RUN_STEP(undo_returns_to_the_old_folders());
+        DAS_RUN_STEP(deploying_the_earlier_plan_returns_to_the_old_folders());
+    }
+
+private:
+    // The steps of the scenario, in order.
 
     void dry_run_announces_the_move_to_new_installation_folders()
     {

@@ -79,6 +79,8 @@ private slots:
         DAS_NEEDS_PROGRAM("svnserve");
     }
 
+    void cleanup() { QVERIFY(QDir(m_folder).removeRecursively()); }
+
     void sandbox_plan_passes_the_connection_tests_and_deploys()
     {
         SandboxProcess sandbox;
@@ -135,8 +137,7 @@ private slots:
     void restart_keeps_passwords_and_edits_and_avoids_a_taken_port()
     {
         const QStringList command{u"sandbox"_s, m_folder, u"--once"_s};
-        if (!QFile::exists(m_planFile))
-            QCOMPARE(test::runCliCommand(command).exitCode, 0);
+        QCOMPARE(test::runCliCommand(command).exitCode, 0);
         ClusterPlan editedPlan = readPlan();
         editedPlan.cluster.domain = u"edited.domain"_s;
         QVERIFY_OK(writeFile(m_planFile, planToJson(editedPlan), kPublicFileMode));

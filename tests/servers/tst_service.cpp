@@ -5,6 +5,7 @@
 #include "profile/profilecatalog.h"
 #include "support/fileio.h"
 #include "support/samplehomes.h"
+#include "support/scenario.h"
 #include "support/standinjava.h"
 #include "support/stock.h"
 #include "support/systemdcontainer.h"
@@ -109,6 +110,24 @@ private slots:
                                  .scriptFor(m_node, {}, fileHashCache));
         QVERIFY2(m_container.boot(), qPrintable(m_container.path(u"/../console"_s)));
     }
+
+    void unit_is_created_runs_the_server_and_is_removed()
+    {
+        DAS_RUN_STEP(no_unit_is_created_if_the_host_already_has_one());
+        DAS_RUN_STEP(no_service_runs_as_root_from_files_of_another_user());
+        DAS_RUN_STEP(unit_passes_systemd_verification());
+        DAS_RUN_STEP(server_runs_as_the_owner_of_its_home());
+        DAS_RUN_STEP(server_is_restarted_when_it_requests_a_restart());
+        DAS_RUN_STEP(server_starts_after_a_reboot());
+        DAS_RUN_STEP(stop_waits_for_the_server());
+        DAS_RUN_STEP(stop_by_the_launcher_is_not_a_failure());
+        DAS_RUN_STEP(start_outside_a_deployment_uses_the_service());
+        DAS_RUN_STEP(systemd_unit_is_updated_when_the_installation_folder_changes());
+        DAS_RUN_STEP(remove_option_deletes_all_unit_files());
+    }
+
+private:
+    // The steps of the scenario, in order.
 
     void no_unit_is_created_if_the_host_already_has_one()
     {

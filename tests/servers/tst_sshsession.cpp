@@ -60,6 +60,7 @@ private slots:
 
     void declined_host_key_prevents_the_sign_in()
     {
+        const qsizetype signInCountBefore = signInCount();
         SshSession session(sshAccess(), hostKeyPromptHandlers(false));
         const RemoteResult result =
             session.run({remoteCommand("true"), remoteCommand("true")}, {}).first();
@@ -67,7 +68,7 @@ private slots:
         QCOMPARE(result.error().kind, SshRefusal::Kind::UnknownHostKey);
         QCOMPARE(m_promptedHostKeys.size(), 1);
         QCOMPARE(m_promptedHostKeys.first().fingerprint.size(), 50);
-        QCOMPARE(signInCount(), 0);
+        QCOMPARE(signInCount(), signInCountBefore);
     }
 
     void only_known_characters_reach_ssh_data()

@@ -94,7 +94,22 @@ private slots:
         qputenv("SSL_CERT_DIR", "/nonexistent");
         qputenv("HOME", m_servers->home().toLocal8Bit());
     }
-    void cleanupTestCase() { m_servers.reset(); }
+    /// Verifies that no connection test has left a transaction, a lock or a file.
+    void cleanupTestCase()
+    {
+        if (!m_servers)
+            return;
+        for (const QString &repository : {u"repo"_s, u"open"_s, u"readable"_s}) {
+            QTRY_COMPARE(m_servers->runSvnadmin(u"lstxns"_s, repository), QByteArray());
+            QCOMPARE(m_servers->runSvnadmin(u"lslocks"_s, repository), QByteArray());
+        }
+        QCOMPARE(m_servers->latestRevision(u"repo"_s), QByteArray("1"));
+        QCOMPARE(m_servers->latestRevision(u"open"_s), QByteArray("0"));
+        QCOMPARE(QDir(m_servers->home())
+                     .entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot),
+                 QStringList());
+        m_servers.reset();
+    }
 
     void user_with_write_access_passes_data()
     {
@@ -439,19 +454,6 @@ private slots:
         for (std::thread &thread : threads)
             thread.join();
         QCOMPARE(passedCount, kRunCount);
-    }
-
-    void probe_leaves_no_transactions_locks_or_files()
-    {
-        for (const QString &repository : {u"repo"_s, u"open"_s, u"readable"_s}) {
-            QTRY_COMPARE(m_servers->runSvnadmin(u"lstxns"_s, repository), QByteArray());
-            QCOMPARE(m_servers->runSvnadmin(u"lslocks"_s, repository), QByteArray());
-        }
-        QCOMPARE(m_servers->latestRevision(u"repo"_s), QByteArray("1"));
-        QCOMPARE(m_servers->latestRevision(u"open"_s), QByteArray("0"));
-        QCOMPARE(QDir(m_servers->home())
-                     .entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot),
-                 QStringList());
     }
 
 private:

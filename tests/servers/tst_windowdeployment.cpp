@@ -10,6 +10,7 @@
 #include "support/packzip.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
+#include "support/scenario.h"
 #include "support/sshserver.h"
 #include "support/standinjava.h"
 #include "support/testmain.h"
@@ -231,6 +232,20 @@ private slots:
         if (QTest::currentTestFailed())
             driver().saveScreenshot(u"windowrollout"_s);
     }
+
+    void cluster_is_planned_deployed_restored_and_changed()
+    {
+        DAS_RUN_STEP(cluster_can_be_planned_with_the_keyboard());
+        DAS_RUN_STEP(host_keys_are_trusted_and_nodes_are_checked());
+        DAS_RUN_STEP(cluster_is_deployed());
+        DAS_RUN_STEP(cluster_page_shows_that_all_nodes_run());
+        DAS_RUN_STEP(restore_returns_every_node_to_its_previous_state());
+        DAS_RUN_STEP(second_deployment_writes_only_the_reviewed_files());
+        DAS_RUN_STEP(deployment_after_an_import_writes_only_the_reviewed_files());
+    }
+
+private:
+    // The steps of the scenario, in order.
 
     void cluster_can_be_planned_with_the_keyboard()
     {

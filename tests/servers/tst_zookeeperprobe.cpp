@@ -64,10 +64,17 @@ private slots:
                                    "=127.0.0.1:" + QByteArray::number(test::findFreePort()) + ':' +
                                    QByteArray::number(electionPorts.last()) + '\n';
         }
-        for (int id = 1; id <= kMemberCount; ++id) {
-            ZooKeeperServer &member = m_members[size_t(id - 1)];
-            QVERIFY2(member.start({id, m_port, ensembleConfigLines, electionPorts.at(id - 1)}),
-                     member.output().constData());
+        for (int id = 1; id <= kMemberCount; ++id)
+            m_memberSettings.append({id, m_port, ensembleConfigLines, electionPorts.at(id - 1)});
+    }
+
+    /// Starts the members that do not run, and waits for the quorum.
+    void init()
+    {
+        m_quorumHosts.clear();
+        for (const ZooKeeperServer::Member &settings : std::as_const(m_memberSettings)) {
+            ZooKeeperServer &member = m_members[size_t(settings.id - 1)];
+            QVERIFY2(member.isRunning() || member.start(settings), member.output().constData());
             m_quorumHosts.append(member.host());
         }
         for (const QString &host : std::as_const(m_quorumHosts))
@@ -227,6 +234,7 @@ private:
     }
 
     int m_port = 0;
+    QList<ZooKeeperServer::Member> m_memberSettings;
     QStringList m_quorumHosts;
     std::array<ZooKeeperServer, kMemberCount> m_members;
 };

@@ -2,6 +2,7 @@
 
 #include "change/computechanges.h"
 #include "import/importhomes.h"
+#include "plan/planjson.h"
 #include "profile/profilecatalog.h"
 #include "support/standinpack.h"
 
@@ -59,11 +60,9 @@ inline const Secrets kPasswordsInConfigFiles{
 
 /// In-memory installation folders for all nodes of a plan, configured according to the plan.
 struct InMemoryHomes {
-    /// Creates a simulated installation folder for each node of `clusterPlan`. The generated files
-    /// are cached, so pass a different `planCacheKey` for each distinct plan.
-    explicit InMemoryHomes(const ClusterPlan &clusterPlan, const QString &planCacheKey = {})
+    /// Creates a simulated installation folder for each node of `clusterPlan`.
+    explicit InMemoryHomes(const ClusterPlan &clusterPlan)
         : plan(clusterPlan),
-          name(planCacheKey),
           pack(clusterPlan.product)
     {
         opened.profile = profileById(plan.product);
@@ -139,8 +138,8 @@ struct InMemoryHomes {
     /// result is cached.
     QMap<QString, QByteArray> configuredFiles(const NodePlan &node) const
     {
-        static QMap<QString, QMap<QString, QByteArray>> filesByPlanAndNode;
-        QMap<QString, QByteArray> &files = filesByPlanAndNode[name + plan.product + u'/' + node.id];
+        static QMap<QByteArray, QMap<QString, QByteArray>> filesByPlanAndNode;
+        QMap<QString, QByteArray> &files = filesByPlanAndNode[planToJson(plan) + node.id.toUtf8()];
         if (!files.isEmpty())
             return files;
         const auto changes =
@@ -153,7 +152,6 @@ struct InMemoryHomes {
     }
 
     ClusterPlan plan;
-    QString name;
     StandInPack pack;
     OpenedInstallations opened;
     QList<EditedPack *> edited;

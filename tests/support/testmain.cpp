@@ -4,8 +4,12 @@
 
 #include <QDir>
 #include <QLocale>
+#include <QMetaMethod>
+#include <QRandomGenerator>
+#include <QRegularExpression>
 #include <QTest>
 
+#include <algorithm>
 #include <iostream>
 
 using namespace Qt::StringLiterals;
@@ -31,6 +35,20 @@ void useEmptyDataFolder(const QString &name)
     qputenv("XDG_DATA_HOME", QFile::encodeName(folder.path()));
 }
 
+/// Returns the names of the test functions of `testClass` in a random order that depends on `seed`.
+QStringList shuffledFunctions(const QMetaObject &testClass, unsigned seed)
+{
+    static const QRegularExpression otherSlots(u"^(init|cleanup)(TestCase)?$|_data$"_s);
+    QStringList functions;
+    for (int i = QObject::staticMetaObject.methodCount(); i < testClass.methodCount(); ++i) {
+        const QString name = QString::fromLatin1(testClass.method(i).name());
+        if (!name.contains(otherSlots))
+            functions.append(name);
+    }
+    std::ranges::shuffle(functions, QRandomGenerator(seed));
+    return functions;
+}
+
 int runTest(int argc, char **argv)
 {
     const QString name = argc > 1 ? QString::fromLocal8Bit(argv[1]) : QString();
@@ -50,6 +68,9 @@ int runTest(int argc, char **argv)
 
     QStringList arguments = QCoreApplication::arguments();
     arguments.removeOne(name);
+    if (const int seed = qEnvironmentVariableIntValue("DAS_SETUP_SHUFFLE");
+        seed != 0 && arguments.size() == 1)
+        arguments += shuffledFunctions(*testClass.metaObject, unsigned(seed));
     return QTest::qExec(testClass.createTest().get(), arguments);
 }
 

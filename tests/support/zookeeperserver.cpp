@@ -82,6 +82,8 @@ bool ZooKeeperServer::start(const Member &member)
 
 void ZooKeeperServer::freeze()
 {
+    if (!isRunning()) // The process ID 0 would suspend the whole process group.
+        qFatal("ZooKeeper is not running");
     int state = 0;
     ::kill(pid_t(m_process.processId()), SIGSTOP);
     ::waitpid(pid_t(m_process.processId()), &state, WUNTRACED);

@@ -24,6 +24,7 @@ public:
     /// Starts the server and returns whether it accepts connections.
     bool start(const Member &member);
     QString host() const { return QStringLiteral("127.0.0.%1").arg(m_memberId); }
+    bool isRunning() const { return m_process.processId() > 0; }
     void kill() { m_process.kill(); }
     /// Suspends the server process with SIGSTOP until thaw() is called.
     void freeze();

@@ -6,6 +6,7 @@
 #include "support/clirun.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
+#include "support/scenario.h"
 #include "support/simulateduser.h"
 #include "support/testmain.h"
 
@@ -38,10 +39,7 @@ class TestWalkthrough : public QObject {
 private slots:
     void initTestCase();
     void cleanupTestCase() { m_user.reset(); }
-    void plan_contains_the_typed_values();
-    void bundles_equal_those_from_the_command_line_for_the_saved_plan();
-    void going_back_and_forward_keeps_every_input();
-    void recovery_file_contains_no_password();
+    void sample_plan_can_be_typed_and_bundled();
 
 private:
     void choosePattern();
@@ -53,6 +51,11 @@ private:
     void enterClusterSettings();
     void reviewChanges();
     void createBundles();
+    void plan_contains_the_typed_values();
+    void bundles_equal_those_from_the_command_line_for_the_saved_plan();
+    void going_back_and_forward_keeps_every_input();
+    void recovery_file_contains_no_password();
+
     void advanceToPage(const QString &step);
     void verifyNoPasswordLeaks();
 
@@ -74,16 +77,23 @@ void TestWalkthrough::initTestCase()
     m_samplePlan = *sample;
     m_samplePlan.name = u"Orders"_s;
     m_samplePlan.source = folder + u'/' + m_samplePlan.source;
-    for (const auto step :
-         {&TestWalkthrough::choosePattern, &TestWalkthrough::choosePack,
-          &TestWalkthrough::fillNodesPage, &TestWalkthrough::fillDatabasesPage,
-          &TestWalkthrough::fillEventStorePage, &TestWalkthrough::enterDeploymentSyncSettings,
-          &TestWalkthrough::enterClusterSettings, &TestWalkthrough::reviewChanges,
-          &TestWalkthrough::createBundles}) {
-        (this->*step)();
-        if (QTest::currentTestFailed())
-            return;
-    }
+}
+
+void TestWalkthrough::sample_plan_can_be_typed_and_bundled()
+{
+    DAS_RUN_STEP(choosePattern());
+    DAS_RUN_STEP(choosePack());
+    DAS_RUN_STEP(fillNodesPage());
+    DAS_RUN_STEP(fillDatabasesPage());
+    DAS_RUN_STEP(fillEventStorePage());
+    DAS_RUN_STEP(enterDeploymentSyncSettings());
+    DAS_RUN_STEP(enterClusterSettings());
+    DAS_RUN_STEP(reviewChanges());
+    DAS_RUN_STEP(createBundles());
+    DAS_RUN_STEP(plan_contains_the_typed_values());
+    DAS_RUN_STEP(bundles_equal_those_from_the_command_line_for_the_saved_plan());
+    DAS_RUN_STEP(going_back_and_forward_keeps_every_input());
+    DAS_RUN_STEP(recovery_file_contains_no_password());
 }
 
 void TestWalkthrough::plan_contains_the_typed_values()

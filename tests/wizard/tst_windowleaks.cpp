@@ -6,6 +6,7 @@
 #include "support/leakhunt.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
+#include "support/scenario.h"
 #include "support/simulateduser.h"
 #include "support/testmain.h"
 #include "widgets/passwordfield.h"
@@ -133,18 +134,19 @@ class TestWindowLeaks : public QObject {
 
 private slots:
     void initTestCase();
-    void no_page_leaks_a_password_data();
-    void no_page_leaks_a_password();
-    void revealed_password_is_hidden_when_its_page_is_left();
+    void reviewing_deploying_and_saving_leak_no_password();
     void revealed_password_stays_visible_while_typing();
     void hidden_password_cannot_be_copied();
-    void no_deployment_method_leaks_a_password_data();
-    void no_deployment_method_leaks_a_password();
-    void saving_and_recovery_leak_no_password();
     void cleanup();
     void cleanupTestCase();
 
 private:
+    void page_leaks_no_password(const QString &step);
+    void revealed_password_is_hidden_when_its_page_is_left();
+    void deployment_leaks_no_password(const QString &target);
+    void saving_and_recovery_leak_no_password();
+    void passwords_are_in_the_files_that_need_them();
+
     void goTo(const QString &step);
     void waitUntilPageIsIdle();
     void copyFromAllWidgets();
@@ -203,16 +205,19 @@ void TestWindowLeaks::waitUntilPageIsIdle()
     QCoreApplication::processEvents();
 }
 
-void TestWindowLeaks::no_page_leaks_a_password_data()
+void TestWindowLeaks::reviewing_deploying_and_saving_leak_no_password()
 {
-    QTest::addColumn<QString>("step");
     for (const QString &step : m_user->driver().wizard().stepIds())
-        QTest::newRow(qPrintable(step)) << step;
+        DAS_RUN_STEP(page_leaks_no_password(step));
+    DAS_RUN_STEP(revealed_password_is_hidden_when_its_page_is_left());
+    DAS_RUN_STEP(deployment_leaks_no_password(u"bundles"_s));
+    DAS_RUN_STEP(deployment_leaks_no_password(u"homes"_s));
+    DAS_RUN_STEP(saving_and_recovery_leak_no_password());
+    DAS_RUN_STEP(passwords_are_in_the_files_that_need_them());
 }
 
-void TestWindowLeaks::no_page_leaks_a_password()
+void TestWindowLeaks::page_leaks_no_password(const QString &step)
 {
-    QFETCH(QString, step);
     goTo(step);
     const auto tabWidgets = m_user->driver().wizard().page(step)->findChildren<QTabWidget *>();
     verifyWindowsShowNoPassword();
@@ -341,16 +346,8 @@ void TestWindowLeaks::hidden_password_cannot_be_copied()
     QCOMPARE(m_user->driver().session().secrets().value(kDatabasePasswordName), kMySqlPassword);
 }
 
-void TestWindowLeaks::no_deployment_method_leaks_a_password_data()
+void TestWindowLeaks::deployment_leaks_no_password(const QString &target)
 {
-    QTest::addColumn<QString>("target");
-    for (const QString &target : {u"bundles"_s, u"homes"_s})
-        QTest::newRow(qPrintable(target)) << target;
-}
-
-void TestWindowLeaks::no_deployment_method_leaks_a_password()
-{
-    QFETCH(QString, target);
     goTo(u"write"_s);
     m_user->click(target + u"TargetRadio"_s);
     const auto edits = m_user->driver().wizard().currentPage()->findChildren<QLineEdit *>();
@@ -417,13 +414,17 @@ void TestWindowLeaks::cleanup()
         QVERIFY2(!containsTestPassword(line), line.constData());
 }
 
-void TestWindowLeaks::cleanupTestCase()
+/// Finding the passwords in the expected files proves that the search works.
+void TestWindowLeaks::passwords_are_in_the_files_that_need_them()
 {
-    // Finding the passwords in the expected files proves that the search works.
     const QStringList filesWithPassword = verifyNoFileLeaks();
     for (const QString &expectedPath : {u"receiver1.zip!"_s, u"homes/receiver1/repository"_s,
                                         u"homes/receiver1/das-setup-backup"_s})
         QVERIFY2(!filesWithPassword.filter(expectedPath).isEmpty(), qPrintable(expectedPath));
+}
+
+void TestWindowLeaks::cleanupTestCase()
+{
     m_user.reset();
     qInstallMessageHandler(nullptr);
 }
