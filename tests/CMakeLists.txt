@@ -108,6 +108,12 @@ set_target_properties(das_guitestsupport PROPERTIES AUTOMOC ON)
 target_precompile_headers(das_guitestsupport PRIVATE ${DAS_TEST_HEADERS}
                           <QApplication> <QCheckBox> <QComboBox> <QLabel> <QLineEdit> <QPushButton> <QTableView> support/simulateduser.h)
 
+# The linker keeps the first copy of each inline function. If that were the unoptimized copy in a test, the model would run at half
+# its speed. This option therefore puts the model before the tests.
+list(TRANSFORM DAS_MODEL_FOLDERS REPLACE ".+" "$<TARGET_FILE:das_\\0>" OUTPUT_VARIABLE archives)
+list(JOIN archives "," archives)
+set(DAS_LINK_MODEL_FIRST "LINKER:--whole-archive,${archives},--no-whole-archive")
+
 # das_add_test_program(PROGRAM LABEL LIBRARY...) defines a program for many tests, which all get the CTest label LABEL.
 # support/testmain.h explains how it runs one of them.
 function(das_add_test_program program label)
@@ -115,6 +121,7 @@ function(das_add_test_program program label)
     set_target_properties(${program} PROPERTIES LABELS ${label})
     target_include_directories(${program} PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
     target_link_libraries(${program} PRIVATE das_testmain ${ARGN} das_options)
+    target_link_options(${program} PRIVATE ${DAS_LINK_MODEL_FIRST})
     target_compile_definitions(${program} PRIVATE
         DAS_SETUP_PROGRAM="$<TARGET_FILE:das-setup>" DAS_SETUP_WIZARD_PROGRAM="$<TARGET_FILE:das-setup-wizard>")
     if("das_guitestsupport" IN_LIST ARGN)
