@@ -3,6 +3,7 @@
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/clirun.h"
+#include "support/exhaustive.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/standinpack.h"
@@ -38,7 +39,8 @@ private slots:
         QTest::addColumn<QString>("product");
         QTest::addColumn<Pattern>("pattern");
         for (const ProductProfile &profile : builtInProfiles())
-            for (const Pattern pattern : profile.patterns)
+            for (const Pattern pattern :
+                 test::isExhaustiveRun() ? profile.patterns : profile.patterns.first(1))
                 QTest::addRow("%s, %s", qPrintable(profile.id), qPrintable(patternName(pattern)))
                     << profile.id << pattern;
     }

@@ -1,6 +1,7 @@
 #include "cli/cli.h"
 #include "plan/planjson.h"
 #include "support/clirun.h"
+#include "support/exhaustive.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
@@ -164,7 +165,7 @@ private slots:
     {
         const QString plan = path(u"x.dasplan"_s);
         createHostileFile(plan);
-        for (const QStringList &commandLine : offlineCommandLines(plan)) {
+        for (const QStringList &commandLine : selectedForFile(offlineCommandLines(plan))) {
             const CliRun run = runCliCommand(commandLine);
             QCOMPARE(run.exitCode, int(ExitUsage));
             QCOMPARE(run.out, QByteArray());
@@ -204,7 +205,8 @@ private slots:
         createHostileFile(file);
         const QStringList listingBefore = listFolder(path(u"homes"_s));
         for (const QStringList &commandLine :
-             offlineCommandLines(savePlan()) + QList<QStringList>{{u"import"_s, m_plan.source}}) {
+             selectedForFile(offlineCommandLines(savePlan()) +
+                             QList<QStringList>{{u"import"_s, m_plan.source}})) {
             const CliRun run = runCliCommand(commandLine);
             // The listed commands can work without carbon.xml, so the test does not require them to
             // fail.
@@ -298,9 +300,10 @@ private slots:
     /// its unpacked size.
     void zip_bomb_entry_is_copied_without_being_unpacked()
     {
-        createZip(path(u"pack.zip"_s), m_plan.source,
-                  u"z.write(sys.argv[2] + '/' + carbon, 'pack/' + carbon)\n"
-                  "z.writestr(entry('bomb'), bytes(500 << 20))"_s);
+        createZip(
+            path(u"pack.zip"_s), m_plan.source,
+            u"z.write(sys.argv[2] + '/' + carbon, 'pack/' + carbon)\n"
+            "z.writestr(entry('bomb'), bytes(%1 << 20))"_s.arg(test::isExhaustiveRun() ? 500 : 70));
         m_plan.source = u"pack.zip"_s;
         const CliRun run =
             runCliCommand({u"bundle"_s, savePlan(), u"--out"_s, path(u"out"_s), u"--full"_s});
@@ -352,6 +355,15 @@ private:
     QString path(const QString &name) const
     {
         return m_folder->filePath(name);
+    }
+
+    /// Returns the command lines to try with the hostile file of the current row. All commands read
+    /// a file with the same code. So the first file is tried with all of them, and the other files
+    /// with the first one, unless the run is exhaustive.
+    static QList<QStringList> selectedForFile(const QList<QStringList> &commandLines)
+    {
+        QFETCH(const int, file);
+        return file == 0 || test::isExhaustiveRun() ? commandLines : commandLines.first(1);
     }
 
     /// Returns a command line for every command that takes a plan and makes no network connection.

@@ -1,8 +1,10 @@
 #include "cli/cli.h"
+#include "pack/packsource.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/clirun.h"
+#include "support/exhaustive.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/standinpack.h"
@@ -69,7 +71,12 @@ private slots:
         QTest::addColumn<QString>("stock");
         const QStringList realPackNames = test::unpackedPackNames();
         for (const ProductProfile &profile : builtInProfiles()) {
-            for (const Pattern pattern : profile.patterns) {
+            // Unless the run is exhaustive, only the product of the sample pack gets all of its
+            // patterns.
+            const bool usesAllPatterns =
+                test::isExhaustiveRun() || profile.id == kSamplePackProductId;
+            for (const Pattern pattern :
+                 usesAllPatterns ? profile.patterns : profile.patterns.first(1)) {
                 const QString name = profile.id + u", "_s + patternName(pattern);
                 const ClusterPlan plan = samplePlan(pattern, profile.id);
                 QTest::newRow(qPrintable(name))

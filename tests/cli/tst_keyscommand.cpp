@@ -7,6 +7,7 @@
 #include "plan/secretsfile.h"
 #include "profile/profilecatalog.h"
 #include "support/clirun.h"
+#include "support/exhaustive.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
@@ -338,6 +339,9 @@ private slots:
                     << QString::fromLatin1(name) << command << password << message;
             };
             addRow("own.jks", "Wrong-Secret", "password is wrong");
+            // All commands open the keystore with the same code.
+            if (command != "keys --renew"_L1 && !test::isExhaustiveRun())
+                continue;
             addRow("expired.p12", "Wrong-Secret", "password is wrong");
             addRow("text.jks", kPassword, "neither JKS nor PKCS12");
             addRow("two.jks", kPassword, "several private keys");

@@ -9,6 +9,7 @@
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/clirun.h"
+#include "support/exhaustive.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
@@ -76,7 +77,7 @@ CliRun runShell(const QStringList &arguments, const QString &path = {})
 } // namespace
 
 /// Tests node snapshots, which are copies of a node's configuration files with the passwords
-/// masked. The seven sample nodes look as if they were configured by hand: they have settings that
+/// masked. The sample nodes look as if they were configured by hand: they have settings that
 /// a plan does not describe, and no backup from DAS Setup.
 class TestSnapshots : public QObject {
     Q_OBJECT
@@ -99,6 +100,13 @@ class TestSnapshots : public QObject {
     void simulateManualSetup()
     {
         m_plan = test::samplePlanWithHomes(m_folder->path());
+        if (!test::isExhaustiveRun()) {
+            // Each snapshot takes a third of a second, so leave out the nodes that no test names.
+            m_plan.nodes.removeIf([](const NodePlan &node) {
+                return node.id == "analyzer2"_L1 || node.id == "indexer2"_L1;
+            });
+            m_plan.spark.masterCount = 1;
+        }
         m_plan.spark.symbolicLink = path(u"link"_s);
         savePlan();
         QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile()}).exitCode, int(ExitDone));
@@ -371,7 +379,7 @@ private slots:
         const QString node = home(u"receiver1"_s);
         createFile(node + kConfFolder + u"analytics/analytics-config.xml"_s, "<a/>");
         createFile(node + u'/' + file, text);
-        for (const char *awk : {"mawk", "gawk", "busybox awk"}) {
+        for (const char *awk : test::variants({"mawk", "gawk", "busybox awk"})) {
             if (qstrcmp(awk, "gawk") == 0 &&
                 runShell({u"-c"_s, u"command -v gawk"_s}).exitCode != 0)
                 continue;
@@ -966,12 +974,15 @@ private slots:
 
     void scripts_pass_shellcheck()
     {
-        simulateManualSetup();
-        importSnapshots();
-        createAndUnzipBundle(u"receiver1"_s);
-        const CliRun run =
-            runShell({u"-c"_s, u"shellcheck \"$@\""_s, u"-"_s, path(u"snapshot.sh"_s),
-                      path(u"receiver1/das-setup/node.sh"_s)});
+        QStringList scripts{path(u"snapshot.sh"_s)};
+        if (test::isExhaustiveRun()) { // tst_applyscript checks the node.sh of another kind of
+                                       // bundle.
+            simulateManualSetup();
+            importSnapshots();
+            createAndUnzipBundle(u"receiver1"_s);
+            scripts.append(path(u"receiver1/das-setup/node.sh"_s));
+        }
+        const CliRun run = runShell(QStringList{u"-c"_s, u"shellcheck \"$@\""_s, u"-"_s} + scripts);
         QVERIFY2(run.exitCode == 0, (run.out + run.err).constData());
     }
 };

@@ -1,4 +1,5 @@
 #include "support/bundlescriptfixture.h"
+#include "support/exhaustive.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 
@@ -33,13 +34,7 @@ class TestApplyJournal : public QObject {
 private slots:
     void initTestCase() { BundleScriptFixture::skipUnlessRoot(); }
 
-    void initTestCase_data()
-    {
-        QTest::addColumn<QStringList>("shell");
-        QTest::newRow("dash") << QStringList{u"dash"_s};
-        QTest::newRow("bash") << QStringList{u"bash"_s, u"--posix"_s};
-        QTest::newRow("busybox sh") << QStringList{u"busybox"_s, u"sh"_s};
-    }
+    void initTestCase_data() { test::addShellRows(); }
 
     void init()
     {

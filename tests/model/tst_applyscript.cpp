@@ -1,6 +1,7 @@
 #include "apply/restorehomes.h"
 #include "plan/sparklinks.h"
 #include "support/bundlescriptfixture.h"
+#include "support/exhaustive.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 
@@ -85,20 +86,12 @@ class TestApplyScript : public QObject {
         m_fixture->regenerateBundle();
     }
 
-    static void addShellRows()
-    {
-        QTest::addColumn<QStringList>("shell");
-        QTest::newRow("dash") << QStringList{u"/bin/dash"_s};
-        QTest::newRow("bash") << QStringList{u"/bin/bash"_s, u"--posix"_s};
-        QTest::newRow("busybox sh") << QStringList{u"busybox"_s, u"sh"_s};
-    }
-
 private slots:
     void initTestCase() { BundleScriptFixture::skipUnlessRoot(); }
 
     void init() { m_fixture = std::make_unique<BundleScriptFixture>(); }
 
-    void files_are_installed_with_their_modes_and_owner_data() { addShellRows(); }
+    void files_are_installed_with_their_modes_and_owner_data() { test::addShellRows(); }
     void files_are_installed_with_their_modes_and_owner()
     {
         const ScriptRun installRun = install();
@@ -117,7 +110,7 @@ private slots:
         QVERIFY(test::snapshotTree(m_fixture->home).keys().filter(u"das-setup-new"_s).isEmpty());
     }
 
-    void second_install_changes_nothing_data() { addShellRows(); }
+    void second_install_changes_nothing_data() { test::addShellRows(); }
     void second_install_changes_nothing()
     {
         QCOMPARE(install().exitCode, 0);
@@ -128,7 +121,10 @@ private slots:
         QCOMPARE(snapshot(m_fixture->home), before);
     }
 
-    void edit_between_two_deployments_is_not_mistaken_for_the_original_data() { addShellRows(); }
+    void edit_between_two_deployments_is_not_mistaken_for_the_original_data()
+    {
+        test::addShellRows();
+    }
     void edit_between_two_deployments_is_not_mistaken_for_the_original()
     {
         const auto installFileChange = [this](const QByteArray &before, const QByteArray &after) {
@@ -146,7 +142,7 @@ private slots:
                  QByteArray("edited, changed\n"));
     }
 
-    void check_reports_pending_work_and_changes_nothing_data() { addShellRows(); }
+    void check_reports_pending_work_and_changes_nothing_data() { test::addShellRows(); }
     void check_reports_pending_work_and_changes_nothing()
     {
         const auto verifyCheckExitCode = [this](const QString &command, int expected) {
@@ -166,7 +162,7 @@ private slots:
         verifyCheckExitCode(u"undo"_s, 2);
     }
 
-    void undo_restores_bytes_and_modes_data() { addShellRows(); }
+    void undo_restores_bytes_and_modes_data() { test::addShellRows(); }
     void undo_restores_bytes_and_modes()
     {
         const auto snapshotWithoutBackups = [this] {
@@ -194,7 +190,10 @@ private slots:
                  QByteArray("changed\n"));
     }
 
-    void missing_folder_is_created_for_a_new_file_and_removed_on_undo_data() { addShellRows(); }
+    void missing_folder_is_created_for_a_new_file_and_removed_on_undo_data()
+    {
+        test::addShellRows();
+    }
     void missing_folder_is_created_for_a_new_file_and_removed_on_undo()
     {
         QFETCH(QStringList, shell);
@@ -208,7 +207,7 @@ private slots:
         QVERIFY(!QFileInfo::exists(m_fixture->home + u"/lib"_s));
     }
 
-    void file_with_a_password_gets_mode_0600_data() { addShellRows(); }
+    void file_with_a_password_gets_mode_0600_data() { test::addShellRows(); }
     void file_with_a_password_gets_mode_0600()
     {
         m_fixture->changes.files.first().mode = 0600;
@@ -228,9 +227,7 @@ private slots:
         QTest::addColumn<QString>("path");
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("part");
-        const QStringList dash{u"/bin/dash"_s};
-        const QStringList busybox{u"busybox"_s, u"sh"_s};
-        for (const QStringList &shell : {dash, busybox}) {
+        for (const QStringList &shell : test::testedShells()) {
             const QByteArray name = shell.first().toUtf8();
             QTest::addRow("%s: edited file", name.constData())
                 << shell << u"home/"_s + m_fixture->carbonXmlPath << QByteArray("edited")
@@ -265,7 +262,7 @@ private slots:
         QCOMPARE(snapshot(m_fixture->home), before);
     }
 
-    void home_without_a_version_is_recognised_by_its_files_data() { addShellRows(); }
+    void home_without_a_version_is_recognised_by_its_files_data() { test::addShellRows(); }
     void home_without_a_version_is_recognised_by_its_files()
     {
         BundleScriptFixture::createFile(m_fixture->home + u"/bin/version.txt"_s,
@@ -274,7 +271,7 @@ private slots:
         QVERIFY2(installRun.exitCode == 0, qPrintable(installRun.output));
     }
 
-    void missing_home_is_refused_data() { addShellRows(); }
+    void missing_home_is_refused_data() { test::addShellRows(); }
     void missing_home_is_refused()
     {
         for (const QString &home : {QString(), m_fixture->home + u"/bin"_s}) {
@@ -287,7 +284,7 @@ private slots:
         }
     }
 
-    void undo_of_an_edited_file_needs_force_data() { addShellRows(); }
+    void undo_of_an_edited_file_needs_force_data() { test::addShellRows(); }
     void undo_of_an_edited_file_needs_force()
     {
         QCOMPARE(install().exitCode, 0);
@@ -330,7 +327,7 @@ private slots:
         QCOMPARE(snapshot(m_fixture->home), before);
     }
 
-    void symbolic_link_is_created_and_removed_data() { addShellRows(); }
+    void symbolic_link_is_created_and_removed_data() { test::addShellRows(); }
     void symbolic_link_is_created_and_removed()
     {
         const QString link = m_fixture->folder.filePath(u"das's link"_s);
@@ -350,7 +347,7 @@ private slots:
         QCOMPARE(snapshot(m_fixture->home), before);
     }
 
-    void undo_recreates_a_symbolic_link_recorded_as_removed_data() { addShellRows(); }
+    void undo_recreates_a_symbolic_link_recorded_as_removed_data() { test::addShellRows(); }
     void undo_recreates_a_symbolic_link_recorded_as_removed()
     {
         // Undoing a node's very first deployment removes the symbolic link. This test needs an undo
@@ -373,7 +370,7 @@ private slots:
         QVERIFY(QFileInfo(link).isSymLink());
     }
 
-    void undo_does_not_write_into_a_foreign_symbolic_link_data() { addShellRows(); }
+    void undo_does_not_write_into_a_foreign_symbolic_link_data() { test::addShellRows(); }
     void undo_does_not_write_into_a_foreign_symbolic_link()
     {
         QCOMPARE(::chown(qPrintable(m_fixture->folder.path()),
@@ -417,10 +414,10 @@ private slots:
     {
         QTest::addColumn<QStringList>("shell");
         QTest::addColumn<unsigned>("creator");
-        QTest::newRow("dash, by root") << QStringList{u"/bin/dash"_s} << 0U;
-        QTest::newRow("dash, by the owner")
+        for (const QStringList &shell : test::testedShells())
+            QTest::addRow("%s, by root", qPrintable(shell.first())) << shell << 0U;
+        QTest::newRow("by the owner")
             << QStringList{u"/bin/dash"_s} << BundleScriptFixture::kInstallationOwnerUid;
-        QTest::newRow("busybox sh, by root") << QStringList{u"busybox"_s, u"sh"_s} << 0U;
     }
     void folders_of_other_analyzers_are_linked_and_removed()
     {
@@ -462,7 +459,7 @@ private slots:
                  QByteArray("changed\n"));
     }
 
-    void restore_removes_all_links_and_their_folders_data() { addShellRows(); }
+    void restore_removes_all_links_and_their_folders_data() { test::addShellRows(); }
     void restore_removes_all_links_and_their_folders()
     {
         const QString parentFolder = m_fixture->folder.filePath(u"place"_s);
@@ -477,7 +474,7 @@ private slots:
         QCOMPARE(snapshot(parentFolder), QStringList());
     }
 
-    void existing_link_or_installation_is_used_and_kept_data() { addShellRows(); }
+    void existing_link_or_installation_is_used_and_kept_data() { test::addShellRows(); }
     void existing_link_or_installation_is_used_and_kept()
     {
         const QString parentFolder = m_fixture->folder.filePath(u"place"_s);
@@ -493,7 +490,7 @@ private slots:
         QCOMPARE(snapshot(parentFolder), before);
     }
 
-    void other_folder_at_the_path_of_a_link_is_refused_data() { addShellRows(); }
+    void other_folder_at_the_path_of_a_link_is_refused_data() { test::addShellRows(); }
     void other_folder_at_the_path_of_a_link_is_refused()
     {
         const QString folder = m_fixture->folder.filePath(u"analyzer2"_s);

@@ -1,4 +1,5 @@
 #include "support/bundlescriptfixture.h"
+#include "support/exhaustive.h"
 #include "support/standinserver.h"
 #include "support/testmain.h"
 
@@ -59,13 +60,6 @@ class TestCheckScript : public QObject {
         return server.listen(QHostAddress::LocalHost) ? server.serverPort() : 0;
     }
 
-    static void addShellRows()
-    {
-        QTest::addColumn<QStringList>("shell");
-        QTest::newRow("dash") << QStringList{u"/bin/dash"_s};
-        QTest::newRow("busybox sh") << QStringList{u"busybox"_s, u"sh"_s};
-    }
-
 private slots:
     void initTestCase() { BundleScriptFixture::skipUnlessRoot(); }
 
@@ -92,7 +86,7 @@ private slots:
         m_fixture->plan.nodes = {m_fixture->node, otherNode};
     }
 
-    void ready_host_passes_data() { addShellRows(); }
+    void ready_host_passes_data() { test::addShellRows(); }
     void ready_host_passes()
     {
         const ScriptRun run = runCheck();
@@ -107,7 +101,7 @@ private slots:
             u"ok       127.0.0.1:%1 can be reached (other: "_s.arg(m_fixture->plan.nodes[1].port)));
     }
 
-    void new_folder_that_would_belong_to_root_gets_a_warning_data() { addShellRows(); }
+    void new_folder_that_would_belong_to_root_gets_a_warning_data() { test::addShellRows(); }
     void new_folder_that_would_belong_to_root_gets_a_warning()
     {
         const QString warning = u"so the server will run as root"_s;
@@ -120,7 +114,7 @@ private slots:
                      .output.contains(warning));
     }
 
-    void existing_folder_of_root_gets_a_warning_data() { addShellRows(); }
+    void existing_folder_of_root_gets_a_warning_data() { test::addShellRows(); }
     void existing_folder_of_root_gets_a_warning()
     {
         QCOMPARE(::chown(qPrintable(m_fixture->home), 0, 0), 0);
@@ -128,7 +122,7 @@ private slots:
         QVERIFY2(run.output.contains(u"runs_as_root=yes\nwarning="_s), qPrintable(run.output));
     }
 
-    void server_that_has_run_on_its_local_registry_gets_a_warning_data() { addShellRows(); }
+    void server_that_has_run_on_its_local_registry_gets_a_warning_data() { test::addShellRows(); }
     void server_that_has_run_on_its_local_registry_gets_a_warning()
     {
         const auto isWarned = [this] {
@@ -146,7 +140,7 @@ private slots:
         QVERIFY(!isWarned());
     }
 
-    void database_server_from_a_url_is_checked_data() { addShellRows(); }
+    void database_server_from_a_url_is_checked_data() { test::addShellRows(); }
     void database_server_from_a_url_is_checked()
     {
         const int port = findFreePort();
@@ -158,7 +152,7 @@ private slots:
                  qPrintable(run.output));
     }
 
-    void each_missing_requirement_is_reported_data() { addShellRows(); }
+    void each_missing_requirement_is_reported_data() { test::addShellRows(); }
     void each_missing_requirement_is_reported()
     {
         m_fixture->plan.hosts = {{u"localhost"_s, u"192.0.2.7"_s}};
@@ -177,7 +171,7 @@ private slots:
             QVERIFY2(run.output.contains(text), qPrintable(text + u'\n' + run.output));
     }
 
-    void heap_larger_than_the_host_memory_fails_data() { addShellRows(); }
+    void heap_larger_than_the_host_memory_fails_data() { test::addShellRows(); }
     void heap_larger_than_the_host_memory_fails()
     {
         m_fixture->node.heapSize = u"900000g"_s;
@@ -188,7 +182,7 @@ private slots:
             qPrintable(run.output));
     }
 
-    void subversion_warns_of_a_missing_user_home_directory_data() { addShellRows(); }
+    void subversion_warns_of_a_missing_user_home_directory_data() { test::addShellRows(); }
     void subversion_warns_of_a_missing_user_home_directory()
     {
         replaceProgram(u"getent"_s, "echo wso2:x:999:999::/nonexistent:/bin/sh");
@@ -200,7 +194,7 @@ private slots:
     }
 
     /// The product's start script restricts Java to IPv4, so the server cannot use an IPv6 address.
-    void ipv6_only_address_fails_data() { addShellRows(); }
+    void ipv6_only_address_fails_data() { test::addShellRows(); }
     void ipv6_only_address_fails()
     {
         QTcpServer service;
@@ -216,7 +210,7 @@ private slots:
 
     /// The host check runs before the deployment has added the plan's host names to the hosts file,
     /// so it must take the addresses of those names from the plan.
-    void planned_host_names_resolve_to_their_planned_addresses_data() { addShellRows(); }
+    void planned_host_names_resolve_to_their_planned_addresses_data() { test::addShellRows(); }
     void planned_host_names_resolve_to_their_planned_addresses()
     {
         m_fixture->plan.hosts = {{u"database.invalid"_s, u"127.0.0.1"_s}};
@@ -256,7 +250,7 @@ private slots:
                  qPrintable(receiver.output));
     }
 
-    void missing_link_fails_unless_the_deployment_creates_it_data() { addShellRows(); }
+    void missing_link_fails_unless_the_deployment_creates_it_data() { test::addShellRows(); }
     void missing_link_fails_unless_the_deployment_creates_it()
     {
         const QString link = m_fixture->folder.filePath(u"analyzer2/das"_s);
@@ -281,7 +275,7 @@ private slots:
         QCOMPARE(runCheck().exitCode, 0);
     }
 
-    void running_server_may_use_its_own_ports_data() { addShellRows(); }
+    void running_server_may_use_its_own_ports_data() { test::addShellRows(); }
     void running_server_may_use_its_own_ports()
     {
         m_fixture->node.port = m_dummyTcpListener.serverPort();
@@ -308,7 +302,7 @@ private slots:
         QCOMPARE(runCheck().exitCode, 1);
     }
 
-    void start_ignores_a_stale_pid_file_but_not_a_running_server_data() { addShellRows(); }
+    void start_ignores_a_stale_pid_file_but_not_a_running_server_data() { test::addShellRows(); }
     void start_ignores_a_stale_pid_file_but_not_a_running_server()
     {
         QFETCH(const QStringList, shell);
@@ -352,7 +346,7 @@ private slots:
 
     /// The host check must accept a missing installation folder if the deployment that follows will
     /// create it.
-    void home_that_the_deployment_creates_may_be_missing_data() { addShellRows(); }
+    void home_that_the_deployment_creates_may_be_missing_data() { test::addShellRows(); }
     void home_that_the_deployment_creates_may_be_missing()
     {
         m_fixture->home = m_fixture->folder.filePath(u"none"_s);
@@ -364,7 +358,7 @@ private slots:
     }
 
     /// When SSH starts bash, bash reads .bashrc even if it only runs a command.
-    void bashrc_of_the_user_is_ignored_data() { addShellRows(); }
+    void bashrc_of_the_user_is_ignored_data() { test::addShellRows(); }
     void bashrc_of_the_user_is_ignored()
     {
         BundleScriptFixture::createFile(m_fixture->folder.filePath(u".bashrc"_s), "exit 1\n");

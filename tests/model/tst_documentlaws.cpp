@@ -1,6 +1,7 @@
 #include "document/planedit.h"
 #include "document/xmlindex.h"
 #include "support/editlaws.h"
+#include "support/exhaustive.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/stock.h"
@@ -34,7 +35,7 @@ QStringList originalFiles(const QStringList &patterns)
 
 /// The approximate number of XML locations that are tested in each file. Testing all of them would
 /// take a minute.
-constexpr qsizetype kTestedLocationsPerFile = 40;
+const qsizetype kTestedLocationsPerFile = test::isExhaustiveRun() ? 40 : 10;
 
 /// Lists every element, attribute and comment with its text, as read by an independent XML parser
 /// that honours the declared encoding.

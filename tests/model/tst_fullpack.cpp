@@ -83,7 +83,7 @@ class TestFullPack : public QObject {
     QTemporaryDir m_packsFolder;
     QString m_zipWithUnusualEntries;
     QString m_largeZip; ///< A pack that is large enough to be written in several steps.
-    ClusterPlan m_plan = samplePlan(Pattern::FullyDistributed, kSamplePackProductId);
+    ClusterPlan m_plan;
     std::unique_ptr<QTemporaryDir> m_folder;
 
     static const ProductProfile &profile() { return *profileById(kSamplePackProductId); }
@@ -120,11 +120,15 @@ private slots:
         m_largeZip = m_packsFolder.filePath(u"long.zip"_s);
         QVERIFY(test::makePackZip(m_zipWithUnusualEntries, {u"--odd"_s}));
         QVERIFY(test::makePackZip(m_largeZip, {u"--megabytes"_s, u"6"_s, u"--files"_s, u"3"_s}));
-        m_plan.connection().driverJar = m_packsFolder.filePath(kDriverJarName);
-        QVERIFY_OK(writeFile(m_plan.connection().driverJar, "jar", kPublicFileMode));
+        QVERIFY_OK(writeFile(m_packsFolder.filePath(kDriverJarName), "jar", kPublicFileMode));
     }
 
-    void init() { m_folder = std::make_unique<QTemporaryDir>(); }
+    void init()
+    {
+        m_folder = std::make_unique<QTemporaryDir>();
+        m_plan = samplePlan(Pattern::FullyDistributed, kSamplePackProductId);
+        m_plan.connection().driverJar = m_packsFolder.filePath(kDriverJarName);
+    }
 
     void cleanup()
     {
@@ -190,6 +194,7 @@ private slots:
     {
         const QString zip = m_folder->filePath(u"pack.zip"_s);
         QVERIFY(test::makePackZip(zip, {u"--zip64"_s}));
+        m_plan.nodes.resize(1); // Each zip has 66,000 entries, so one of them is enough.
         QVERIFY_OK(writeFullPacks(zip));
         const test::ZipDifference difference =
             test::compareZips(zip, outputFolder() + u"/receiver1.zip"_s);

@@ -1,5 +1,6 @@
 #include "support/bundlescriptfixture.h"
 
+#include "support/exhaustive.h"
 #include "support/testmain.h"
 
 #include <QTest>
@@ -60,13 +61,7 @@ class TestNodeScript : public QObject {
 private slots:
     void initTestCase() { BundleScriptFixture::skipUnlessRoot(); }
 
-    void initTestCase_data()
-    {
-        QTest::addColumn<QStringList>("shell");
-        QTest::newRow("dash") << QStringList{u"dash"_s};
-        QTest::newRow("bash") << QStringList{u"bash"_s, u"--posix"_s};
-        QTest::newRow("busybox sh") << QStringList{u"busybox"_s, u"sh"_s};
-    }
+    void initTestCase_data() { test::addShellRows(); }
 
     void init() { m_fixture = std::make_unique<BundleScriptFixture>(QDir::tempPath(), kDaemonUid); }
 

@@ -1,6 +1,7 @@
 #include "plan/databases.h"
 #include "plan/planjson.h"
 #include "support/editedhomes.h"
+#include "support/exhaustive.h"
 #include "support/guideplan.h"
 #include "support/randomplans.h"
 #include "support/resultmacros.h"
@@ -180,7 +181,7 @@ void appendFlattenedValues(const QString &key, const QJsonValue &value, QStringL
 
 /// Returns every value of the plan as "KEY: VALUE". A database that uses the default connection
 /// gets that connection's name, so that equivalent plans compare equal.
-QStringList allPlanValues(ClusterPlan plan)
+QStringList comparedPlanValues(ClusterPlan plan)
 {
     // An import cannot recover the product pack's path or the plan's /etc/hosts entries.
     plan.source.clear();
@@ -316,7 +317,7 @@ private slots:
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         const QString difference =
-            describeDifferences(allPlanValues(plan), allPlanValues(imported->plan));
+            describeDifferences(comparedPlanValues(plan), comparedPlanValues(imported->plan));
         QVERIFY2(difference.isEmpty(), qPrintable(difference));
         for (std::size_t i = 0; i < homes.opened.homes.size(); ++i) {
             const Result<NodeChanges> changes = computeChanges(
@@ -336,7 +337,8 @@ private slots:
         QTest::addColumn<quint32>("seed");
         const quint32 first = numberFromEnvironment("DAS_SETUP_SEED", 1);
         for (const ProductProfile &profile : builtInProfiles())
-            for (quint32 i = 0; i < numberFromEnvironment("DAS_SETUP_PLANS", 4); ++i)
+            for (quint32 i = 0;
+                 i < numberFromEnvironment("DAS_SETUP_PLANS", test::isExhaustiveRun() ? 4 : 1); ++i)
                 QTest::addRow("%s, DAS_SETUP_SEED=%u", qPrintable(profile.id), first + i)
                     << profile.id << first + i;
         QTest::newRow("own registries with another driver class than the first connection")

@@ -4,6 +4,7 @@
 #include "profile/ports.h"
 #include "profile/profilecatalog.h"
 #include "support/clirun.h"
+#include "support/exhaustive.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
@@ -230,8 +231,12 @@ void TestPorts::each_port_error_is_reported_with_a_fix_data()
     QTest::addColumn<QString>("error");
     QTest::addColumn<QString>("text"); ///< A part of the issue's message.
 
+    // The other products have the ports of one of these two, as
+    // effective_ports_list_every_port_of_a_node() shows.
+    const QStringList distinctProducts{u"wso2das-3.0.0"_s, u"wso2das-3.1.0"_s};
     for (const ProductProfile &profile : builtInProfiles()) {
-        if (!profile.patterns.contains(Pattern::Custom))
+        if (!profile.patterns.contains(Pattern::Custom) ||
+            !(test::isExhaustiveRun() || distinctProducts.contains(profile.id)))
             continue;
         const auto addRow = [&profile](const QString &name, const QString &error,
                                        const QString &text, const PlanMutation &change) {

@@ -2,6 +2,7 @@
 #include "pack/packproduct.h"
 #include "plan/planjson.h"
 #include "support/editedhomes.h"
+#include "support/exhaustive.h"
 #include "support/guideplan.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
@@ -382,11 +383,15 @@ private slots:
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<int>("setupIndex");
-        for (const ProductProfile &profile : builtInProfiles())
-            for (int setupIndex = 0; setupIndex < handEditedConfigurations().size(); ++setupIndex)
+        const QList<ProductProfile> &profiles = builtInProfiles();
+        for (int setupIndex = 0; setupIndex < handEditedConfigurations().size(); ++setupIndex) {
+            // Unless the run is exhaustive, the configurations take turns with the products.
+            for (const ProductProfile &profile :
+                 test::isExhaustiveRun() ? profiles : profiles.mid(setupIndex % profiles.size(), 1))
                 QTest::addRow("%s, %s", qPrintable(profile.id),
                               handEditedConfigurations()[setupIndex].name)
                     << profile.id << setupIndex;
+        }
     }
 
     void imported_home_stays_unchanged_or_the_change_is_reported()

@@ -80,13 +80,17 @@ private slots:
 
     void init()
     {
+        // Each node has a database, and each database costs several sessions. Only the tests that
+        // need a valid plan, or count its databases, call useSevenNodes().
         m_plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
+        m_plan.nodes.resize(1);
         m_server.configurePlan(m_plan, u"das"_s);
         m_secrets = {{kDatabasePasswordName, kPassword}};
     }
 
     void missing_databases_are_created_once()
     {
+        useSevenNodes();
         QStringList dropStatements;
         for (const PlannedDatabase &database : plannedDatabases(m_plan))
             dropStatements.append(u"DROP DATABASE IF EXISTS "_s + quoteSqlName(database.name));
@@ -114,6 +118,7 @@ private slots:
 
     void healthy_server_passes()
     {
+        useSevenNodes();
         QVERIFY_OK(createMissingDatabases(probeInput()));
         const QList<ProbeReport> reports = runProbe();
         QVERIFY2(checksWithStatus(reports, ProbeStatus::Passed).join(u' ') ==
@@ -270,6 +275,7 @@ private slots:
     }
     void each_problem_affects_only_its_own_check()
     {
+        useSevenNodes();
         QVERIFY_OK(createMissingDatabases(probeInput()));
         QFETCH(const QStringList, faultStatements);
         QFETCH(const ProbeStatus, status);
@@ -482,6 +488,7 @@ private slots:
 
     void command_line_creates_and_tests_the_databases()
     {
+        useSevenNodes();
         QVERIFY(!m_server.run({u"DROP DATABASE IF EXISTS metrics"_s}).isEmpty());
         QFile file(m_folder.filePath(u"x.dasplan"_s));
         QVERIFY(file.open(QIODevice::WriteOnly));
@@ -651,6 +658,10 @@ private slots:
     }
 
 private:
+    void useSevenNodes()
+    {
+        m_plan.nodes = samplePlan(Pattern::FullyDistributed, m_plan.product).nodes;
+    }
     ProbeInput probeInput() const { return {m_plan, profileById(m_plan.product), m_secrets}; }
     QList<ProbeReport> runProbe(std::chrono::milliseconds timeout = 20s) const
     {

@@ -45,7 +45,8 @@ void chownToNobody(const QString &path)
 
 bool PostgresProcess::isInstalled()
 {
-    return QFile::exists(postgresProgramPath(u"initdb"_s)) && !findProgram(u"psql"_s).isEmpty();
+    return QFile::exists(postgresProgramPath(u"initdb"_s)) &&
+           QFile::exists(postgresProgramPath(u"psql"_s));
 }
 
 bool PostgresProcess::start(const QStringList &options)
@@ -83,7 +84,8 @@ QByteArray PostgresProcess::run(const QStringList &statements, const QString &da
 {
     const QString url = u"postgresql://postgres:%1@127.0.0.1:%2/%3"_s.arg(
         QString::fromLatin1(kRootPassword), QString::number(m_port), database);
-    return runProgram(u"psql"_s, {u"-XqAt"_s, u"-v"_s, u"ON_ERROR_STOP=1"_s, url},
+    return runProgram(postgresProgramPath(u"psql"_s),
+                      {u"-XqAt"_s, u"-v"_s, u"ON_ERROR_STOP=1"_s, url},
                       (u"SELECT 'done';\n"_s + statements.join(u";\n"_s) + u";\n"_s).toUtf8());
 }
 
