@@ -118,7 +118,7 @@ set(DAS_LINK_MODEL_FIRST "LINKER:--whole-archive,${archives},--no-whole-archive"
 # support/testmain.h explains how it runs one of them.
 function(das_add_test_program program label)
     add_executable(${program})
-    set_target_properties(${program} PROPERTIES LABELS ${label})
+    set_target_properties(${program} PROPERTIES LABELS ${label} UNITY_BUILD_BATCH_SIZE 48)
     target_include_directories(${program} PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
     target_link_libraries(${program} PRIVATE das_testmain ${ARGN} das_options)
     target_link_options(${program} PRIVATE ${DAS_LINK_MODEL_FIRST})
