@@ -37,7 +37,8 @@ public:
         test::runProgram(u"cp"_s,
                          {u"-R"_s, test::projectRootFolder() + u"/packaging"_s, m_folder.path()});
         QDir(m_folder.path()).mkpath(u"bin"_s);
-        for (const QString &name : {u"cat"_s, u"dirname"_s, u"nproc"_s, u"true"_s})
+        for (const QString &name :
+             {u"awk"_s, u"cat"_s, u"df"_s, u"dirname"_s, u"grep"_s, u"nproc"_s, u"true"_s})
             QFile::link(test::findProgram(name), programPath(name));
         for (
             const QString &name :
