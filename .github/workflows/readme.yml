@@ -1,0 +1,31 @@
+# Runs the two commands of the README in a bare Debian 12 and 13.
+name: README commands
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  debian:
+    name: Debian ${{ matrix.release }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        release: [12, 13]
+    container:
+      image: debian:${{ matrix.release }}
+      # The tests create network and mount namespaces, and leave orphaned processes for init to collect.
+      options: --privileged --init
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: sh packaging/run.sh
+      # WSO2's original files are not in this repository. The tests that need them are skipped, unless the variable CI is set.
+      - run: env -u CI sh packaging/test.sh
