@@ -3,7 +3,7 @@
 #include "support/hangguard.h"
 #include "support/testmain.h"
 
-#include <QElapsedTimer>
+#include <QDeadlineTimer>
 #include <QTcpServer>
 #include <QTest>
 
@@ -55,12 +55,11 @@ private slots:
     {
         const test::FaultServer server(Fault::Silent);
         const test::HangGuard hangGuard;
-        QElapsedTimer timer;
-        timer.start();
-        ProbeRun run(
-            {}, 60s, [](const ProbeReport &) {}, [&] { return timer.elapsed() > 100; });
+        QDeadlineTimer cancellation(QDeadlineTimer::Forever);
+        ProbeRun run({}, 60s, {}, [&cancellation] { return cancellation.hasExpired(); });
         ProbeSocket socket(run, u"127.0.0.1"_s, server.port());
         QVERIFY(socket.connectToHost());
+        cancellation.setRemainingTime(100ms); // Cancel the run while read() waits.
         QCOMPARE(socket.read(1), QByteArray());
         QCOMPARE(socket.failure(), SocketFailure::Cancelled);
     }

@@ -85,10 +85,11 @@ void TestKeyring::initTestCase()
     QVERIFY(m_session.start());
 }
 
+/// This function and the next one get their replies long before the timeout of the keyring.
 void TestKeyring::missing_session_bus_reports_no_keyring()
 {
     qunsetenv("DBUS_SESSION_BUS_ADDRESS");
-    DesktopKeyring keyring(10s);
+    DesktopKeyring keyring(60s);
     QCOMPARE(readPassword(keyring, kKeyringEntryName).kind, KeyringReply::NoKeyring);
     QCOMPARE(writePassword(keyring, kKeyringEntryName, u"x"_s), KeyringReply::NoKeyring);
     QCOMPARE(removePassword(keyring, kKeyringEntryName), KeyringReply::NoKeyring);

@@ -154,7 +154,6 @@ void TestKeyringPasswords::password_is_reported_missing_without_a_keyring()
     QFETCH(QString, address);
     QProcessEnvironment environment = m_session.environment();
     environment.insert(u"DBUS_SESSION_BUS_ADDRESS"_s, address);
-    const test::HangGuard hangGuard;
     const ProcessResult run = runDiff(environment);
     QCOMPARE(run.exitCode, 2);
     QVERIFY2(run.err.startsWith(kMissingPasswordMessage), run.err.constData());

@@ -180,9 +180,12 @@ private slots:
     void cancelling_ends_a_running_command()
     {
         SshSession session(sshAccess(), hostKeyPromptHandlers(true));
-        const QDeadlineTimer deadline(500);
+        const QString marker = m_folder.filePath(u"running"_s);
+        const RemoteCommand endlessCommand =
+            remoteCommand(R"(touch "$1"; while [ -e "$1" ]; do sleep 1; done)", {marker});
         const RemoteResult result =
-            session.run({remoteCommand("sleep 3")}, [&] { return deadline.hasExpired(); }).first();
+            session.run({endlessCommand}, [&marker] { return QFile::exists(marker); }).first();
+        QVERIFY(QFile::remove(marker));
         QVERIFY(!result);
         QCOMPARE(result.error().kind, SshRefusal::Kind::Cancelled);
     }
