@@ -77,6 +77,8 @@ QSslConfiguration selfSignedConfiguration(const QString &commonName)
     configuration.setPrivateKey(QSslKey(pem, QSsl::Rsa));
     configuration.setLocalCertificate(QSslCertificate(pem));
     configuration.setPeerVerifyMode(QSslSocket::VerifyNone);
+    configuration.setCaCertificates(
+        {}); // Otherwise, each connection would load those of the system.
     if (configuration.privateKey().isNull() || configuration.localCertificate().isNull())
         qFatal("openssl has not created a certificate");
     return configuration;
