@@ -64,10 +64,7 @@ QStringList readDeployedFolderPaths(const QString &path)
     const Result<QByteArray> bytes = readRegularFile(path);
     if (!bytes)
         return {};
-    QStringList homes;
-    for (const QJsonValue &home : QJsonDocument::fromJson(*bytes)[u"homes"_s].toArray())
-        homes.append(home.toString());
-    return homes;
+    return QJsonDocument::fromJson(*bytes)[u"homes"_s].toVariant().toStringList();
 }
 
 Result<BackupSet> readBackup(const QString &home, const QString &name)

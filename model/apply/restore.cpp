@@ -14,7 +14,7 @@ namespace das {
 
 namespace {
 
-constexpr qint64 kMaxDeploymentDurationSeconds = 15 * 60;
+constexpr int kMaxDeploymentDurationSeconds = 15 * 60;
 
 QDateTime backupTime(const QString &name)
 {

@@ -65,16 +65,14 @@ Result<> copyCurrentFilesIntoBackup(BackupSet &backup)
             continue;
         const QString backupCopyPath = backup.contentAfterDeploymentPath(file);
         const QString temporaryPath = backupCopyPath + u".tmp"_s;
-        const Result<> createFoldersResult = createFoldersWithOwner(
-            QFileInfo(backupCopyPath).path(), backup.home, kPrivateFolderMode);
-        const Result<> removeResult =
-            createFoldersResult ? removeFile(temporaryPath) : createFoldersResult;
         const Result<> copyResult =
-            removeResult ? copyFile(*targetPath, temporaryPath) : removeResult;
-        if (const Result<> renameResult =
-                copyResult ? renameFile(temporaryPath, backupCopyPath) : copyResult;
-            !renameResult)
-            return renameResult;
+            createFoldersWithOwner(QFileInfo(backupCopyPath).path(), backup.home,
+                                   kPrivateFolderMode)
+                .and_then([&] { return removeFile(temporaryPath); })
+                .and_then([&] { return copyFile(*targetPath, temporaryPath); })
+                .and_then([&] { return renameFile(temporaryPath, backupCopyPath); });
+        if (!copyResult)
+            return copyResult;
     }
     const Result<QByteArray> fileListContent = formatBackupFileList(backup.files);
     return fileListContent ? replaceMetadataFile(backup, u"list"_s, *fileListContent)
@@ -165,6 +163,32 @@ bool wasFullyDeployed(const BackupSet &backup)
            });
 }
 
+/// Locks the installation folder `home` and returns its newest backup. A folder without a backup is
+/// not locked, because locking writes into it.
+Result<std::optional<BackupSet>> lockAndReadNewestBackup(const QString &home,
+                                                         std::vector<HomeLock> &locks)
+{
+    if (Result<std::optional<BackupSet>> backup = newestBackup(home);
+        !backup || !backup->has_value())
+        return backup;
+    Result<HomeLock> lock = HomeLock::acquire(home);
+    if (!lock)
+        return tl::unexpected(lock.error());
+    locks.push_back(std::move(*lock));
+    return newestBackup(home); // Another process may have undone the deployment in the meantime.
+}
+
+/// Returns the folders in which the deployment that created `backup` was interrupted too.
+QStringList foldersInterruptedWith(const BackupSet &backup)
+{
+    QStringList folders = wasFullyDeployed(backup) ? QStringList() : backup.homes;
+    folders.removeIf([&backup](const QString &folder) {
+        const std::optional<BackupSet> otherBackup = newestBackupMatchingName(folder, backup.name);
+        return !otherBackup || !isInterrupted(*otherBackup);
+    });
+    return folders;
+}
+
 /// Locks the installation folders `homes` and returns the newest backup of each.
 ///
 /// If a deployment was interrupted, only the backups of that deployment are returned, because it
@@ -183,32 +207,15 @@ Result<QList<BackupSet>> lockAndFindBackupsToRestore(const QStringList &homes,
         if (visitedFolders.contains(*home))
             continue;
         visitedFolders.insert(*home);
-        // Skip folders without a backup before locking, because locking writes into the folder.
-        if (const Result<std::optional<BackupSet>> existingBackup = newestBackup(*home);
-            !existingBackup)
-            return tl::unexpected(existingBackup.error());
-        else if (!existingBackup->has_value())
+        const Result<std::optional<BackupSet>> backup = lockAndReadNewestBackup(*home, locks);
+        if (!backup)
+            return tl::unexpected(backup.error());
+        if (!backup->has_value())
             continue;
-        Result<HomeLock> lock = HomeLock::acquire(*home);
-        if (!lock)
-            return tl::unexpected(lock.error());
-        locks.push_back(std::move(*lock));
-        const Result<std::optional<BackupSet>> newestBackupAfterLocking = newestBackup(*home);
-        if (!newestBackupAfterLocking)
-            return tl::unexpected(newestBackupAfterLocking.error());
-        if (!newestBackupAfterLocking->has_value())
-            continue; // Another process undid the deployment before the lock was acquired.
-        const BackupSet &backup = **newestBackupAfterLocking;
-        backups.append(backup);
-        if (!isInterrupted(backup))
-            continue;
-        interruptedBackupNames.insert(backup.name);
-        for (const QString &otherDeployedHome :
-             wasFullyDeployed(backup) ? QStringList() : backup.homes) {
-            const std::optional<BackupSet> backupInOtherFolder =
-                newestBackupMatchingName(otherDeployedHome, backup.name);
-            if (backupInOtherFolder && isInterrupted(*backupInOtherFolder))
-                foldersToVisit.append(otherDeployedHome);
+        backups.append(**backup);
+        if (isInterrupted(backups.last())) {
+            interruptedBackupNames.insert(backups.last().name);
+            foldersToVisit += foldersInterruptedWith(backups.last());
         }
     }
     if (!interruptedBackupNames.isEmpty())

@@ -35,6 +35,19 @@ tl::unexpected<Error> concurrentEditError(const QString &path)
     return fail(Text::tr("was edited after the changes were computed; review them again"), path);
 }
 
+/// Copies the file `source` to `destination`. Fails if the copy does not have `expectedHash`.
+Result<> copyVerified(const QString &source, const QString &destination,
+                      const QString &expectedHash)
+{
+    const Result<QString> hash =
+        copyFile(source, destination).and_then([&] { return hashOfFile(destination); });
+    if (!hash)
+        return tl::unexpected(hash.error());
+    if (*hash != expectedHash)
+        return fail(Text::tr("is damaged; nothing was changed"), source);
+    return {};
+}
+
 /// Copies one version of `file` from the backup to a temporary file in the installation folder,
 /// and adds the pending rename to `stagedChanges`. Does nothing if the file is already up to date.
 Result<> stageFile(const BackupSet &backup, const BackupFileRecord &file, FileVersion version,
@@ -59,18 +72,14 @@ Result<> stageFile(const BackupSet &backup, const BackupFileRecord &file, FileVe
         const QString backupCopyPath = isDeploying ? backup.contentAfterDeploymentPath(file)
                                                    : backup.contentBeforeDeploymentPath(file);
         stagedChange.stagedCopyPath = temporaryPathFor(*target);
-        const Result<> createFoldersResult =
-            createFoldersWithOwner(QFileInfo(*target).path(), backup.home, kNewFolderPermissions);
-        if (!createFoldersResult)
-            return createFoldersResult;
-        if (const Result<> copyResult = copyFile(backupCopyPath, stagedChange.stagedCopyPath);
-            !copyResult)
+        const Result<> copyResult =
+            createFoldersWithOwner(QFileInfo(*target).path(), backup.home, kNewFolderPermissions)
+                .and_then([&] {
+                    return copyVerified(backupCopyPath, stagedChange.stagedCopyPath,
+                                        desiredContentHash);
+                });
+        if (!copyResult)
             return copyResult;
-        const Result<QString> stagedCopyHash = hashOfFile(stagedChange.stagedCopyPath);
-        if (!stagedCopyHash || *stagedCopyHash != desiredContentHash)
-            return stagedCopyHash
-                       ? fail(Text::tr("is damaged; nothing was changed"), backupCopyPath)
-                       : tl::unexpected(stagedCopyHash.error());
     }
     stagedChanges.append(stagedChange);
     return {};
