@@ -96,6 +96,17 @@ bool isRedundantDownloadedDriver(const QString &jarPath, const ProductProfile &p
         [type](QString name) { return databaseTypeOfJar(name.replace(u'_', u'-')) == type; });
 }
 
+/// Returns true if the node already has the jar `bytes` at `path`. `jarOnNode` is the file there.
+///
+/// A downloaded copy of a node's configuration has only the names of the jars, not their contents.
+/// So if no file could be read, the name is looked for in the listing of its folder.
+bool hasJar(const PackSource &pack, const QString &path, const std::optional<PackFile> &jarOnNode,
+            const QByteArray &bytes)
+{
+    return jarOnNode ? jarOnNode->bytes == bytes
+                     : pack.fileNames(path.section(u'/', 0, -2)).contains(path.section(u'/', -1));
+}
+
 /// Returns the jars to copy from this computer to the node, skipping those that the node has
 /// already. Fails if a file cannot be read.
 Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile,
@@ -116,14 +127,7 @@ Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile,
             const Result<std::optional<PackFile>> jarOnNode = pack.read(path);
             if (!jarOnNode)
                 return tl::unexpected(jarOnNode.error());
-            const bool isNew = !jarOnNode->has_value();
-            const QByteArray existingJarBytes = isNew ? QByteArray() : (*jarOnNode)->bytes;
-            // Skip a jar that the node already has. A downloaded copy of a node's configuration has
-            // only the names of the jars, not their contents. So if read() found no file, look for
-            // the name in the folder listing.
-            if (isNew ? pack.fileNames(copyRule.destinationFolder)
-                            .contains(jarVariables[u"item.fileName"_s])
-                      : existingJarBytes == *bytes)
+            if (hasJar(pack, path, *jarOnNode, *bytes))
                 continue;
             const Change jarCopyChange{copyRule.id,
                                        0,
@@ -131,7 +135,13 @@ Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile,
                                        jarVariables[u"item.fileName"_s],
                                        translateProfileText(copyRule.reason),
                                        false};
-            files.append({path, existingJarBytes, *bytes, 0644, isNew, true, {jarCopyChange}});
+            files.append({path,
+                          jarOnNode->value_or(PackFile()).bytes,
+                          *bytes,
+                          0644,
+                          !jarOnNode->has_value(),
+                          true,
+                          {jarCopyChange}});
         }
     }
     return files;
@@ -314,18 +324,26 @@ Result<NodeChanges> NodeChangeCalculator::changesFor(const NodePlan &node)
     });
 }
 
+/// Reads the settings that the pack already has, unless an earlier call has done so.
+Result<> NodeChangeCalculator::readInstalledSettings()
+{
+    if (m_installedSettings)
+        return {};
+    PackFiles files(m_packReader, m_profile);
+    const Home home = readHome(files, m_profile);
+    if (files.error())
+        return tl::unexpected(*files.error());
+    m_installedSettings = home.names;
+    if (m_secrets.contains(kAdminPasswordName))
+        m_installedSettings->administrator = readAdministrator(files, m_profile, m_plan);
+    m_templateVariableBuilder.emplace(m_profile, m_plan, m_secrets, *m_installedSettings);
+    return {};
+}
+
 Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
 {
-    if (!m_installedSettings) {
-        PackFiles files(m_packReader, m_profile);
-        const Home home = readHome(files, m_profile);
-        if (files.error())
-            return tl::unexpected(*files.error());
-        m_installedSettings = home.names;
-        if (m_secrets.contains(kAdminPasswordName))
-            m_installedSettings->administrator = readAdministrator(files, m_profile, m_plan);
-        m_templateVariableBuilder.emplace(m_profile, m_plan, m_secrets, *m_installedSettings);
-    }
+    if (const Result<> readResult = readInstalledSettings(); !readResult)
+        return tl::unexpected(readResult.error());
     TemplateVariables templateVariables = m_templateVariableBuilder->forNode(node);
     if (const Result<> validationResult =
             checkDatabasePasswords(templateVariables, *m_installedSettings)

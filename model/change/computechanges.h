@@ -54,6 +54,7 @@ private:
         bool isNew = false; ///< True if the file is missing, and the edits create it.
     };
 
+    Result<> readInstalledSettings();
     Result<NodeChanges> applyEdits(const NodePlan &node);
     Result<> prepareKeystoreEdits(TemplateVariables &templateVariables);
     QList<FileEdits> applicableEdits(const TemplateVariables &templateVariables);

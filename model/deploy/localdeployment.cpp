@@ -161,8 +161,8 @@ Result<> undoLocalFolderMove(const QString &home, const FolderMoveUndoInfo &move
 {
     const QStringList arguments = QStringList{u"undo"_s, u"--to"_s, move.restoreTo} + options;
     const ProductProfile *profile = move.plan ? profileById(move.plan->product) : nullptr;
-    for (NodePlan node : profile == nullptr ? QList<NodePlan>() : move.plan->nodes) {
-        if (QFileInfo(node.home) != QFileInfo(home))
+    for (NodePlan node : move.plan ? move.plan->nodes : QList<NodePlan>()) {
+        if (profile == nullptr || QFileInfo(node.home) != QFileInfo(home))
             continue;
         node.home = QFileInfo(home).absoluteFilePath();
         if (Result<> checked = checkServerIsStopped(*profile, node.id, {home, move.previousHome});

@@ -40,7 +40,7 @@ Result<SourceText> decodeDocument(DocumentKind kind, const QByteArray &bytes, co
 {
     if (bytes.size() > kMaxEditableFileBytes)
         return fail(
-            Text::tr("is too long; the limit is %1 MB").arg(kMaxEditableFileBytes / (1024 * 1024)),
+            Text::tr("is too long; the limit is %1 MB").arg(kMaxEditableFileBytes / 1024 / 1024),
             file);
     Result<SourceText> source = handlerForFormat(kind).decode(bytes, file);
     if (!source)

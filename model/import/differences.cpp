@@ -43,14 +43,14 @@ IssueDraft issueForPlannedChange(const EditRule &editRule, const ImportedInstall
         return {editRule.issueId,
                 currentValue.isEmpty()
                     ? Text::tr("%1 has no %2").arg(home.id, editRule.op.location.section(u'/', -1))
-                    : Text::tr("%1 has \"%2\", but needs \"%3\"")
+                    : Text::tr(R"(%1 has "%2", but needs "%3")")
                           .arg(home.id, currentValue, plannedValue),
                 reason + u'.', Text::tr("Set \"%1\" there").arg(plannedValue)};
     return {u"import.change"_s,
             currentValue.isEmpty()
                 ? Text::tr("%1: `das-setup deploy --local` would write \"%2\"")
                       .arg(home.id, plannedValue)
-                : Text::tr("%1: `das-setup deploy --local` would change \"%2\" to \"%3\"")
+                : Text::tr(R"(%1: `das-setup deploy --local` would change "%2" to "%3")")
                       .arg(home.id, currentValue, plannedValue),
             Text::tr("%1. Without this change, the node keeps working as now.").arg(reason),
             Text::tr("Deploy the plan, or leave the node unchanged"), Severity::Hint};

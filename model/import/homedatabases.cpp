@@ -121,6 +121,20 @@ struct ImportedDatabase {
     TextMap databaseSettingsByKey = {};
 };
 
+/// Adds the values that `home` has in `source` to `importedDatabase`, except those in Secure Vault.
+void addDatasourceFields(ImportedDatabase &importedDatabase, const ImportedInstallation &home,
+                         const InstalledDatasource &source)
+{
+    const QMap<QString, ConfigValue> settingsOutsideJdbcUrl{{u"user"_s, source.userValue},
+                                                            {u"driverClass"_s, source.driver}};
+    for (const auto &[key, text] : datasourceFields(source).asKeyValueRange()) {
+        if (const ConfigValue valueInDatasourceFile =
+                settingsOutsideJdbcUrl.value(key, source.urlValue);
+            valueInDatasourceFile.alias.isEmpty())
+            importedDatabase.nodeValues[key].append({&home, {text, valueInDatasourceFile.place}});
+    }
+}
+
 /// Collects each node's connection settings, such as host and user, for one database.
 ///
 /// If `isDatabaseMandatory` is true, each node that uses an embedded H2 database gets an issue. As
@@ -143,15 +157,7 @@ void collectDatasourceFields(ImportState &state, ImportedDatabase &importedDatab
             embeddedDatasources.append({&home, {source->name, source->urlValue.place}});
         if (isEmbeddedUrl(source->url) || !checkUrlAndUser(state, home, *source))
             continue;
-        const QMap<QString, ConfigValue> settingsOutsideJdbcUrl{{u"user"_s, source->userValue},
-                                                                {u"driverClass"_s, source->driver}};
-        for (const auto &[key, text] : datasourceFields(*source).asKeyValueRange()) {
-            if (const ConfigValue valueInDatasourceFile =
-                    settingsOutsideJdbcUrl.value(key, source->urlValue);
-                valueInDatasourceFile.alias.isEmpty())
-                importedDatabase.nodeValues[key].append(
-                    {&home, {text, valueInDatasourceFile.place}});
-        }
+        addDatasourceFields(importedDatabase, home, *source);
     }
     importedDatabase.database->isEmbedded = mayUseEmbeddedH2Database &&
                                             importedDatabase.nodeValues.isEmpty() &&

@@ -54,7 +54,8 @@ struct JarSortKey {
     bool isConnectorJ8OrLater = false;
     bool lacksOsgiManifest = false; ///< True if the jar is not an OSGi bundle.
 
-    auto operator<=>(const JarSortKey &) const = default;
+    // clang-tidy 14 mistakes the 0 in the generated comparison for a pointer.
+    auto operator<=>(const JarSortKey &) const = default; // NOLINT(modernize-use-nullptr)
 };
 
 JarSortKey jarSortKey(const JarInfo &jar)

@@ -12,7 +12,7 @@ namespace das {
 namespace {
 
 /// The maximum amount of data that is buffered for a slow receiver.
-constexpr qint64 kMaxBufferedBytes = 64 * 1024;
+constexpr qint64 kMaxBufferedBytes = qint64(64) * 1024;
 
 } // namespace
 
@@ -73,6 +73,7 @@ void forwardSocketData(QTcpSocket *sender, QTcpSocket *receiver, qint64 maxBytes
             receiver->write(rewriteBytes ? rewriteBytes(bytes) : bytes);
     };
     QObject::connect(sender, &QTcpSocket::readyRead, receiver, forwardAvailableBytes);
+    // NOLINTNEXTLINE(readability-suspicious-call-argument): receiver emits this signal
     QObject::connect(receiver, &QTcpSocket::bytesWritten, sender, forwardAvailableBytes);
     QObject::connect(sender, &QTcpSocket::disconnected, receiver, [sender, receiver, rewriteBytes] {
         if (sender->isOpen() && receiver->isOpen()) {

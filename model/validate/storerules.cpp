@@ -215,8 +215,8 @@ void checkUnlistedHadoopHostNames(const RuleInput &input, Issues &issues)
 
 void checkInvalidHostEntryNames(const RuleInput &input, Issues &issues)
 {
-    for (qsizetype i = 0; i < input.plan.hosts.size(); ++i) {
-        const QString name = input.plan.hosts[i].name;
+    for (const HostEntry &entry : input.plan.hosts) {
+        const QString name = entry.name;
         if (isHostName(name) && !isIpv4(name))
             continue;
         issues.add(u"hosts/"_s + name,

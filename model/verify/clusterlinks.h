@@ -57,7 +57,8 @@ private:
     /// An unordered pair of node indexes.
     struct NodePair {
         NodePair(qsizetype a, qsizetype b) : lowerIndex(qMin(a, b)), higherIndex(qMax(a, b)) {}
-        auto operator<=>(const NodePair &) const = default;
+        // clang-tidy 14 mistakes the 0 in the generated comparison for a pointer.
+        auto operator<=>(const NodePair &) const = default; // NOLINT(modernize-use-nullptr)
 
         qsizetype lowerIndex;
         qsizetype higherIndex;

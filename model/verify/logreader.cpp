@@ -10,10 +10,11 @@ namespace {
 // This file uses std::string_view for speed: its comparisons are inlined, unlike QByteArrayView's.
 constexpr size_t kNotFoundPosition = std::string_view::npos;
 
-constexpr size_t kMaxLineLength = 16 * 1024; ///< Log lines are truncated to this many bytes.
+/// Log lines are truncated to this many bytes.
+constexpr size_t kMaxLineLength = size_t(16) * 1024;
 /// The continuation lines of a log event, such as its stack trace, are truncated to this many
 /// characters in total.
-constexpr qsizetype kMaxContinuationLinesLength = 16 * 1024;
+constexpr qsizetype kMaxContinuationLinesLength = qsizetype(16) * 1024;
 /// The maximum number of bytes at the start of a log line that are searched for its timestamp,
 /// level and logging class.
 constexpr size_t kMaxLinePrefixLength = 1024;
@@ -107,10 +108,9 @@ LogEvent decodeLogEvent(LogLineFields head, const FileLocation &place,
 /// Returns true for a frame of a stack trace: "at org.example.Type.method(...)" or "... 12 more".
 bool isStackFrame(std::string_view line)
 {
-    const auto indent =
-        std::ranges::find_if_not(line, [](char c) { return c == '\t' || c == ' '; });
-    const std::string_view text(indent, line.end());
-    return indent != line.begin() && (text.starts_with("at ") || text.starts_with("... "));
+    const size_t indent = std::min(line.find_first_not_of("\t "), line.size());
+    const std::string_view text = line.substr(indent);
+    return indent > 0 && (text.starts_with("at ") || text.starts_with("... "));
 }
 
 bool isContainerNameCharacter(char c)

@@ -65,6 +65,7 @@ void connectToSvnServer(QTcpSocket *client, const QString &address, int port)
             if (!tryConsumeConnectRequest(*client))
                 return;
             delete readyReadSignalContext;
+            // NOLINTNEXTLINE(readability-suspicious-call-argument): data flows both ways
             forwardSocketData(client, server, kMaxSvnConnectionBytes);
             forwardSocketData(server, client, kMaxSvnConnectionBytes);
         };
