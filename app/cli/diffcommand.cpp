@@ -104,6 +104,20 @@ void printFolderMoves(const ChangeReview &review, CommandContext &context)
     }
 }
 
+/// Prints the notes about `node`, and its `diffs`, which has an item for each of its files.
+void printNodeDiffs(const NodeChanges &node, const QList<FileDiff> &diffs, CommandContext &context)
+{
+    for (qsizetype i = 0; i < diffs.size(); ++i) {
+        if (context.wantsJson())
+            context.jsonItems.append(toJson(node.nodeId, node.files[i], diffs[i]));
+        else
+            context.printMultilineText(diffs[i].unified);
+        context.exitCode = ExitIssuesFound;
+    }
+    for (const QString &note : node.notes)
+        context.printMessage(node.nodeId + u": "_s + note);
+}
+
 void runDiff(CommandContext &context)
 {
     std::optional<DeploymentInput> work = loadSupportedPlan(context.planFile(), context);
@@ -133,15 +147,7 @@ void runDiff(CommandContext &context)
     qsizetype changedFileCount = 0;
     const auto printDiffs = [&](const NodeChanges &node, const QList<FileDiff> &diffs) {
         changedFileCount += diffs.size();
-        for (qsizetype i = 0; i < diffs.size(); ++i) {
-            if (context.wantsJson())
-                context.jsonItems.append(toJson(node.nodeId, node.files[i], diffs[i]));
-            else
-                context.printMultilineText(diffs[i].unified);
-            context.exitCode = ExitIssuesFound;
-        }
-        for (const QString &note : node.notes)
-            context.printMessage(node.nodeId + u": "_s + note);
+        printNodeDiffs(node, diffs, context);
     };
     const auto createDiffTask = [&printDiffs]() -> NodeTask {
         return [&printDiffs, nodeDiffs = std::make_shared<NodeDiffCache>()](

@@ -62,13 +62,13 @@ Result<> checkKeyPairPrerequisites(const DeploymentInput &work, CertificateRenew
 /// stored, generates and saves a password.
 Result<QString> keystorePassword(ClusterPlan plan, const CommandContext &context)
 {
-    const QStringList name{kKeystorePasswordName};
-    const QStringList requiredPasswordNames = hasKeystoreFile(plan) ? name : QStringList();
-    if (requiredPasswordNames.isEmpty())
+    const QStringList passwordNames{kKeystorePasswordName};
+    const QStringList requiredNames = hasKeystoreFile(plan) ? passwordNames : QStringList();
+    if (requiredNames.isEmpty())
         // The keystore does not exist yet. Set a placeholder path, so that readSecrets() still
         // looks for a keystore password that was saved earlier.
         plan.security.keystore = kNewKeystorePathPlaceholder;
-    return readSecrets(context.text(u"--secrets"_s), requiredPasswordNames, plan, context, name)
+    return readSecrets(context.text(u"--secrets"_s), requiredNames, plan, context, passwordNames)
         .and_then([&context](const Secrets &secrets) -> Result<QString> {
             if (secrets.contains(kKeystorePasswordName))
                 return secrets.value(kKeystorePasswordName);
