@@ -24,12 +24,12 @@ constexpr qsizetype kMaxResultRows = 12;
 
 } // namespace
 
-ConnectionPanel::ConnectionPanel(PlanSession &session, const ConnectionPanelOptions &options,
+ConnectionPanel::ConnectionPanel(PlanSession &session, ConnectionPanelOptions options,
                                  QWidget *parent)
     : QWidget(parent),
       m_session(session),
       m_connectionTests(ConnectionTests::of(session)),
-      m_options(options),
+      m_options(std::move(options)),
       m_testButton(newButton({}, u"testConnectionButton"_s)),
       m_statusLabel(new SecondaryLabel),
       m_resultsView(new ConnectionResults)

@@ -32,7 +32,7 @@ class ConnectionPanel : public QWidget {
     Q_OBJECT
 
 public:
-    ConnectionPanel(PlanSession &session, const ConnectionPanelOptions &options,
+    ConnectionPanel(PlanSession &session, ConnectionPanelOptions options,
                     QWidget *parent = nullptr);
 
     /// Adds the panel to `form`, and makes the form scroll to the panel when a test starts. The

@@ -127,8 +127,10 @@ void assignLocalFolders(ClusterPlan &plan, const QString &parent)
 void confirmIfServersRunning(const QList<NodeFolder> &folders, const ProductProfile *profile,
                              Dialogs &dialogs, const std::function<void(bool)> &answer)
 {
+    if (profile == nullptr)
+        return answer(true);
     QStringList runningServers;
-    for (const NodeFolder &folder : profile == nullptr ? QList<NodeFolder>() : folders) {
+    for (const NodeFolder &folder : folders) {
         const Result<std::unique_ptr<PackSource>> pack = openPack(folder.path);
         const qint64 process = pack ? serverProcessId(**pack, *profile) : 0;
         if (process != 0)

@@ -144,8 +144,8 @@ QList<int> duplicateRows(ClusterPlan &plan, const ProductProfile *profile, const
 
 void removeRows(ClusterPlan &plan, const QList<int> &rows)
 {
-    for (auto row = rows.crbegin(); row != rows.crend(); ++row)
-        plan.nodes.removeAt(*row);
+    for (const int row : QList<int>(rows.crbegin(), rows.crend()))
+        plan.nodes.removeAt(row);
 }
 
 void moveRowsOneStep(ClusterPlan &plan, const QList<int> &rows, int direction)

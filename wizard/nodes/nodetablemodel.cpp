@@ -93,11 +93,7 @@ QVariant NodeTableModel::data(const QModelIndex &index, int role) const
     case Qt::TextAlignmentRole:
         return textAlignmentForColumn(column);
     case Qt::ToolTipRole:
-        if (issue != nullptr)
-            return issue->detail.isEmpty() ? issue->message
-                                           : issue->message + u'\n' + issue->detail;
-        return isNameOrPathColumn(column) && column != NodeColumn::Id ? displayTextAt(index)
-                                                                      : QVariant();
+        return toolTipAt(index);
     case Qt::AccessibleTextRole:
         return accessibleText(index);
     case Qt::AccessibleDescriptionRole:
@@ -114,6 +110,15 @@ QVariant NodeTableModel::data(const QModelIndex &index, int role) const
     default:
         return {};
     }
+}
+
+QVariant NodeTableModel::toolTipAt(const QModelIndex &index) const
+{
+    if (const Issue *issue = issueAt(index))
+        return issue->detail.isEmpty() ? issue->message : issue->message + u'\n' + issue->detail;
+    const NodeColumn column = columnAt(index.column());
+    return isNameOrPathColumn(column) && column != NodeColumn::Id ? displayTextAt(index)
+                                                                  : QVariant();
 }
 
 bool NodeTableModel::setData(const QModelIndex &index, const QVariant &value, int role)

@@ -5,12 +5,11 @@
 
 namespace das {
 
-RememberPasswordCheckBox::RememberPasswordCheckBox(PlanSession &session,
-                                                   const QString &passwordName,
+RememberPasswordCheckBox::RememberPasswordCheckBox(PlanSession &session, QString passwordName,
                                                    const QString &objectName, QWidget *parent)
     : QCheckBox(tr("Save in &keyring"), parent),
       m_rememberedPasswords(RememberedPasswords::of(session)),
-      m_passwordName(passwordName)
+      m_passwordName(std::move(passwordName))
 {
     setObjectName(objectName);
     setHelp(*this, tr("Saved for this user and server."));

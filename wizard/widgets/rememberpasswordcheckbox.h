@@ -14,8 +14,8 @@ class RememberPasswordCheckBox : public QCheckBox {
     Q_OBJECT
 
 public:
-    RememberPasswordCheckBox(PlanSession &session, const QString &passwordName,
-                             const QString &objectName, QWidget *parent);
+    RememberPasswordCheckBox(PlanSession &session, QString passwordName, const QString &objectName,
+                             QWidget *parent);
 
     /// Selects which password the check box saves in the keyring (see plan/secrets.h for names).
     void setPasswordName(const QString &name);
