@@ -71,8 +71,9 @@ private slots:
         replaceProgram(u"getent"_s, "[ \"$2\" != '" + QSysInfo::machineHostName().toLocal8Bit() +
                                         "' ] || set -- \"$1\" localhost\n"
                                         "exec /usr/bin/getent \"$@\"");
-        QVERIFY(m_dummyTcpListener.isListening() ||
-                m_dummyTcpListener.listen(QHostAddress::LocalHost));
+        // The listener accepts no connection, so those of earlier functions would fill its backlog.
+        m_dummyTcpListener.close();
+        QVERIFY(m_dummyTcpListener.listen(QHostAddress::LocalHost));
         m_fixture->node.ip = u"127.0.0.1"_s;
         m_fixture->node.port = findFreePort();
         m_fixture->plan.connection().host = u"127.0.0.1"_s;
