@@ -302,7 +302,8 @@ void NodeTableModel::reloadCellIssues()
         }
     }
     if (!m_nodes.isEmpty() && (hadIssues || !m_worstIssueByCell.isEmpty()))
-        emit dataChanged(index(0, 0), index(rowCount() - 1, kNodeColumnCount - 1),
+        emit dataChanged(index(0, 0),
+                         index(static_cast<int>(m_nodes.size()) - 1, kNodeColumnCount - 1),
                          {Qt::ToolTipRole, Qt::AccessibleDescriptionRole, SeverityRole});
 }
 
