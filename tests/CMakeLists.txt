@@ -108,8 +108,9 @@ set_target_properties(das_guitestsupport PROPERTIES AUTOMOC ON)
 target_precompile_headers(das_guitestsupport PRIVATE ${DAS_TEST_HEADERS}
                           <QApplication> <QCheckBox> <QComboBox> <QLabel> <QLineEdit> <QPushButton> <QTableView> support/simulateduser.h)
 
-# The linker keeps the first copy of each inline function. If that were the unoptimized copy in a test, the model would run at half
-# its speed. This option therefore puts the model before the tests.
+# The linker keeps the first copy of each inline function that it meets.
+# The copies in the tests are unoptimized, and would make the model's libraries run at about half their speed.
+# DAS_LINK_MODEL_FIRST is the linker option that puts the model's libraries before the object files of the tests.
 list(TRANSFORM DAS_MODEL_FOLDERS REPLACE ".+" "$<TARGET_FILE:das_\\0>" OUTPUT_VARIABLE archives)
 list(JOIN archives "," archives)
 set(DAS_LINK_MODEL_FIRST "LINKER:--whole-archive,${archives},--no-whole-archive")
@@ -131,8 +132,8 @@ function(das_add_test_program program label)
     endif()
 endfunction()
 
-# das_add_ctest(NAME PROGRAM TEST LABELS [VARIABLE=VALUE...]) registers a run of the test TEST of PROGRAM with CTest. Two runs
-# of one test never overlap, because they would share a data folder.
+# das_add_ctest(NAME PROGRAM TEST LABELS [VARIABLE=VALUE...]) registers the CTest test NAME, which runs "PROGRAM TEST".
+# RESOURCE_LOCK keeps CTest from running tst_x and tst_x_exhaustive at the same time, because both use the same data folder.
 function(das_add_ctest name program test labels)
     if(DAS_SANITIZE OR "slow" IN_LIST labels)
         set(seconds 1200)
