@@ -12,7 +12,7 @@ namespace das {
 
 namespace {
 
-enum Column : quint8 { IconColumn, TitleColumn, TextColumn, FixColumn };
+enum ResultColumn : quint8 { IconColumn, TitleColumn, ResultTextColumn, FixColumn };
 
 /// Each test result takes two rows of the grid layout: one for its text and one for its hint.
 constexpr int kGridRowsPerResult = 2;
@@ -30,7 +30,7 @@ ConnectionResults::ConnectionResults(QWidget *parent)
       m_grid(newLayout<QGridLayout>(this))
 {
     m_grid->setVerticalSpacing(0);
-    m_grid->setColumnStretch(TextColumn, 1);
+    m_grid->setColumnStretch(ResultTextColumn, 1);
 }
 
 void ConnectionResults::setRows(const QList<ConnectionResultRow> &rows)
@@ -67,8 +67,8 @@ void ConnectionResults::addRow()
     row.fixButton->setObjectName(u"connectionFix%1"_s.arg(m_rowWidgets.size()));
     m_grid->addWidget(row.iconContainer, gridRow, IconColumn, Qt::AlignTop);
     m_grid->addWidget(row.title, gridRow, TitleColumn, Qt::AlignTop);
-    m_grid->addWidget(row.text, gridRow, TextColumn, Qt::AlignTop);
-    m_grid->addWidget(row.hint, gridRow + 1, TextColumn, Qt::AlignTop);
+    m_grid->addWidget(row.text, gridRow, ResultTextColumn, Qt::AlignTop);
+    m_grid->addWidget(row.hint, gridRow + 1, ResultTextColumn, Qt::AlignTop);
     m_grid->addWidget(row.fixButton, gridRow, FixColumn, kGridRowsPerResult, 1, Qt::AlignVCenter);
     const qsizetype index = m_rowWidgets.size();
     connect(row.fixButton, &QPushButton::clicked, this,
