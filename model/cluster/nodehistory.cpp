@@ -1,9 +1,5 @@
 #include "cluster/nodehistory.h"
 
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
-
 #include <algorithm>
 #include <ranges>
 
@@ -75,58 +71,6 @@ void addHistoryEntry(const Record &entry, NodeHistory &history)
     }
 }
 
-QString nodeRecordFromLegacyJson(const QJsonValue &node)
-{
-    return KnownNode{node["id"_L1].toString(), node["address"_L1].toString(),
-                     node["home"_L1].toString()}
-        .toHistoryRecord();
-}
-
-QString nodeIdentityFromLegacyJson(const QJsonObject &legacyClusterJson)
-{
-    const QJsonValue thisNode = legacyClusterJson["own"_L1];
-    return thisNode["domain"_L1].toString() + u'\t' + thisNode["address"_L1].toString() + u'\t' +
-           thisNode["home"_L1].toString();
-}
-
-/// Converts cluster.json, in which DAS Setup 1.0 stored the deployment history, to an entry in the
-/// current history format.
-Record historyEntryFromLegacyJson(const QJsonObject &legacyClusterJson)
-{
-    Record entry{{u"own"_s, nodeIdentityFromLegacyJson(legacyClusterJson)}};
-    for (const QJsonValue node : legacyClusterJson["left"_L1].toArray())
-        entry.append({u"removed"_s, nodeRecordFromLegacyJson(node)});
-    for (const QJsonValue node : legacyClusterJson["nodes"_L1].toArray())
-        entry.append({u"node"_s, nodeRecordFromLegacyJson(node)});
-    const QJsonObject ids = legacyClusterJson["ids"_L1].toObject();
-    for (auto id = ids.begin(); id != ids.end(); ++id)
-        entry.append({u"index"_s, id.key() + u'\t' + id.value().toString()});
-    if (!legacyClusterJson["open"_L1].toBool())
-        entry.append({u"finished"_s, legacyClusterJson["rollout"_L1].toString()});
-    return entry;
-}
-
-/// Returns the details of the DAS Setup 1.0 deployment that created the backup `backupName`, in the
-/// current record format. Version 1.0 listed its deployments in cluster.json, which is passed as
-/// `legacyClusterJson`. Returns an empty record if no deployment matches.
-Record legacyBackupRecord(const QJsonObject &legacyClusterJson, const QString &backupName)
-{
-    QJsonArray legacyDeployments = legacyClusterJson["earlier"_L1].toArray();
-    legacyDeployments.append(legacyClusterJson);
-    QString startCommand = legacyClusterJson["start"_L1].toString();
-    for (qsizetype i = legacyDeployments.size() - 1; i >= 0; --i) {
-        const QJsonValue deployment = legacyDeployments.at(i);
-        const QJsonValue before = deployment["was"_L1];
-        if (deployment["before"_L1].isString() && backupName > deployment["before"_L1].toString())
-            return {{u"own"_s, nodeIdentityFromLegacyJson(legacyClusterJson)},
-                    {u"id"_s, deployment["rollout"_L1].toString()},
-                    {u"start"_s, startCommand},
-                    {u"server"_s, before["ran"_L1].toBool() ? u"unknown"_s : QString()}};
-        startCommand = before["start"_L1].toString();
-    }
-    return {};
-}
-
 /// A backup as listed in the output of `node.sh status`.
 struct BackupFromStatusOutput {
     AppliedBackup backup;
@@ -163,9 +107,10 @@ QList<BackupFromStatusOutput> parseBackupsFromStatusOutput(const QList<KeyValueL
     return backups;
 }
 
-void addBackup(const BackupFromStatusOutput &reported, const Record &record,
-               const NodeIdentity &identity, NodeHistory &history)
+void addBackup(const BackupFromStatusOutput &reported, const NodeIdentity &identity,
+               NodeHistory &history)
 {
+    const Record &record = reported.record;
     AppliedBackup backup = reported.backup;
     backup.deployment = recordValue(record, "id"_L1);
     backup.startCommand = recordValue(record, "start"_L1);
@@ -222,12 +167,7 @@ QStringList valuesForKey(const QList<KeyValueLine> &lines, QLatin1StringView key
 
 NodeHistory readNodeHistory(const QList<KeyValueLine> &lines, const NodeIdentity &identity)
 {
-    const QStringList legacyHistoryJsonLines = valuesForKey(lines, "legacy_history"_L1);
-    const QJsonObject legacyClusterJson =
-        QJsonDocument::fromJson(legacyHistoryJsonLines.join(u'\n').toUtf8()).object();
     QList<Record> entries;
-    if (legacyClusterJson.contains("own"_L1))
-        entries.append(historyEntryFromLegacyJson(legacyClusterJson));
     for (const QString &text : valuesForKey(lines, "history"_L1)) {
         const KeyValueLine line = splitKeyValue(text);
         if (line.key == "own"_L1)
@@ -238,16 +178,8 @@ NodeHistory readNodeHistory(const QList<KeyValueLine> &lines, const NodeIdentity
     NodeHistory history;
     for (const Record &entry : historyEntriesOfNode(entries, identity))
         addHistoryEntry(entry, history);
-    for (const BackupFromStatusOutput &reported : parseBackupsFromStatusOutput(lines)) {
-        addBackup(reported,
-                  reported.hasDeploymentRecord
-                      ? reported.record
-                      : legacyBackupRecord(legacyClusterJson, reported.backup.name),
-                  identity, history);
-        if (!reported.hasDeploymentRecord && !legacyHistoryJsonLines.isEmpty() &&
-            legacyClusterJson.isEmpty())
-            history.isDamaged = true;
-    }
+    for (const BackupFromStatusOutput &reported : parseBackupsFromStatusOutput(lines))
+        addBackup(reported, identity, history);
     history.lastDeploymentChangedPassword =
         !valuesForKey(lines, "backup_changes_password"_L1).isEmpty();
     return history;

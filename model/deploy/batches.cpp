@@ -131,29 +131,14 @@ QStringList lockArguments(DeploymentRun &run, const QString &node)
     return arguments;
 }
 
-/// Returns the command with which to start the server after a rollback, or an empty string if it is
-/// unknown. `arguments` is the rollback's node.sh command line, which selects the backup. node.sh
-/// needs this value because it cannot read it from a backup of DAS Setup 1.0.
-QString previousStartCommand(const NodeState &state, const QStringList &arguments)
-{
-    const qsizetype restoreTo = arguments.indexOf("--to"_L1);
-    const QString name = restoreTo < 0 ? state.history.lastBackupName() : arguments[restoreTo + 1];
-    const auto backup = std::ranges::find(state.history.backups, name, &AppliedBackup::name);
-    return backup == state.history.backups.end() ? QString() : backup->startCommand;
-}
-
 AnsibleStep createAnsibleStep(DeploymentRun &run, const QString &node,
                               const NodeActionDetails &details)
 {
     const NodeState &stateWhenScheduled = *run.clusterStateWhenScheduled.find(node);
     AnsibleStep step{run.inspector.node(node).ip, {}, details.arguments};
     step.arguments += lockArguments(run, node);
-    step.arguments += {u"--job"_s,
-                       u"%1.%2"_s.arg(run.identity.id()).arg(run.batchCount),
-                       u"--deployment"_s,
-                       run.schedule.deployment,
-                       u"--previous-start"_s,
-                       previousStartCommand(stateWhenScheduled, details.arguments)};
+    step.arguments += {u"--job"_s, u"%1.%2"_s.arg(run.identity.id()).arg(run.batchCount),
+                       u"--deployment"_s, run.schedule.deployment};
     step.arguments += run.inspector.commonArguments(node);
     if (!details.installsFiles) {
         step.bundle = {{kNodeScriptPath, run.inspector.script(node)}};

@@ -6,7 +6,6 @@
 #     written/PATH  the file as it was written
 #     folders       the folders that were created: relative ones for new files, absolute ones for links
 #     link          two lines for each symbolic link that was created: its path and its target
-#     unlink        the same for each link that was removed
 #     deployment    key=value lines about the deployment, which history.sh describes
 #     open          exists while files are moved, and contains "back" during a restore. A run that finds it restores that backup.
 # A backup that was restored is renamed to TIME-N.restored.
@@ -37,19 +36,19 @@ make_link() { # LINK TARGET
     (umask 022 && mkdir -p -- "$(dirname -- "$1")" && ln -s -- "$2" "$1")
 }
 
-# Creates or removes the symbolic links that are listed in the file $backup/RECORD. RECORD is "link" or "unlink". The function
-# runs as the owner of the installation folder, who may lack permission to change some links. If root started the script, those
-# links are skipped here and changed later by root.
-switch_links() { # RECORD
-    [ -f "$backup/$1" ] || return 0
-    while IFS= read -r link; do
-        IFS= read -r link_target || link_target=$server_home # Earlier versions recorded no target.
+# Creates or removes the symbolic links that are listed in the file $backup/link. The function runs as the owner of the installation
+# folder, who may lack permission to change some links. If root started the script, those links are skipped here and changed later
+# by root.
+switch_links() {
+    [ -f "$backup/link" ] || return 0
+    while IFS= read -r link && IFS= read -r link_target; do
         [ "$is_run_by_root" = 0 ] || [ -w "$(existing_parent "$link")" ] || continue
-        case $1-$side in
-        link-written | unlink-files) is_link_into_home "$link" || make_link "$link" "$link_target" || return 1 ;;
-        *) ! is_link_into_home "$link" || rm -f -- "$link" 2>/dev/null || print_error "$link was not removed: permission denied for $(id -un)" ;;
-        esac
-    done <"$backup/$1"
+        if [ "$side" = written ]; then
+            is_link_into_home "$link" || make_link "$link" "$link_target" || return 1
+        elif is_link_into_home "$link"; then
+            rm -f -- "$link" 2>/dev/null || print_error "$link was not removed: permission denied for $(id -un)"
+        fi
+    done <"$backup/link"
 }
 
 # Locks the installation folder against other runs of this script and of das-setup, until this shell ends. The lock is the folder
@@ -173,7 +172,7 @@ switch_files() { # SIDE
     side=$1
     trap '' HUP INT TERM # The switch takes only a moment, and must not be interrupted.
     each_backup_file unstage_file && each_backup_file stage_file && flush_to_disk && each_backup_file place_file || return 1
-    switch_links link && switch_links unlink || return 1
+    switch_links || return 1
     if [ "$side" = files ] && [ -f "$backup/folders" ]; then
         sort -r "$backup/folders" | while IFS= read -r folder; do
             (cd -- "$home" && rmdir -- "$folder") 2>/dev/null

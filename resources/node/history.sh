@@ -30,12 +30,11 @@ print_record() {
 }
 
 # Prints the command that starts the server with the currently installed files. The command is recorded in the newest backup that
-# has not been restored. Earlier versions of DAS Setup did not record it, so the fallbacks are --previous-start and then
-# $start_command.
+# has not been restored. Without such a record, it is $start_command.
 current_start_command() {
     find_backups
     read_record "$backup" start
-    say "${record_value:-${previous_start:-$start_command}}"
+    say "${record_value:-$start_command}"
 }
 
 append_history() { # LINES

@@ -79,7 +79,6 @@ read_deployment_value() { # OPTION VALUE
     --to) undo_target=$2 ;;
     --until) start_goal=$2 ;;
     --index-id) index_id=$2 ;;
-    --previous-start) previous_start=$2 ;;
     --wait-for) awaited_members=$2 ;;
     --observe) log_cursor=$2 ;;
     --log-texts) log_texts=$2 ;;

@@ -77,15 +77,9 @@ move_contents_to() { # FOLDER
 # it is renamed and kept instead.
 remove_unpacked_home() {
     removal_time=$(date -u +%Y%m%dT%H%M%SZ)
-    if as_owner test -f "$backups/unpacked"; then
-        created_folders=$(as_owner sed 1d "$backups/unpacked")
-        call_as_owner delete_unchanged_pack && kept_folder='' || kept_folder=$home.$removal_time
-    elif as_owner test -f "$backups/unpacked.json"; then # Version 1.0 has unpacked the folder.
-        created_folders=$home kept_folder=$home.$removal_time recorded_paths=''
-        each_link remove_recorded_link # That version did not record the links that root created, and they would lead nowhere.
-    else
-        return 0
-    fi
+    as_owner test -f "$backups/unpacked" || return 0
+    created_folders=$(as_owner sed 1d "$backups/unpacked")
+    call_as_owner delete_unchanged_pack && kept_folder='' || kept_folder=$home.$removal_time
     if [ -n "$kept_folder" ]; then
         if [ -z "$created_folders" ] || ! as_owner_of "${home%/*}/" mv -- "$home" "$kept_folder"; then
             kept_folder=$home/das-setup-removed.$removal_time

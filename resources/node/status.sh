@@ -104,7 +104,6 @@ print_folder_state() {
     done
     [ -z "$applied_backups" ] || ! changes_only_passwords || report backup_changes_password yes
     print_lines_of history "$backups/history"
-    print_lines_of legacy_history "$backups/cluster.json"
     print_file_hashes
     while IFS= read -r path; do
         for jar in "$home/$path"/*.jar; do

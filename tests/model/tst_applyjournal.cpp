@@ -181,23 +181,6 @@ private slots:
         QCOMPARE(productFiles()[m_fixture->carbonXmlPath].mode & 0777U, 0600U);
     }
 
-    void backup_in_the_oldest_format_is_restored()
-    {
-        QCOMPARE(install().exitCode, 0);
-        const QString backupPath = newestBackupPath();
-        QVERIFY(QDir(backupPath + u"/written"_s).removeRecursively());
-        QVERIFY(QFile::remove(backupPath + u"/folders"_s));
-        QVERIFY(
-            QDir().rename(backupPath, m_fixture->home + u"/das-setup-backup/20261122T101500Z-1"_s));
-        const ScriptRun undoRun = undo();
-        QVERIFY2(undoRun.exitCode == 0, qPrintable(undoRun.output));
-        FolderSnapshot expected = m_originalFiles;
-        // A backup in the oldest format does not list the folders that the installation created, so
-        // undo leaves the jar's folders in place.
-        addJarParentFolders(expected);
-        QCOMPARE(test::firstDifference(productFiles(), expected), QString());
-    }
-
 private:
     ScriptRun run(const QString &command, const QStringList &options = {},
                   const std::function<void()> &prepare = {}) const
@@ -217,14 +200,6 @@ private:
         m_fixture->changes.files = {
             {m_fixture->carbonXmlPath, "stock\n", "changed again\n", 0644, false, false, {}}};
         m_fixture->regenerateBundle();
-    }
-
-    /// Adds the jar's parent folders to `expected`. Undo does not remove them if the backup does
-    /// not list them as created.
-    void addJarParentFolders(FolderSnapshot &expected) const
-    {
-        for (const QString &folder : {u"repository/components"_s, u"repository/components/lib"_s})
-            expected.insert(folder, productFiles()[folder]);
     }
 
     QString newestBackupPath() const

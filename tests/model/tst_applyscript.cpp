@@ -1,4 +1,3 @@
-#include "apply/restorehomes.h"
 #include "plan/sparklinks.h"
 #include "support/bundlescriptfixture.h"
 #include "support/exhaustive.h"
@@ -16,14 +15,6 @@ using test::BundleScriptFixture;
 using test::ScriptRun;
 
 namespace {
-
-/// Deletes `link` and records its removal in the newest backup. Version 1.0.0 wrote such backups,
-/// and undo must still recreate the link from them.
-bool removeLinkAndRecordInBackup(const QString &home, const QString &link)
-{
-    QDir backup(listBackups(home).value().last().folder());
-    return QFile::remove(link) && backup.rename(u"link"_s, u"unlink"_s);
-}
 
 unsigned fileMode(const QString &path)
 {
@@ -347,49 +338,6 @@ private slots:
         QCOMPARE(snapshot(m_fixture->home), before);
     }
 
-    void undo_recreates_a_symbolic_link_recorded_as_removed_data() { test::addShellRows(); }
-    void undo_recreates_a_symbolic_link_recorded_as_removed()
-    {
-        // Undoing a node's very first deployment removes the symbolic link. This test needs an undo
-        // that recreates the link, so it begins with an extra deployment.
-        QCOMPARE(install().exitCode, 0);
-        QCOMPARE(::chown(qPrintable(m_fixture->folder.path()),
-                         BundleScriptFixture::kInstallationOwnerUid, 0),
-                 0);
-        const QString link = m_fixture->folder.filePath(u"link"_s);
-        m_fixture->plan.spark.symbolicLink = link;
-        m_fixture->regenerateBundle();
-        QCOMPARE(install().exitCode, 0);
-        QVERIFY(removeLinkAndRecordInBackup(m_fixture->home, link));
-        QCOMPARE(undo().exitCode, 0);
-        QCOMPARE(QFileInfo(link).symLinkTarget(), QFileInfo(m_fixture->home).canonicalFilePath());
-        QVERIFY(QFile::remove(link));
-        QCOMPARE(install().exitCode, 0);
-        QVERIFY(removeLinkAndRecordInBackup(m_fixture->home, link));
-        QVERIFY_OK(restoreInstallationFolders({m_fixture->home}, EditedFilePolicy::Refuse));
-        QVERIFY(QFileInfo(link).isSymLink());
-    }
-
-    void undo_does_not_write_into_a_foreign_symbolic_link_data() { test::addShellRows(); }
-    void undo_does_not_write_into_a_foreign_symbolic_link()
-    {
-        QCOMPARE(::chown(qPrintable(m_fixture->folder.path()),
-                         BundleScriptFixture::kInstallationOwnerUid, 0),
-                 0);
-        const QString link = m_fixture->folder.filePath(u"link"_s);
-        const QString unrelatedFolder = m_fixture->folder.filePath(u"others"_s);
-        m_fixture->plan.spark.symbolicLink = link;
-        m_fixture->regenerateBundle();
-        QCOMPARE(install().exitCode, 0);
-        QVERIFY(removeLinkAndRecordInBackup(m_fixture->home, link));
-        QVERIFY(QDir().mkpath(unrelatedFolder) && QFile::link(unrelatedFolder, link));
-        const ScriptRun failedRun = undo();
-        QCOMPARE(failedRun.exitCode, 3);
-        QVERIFY2(failedRun.output.contains(link), qPrintable(failedRun.output));
-        QVERIFY(QDir(unrelatedFolder).isEmpty());
-        QVERIFY(fileContent(m_fixture->home + u'/' + m_fixture->carbonXmlPath) != "stock\n");
-    }
-
     void missing_permission_for_a_link_is_reported_with_a_command_for_root()
     {
         // The user who runs the script cannot create this link, because its folder belongs to root.
@@ -470,7 +418,7 @@ private slots:
         addAnalyzer(parentFolder + u"/analyzer2/das"_s);
         QCOMPARE(install().exitCode, 0);
         QVERIFY(QFileInfo(parentFolder + u"/analyzer2/das"_s).isSymLink());
-        QVERIFY_OK(restoreInstallationFolders({m_fixture->home}, EditedFilePolicy::Refuse));
+        QCOMPARE(undo().exitCode, 0);
         QCOMPARE(snapshot(parentFolder), QStringList());
     }
 

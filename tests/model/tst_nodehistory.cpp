@@ -10,17 +10,14 @@ namespace {
 
 const NodeIdentity kNodeIdentity{u"das.domain"_s, u"192.0.2.11"_s, u"/opt/das"_s};
 
-/// The cluster.json of version 1.0 after two deployments, of which the second changed the roles.
-const QByteArray kVersion1HistoryOutput =
-    R"(legacy_history={"own": {"address": "192.0.2.11", "domain": "das.domain", "home": "/opt/das"},
-legacy_history= "earlier": [{"before": "", "rollout": "20260101T100000000Z", "was": {"ran": false, "start": null}}],
-legacy_history= "before": "20260101T100005Z-101", "rollout": "20260202T100000000Z", "open": false,
-legacy_history= "was": {"ran": true, "start": "sh bin/wso2server.sh start"}, "start": "sh bin/wso2server.sh -indexerNode start",
-legacy_history= "ids": {"n1": "abc"}, "nodes": [{"address": "192.0.2.11", "home": "/opt/das", "id": "n1"}]}
-)";
+const QByteArray kHistoryOutput = "history=own=das.domain\t192.0.2.11\t/opt/das\n"
+                                  "history=node=n1\t192.0.2.11\t/opt/das\n"
+                                  "history=finished=20260202T100000000Z\n";
+/// The first backup has no record, like those that `deploy --local` of version 2.0 made.
 const QByteArray kOutputWithTwoBackups =
     "backup=20260101T100005Z-101\nbackup_file=- 11 lib/a b.jar\n"
-    "backup=20260202T100005Z-101\n";
+    "backup=20260202T100005Z-101\nbackup_record=own=das.domain\t192.0.2.11\t/opt/das\n"
+    "backup_record=id=20260202T100000000Z\n";
 
 NodeHistory parseHistory(const QByteArray &output, const NodeIdentity &identity = kNodeIdentity)
 {
@@ -33,33 +30,26 @@ class TestNodeHistory : public QObject {
     Q_OBJECT
 
 private slots:
-    void history_of_version_1_assigns_each_backup_to_its_deployment()
+    void each_backup_is_assigned_to_its_deployment()
     {
-        const NodeHistory history = parseHistory(kOutputWithTwoBackups + kVersion1HistoryOutput);
+        const NodeHistory history = parseHistory(kOutputWithTwoBackups + kHistoryOutput);
         QCOMPARE(history.backups.size(), 2);
-        QCOMPARE(history.backups[0].deployment, u"20260101T100000000Z"_s);
-        QCOMPARE(history.backups[0].startCommand, u"sh bin/wso2server.sh start"_s);
-        QVERIFY(history.backups[0].previousServerProcessId.isEmpty());
+        QCOMPARE(history.backups[0].deployment, QString());
         QCOMPARE(history.backups[0].files,
                  (QList<BackupFileRecord>{{{}, u"11"_s, u"lib/a b.jar"_s}}));
-        QCOMPARE(history.backups[1].startCommand, u"sh bin/wso2server.sh -indexerNode start"_s);
-        QVERIFY(!history.backups[1].previousServerProcessId.isEmpty());
-        QCOMPARE(history.lastFinishedDeploymentId, u"20260202T100000000Z"_s);
-        QCOMPARE(history.indexIdByNodeName.value(u"n1"_s), u"abc"_s);
+        QCOMPARE(history.backups[1].deployment, history.lastFinishedDeploymentId);
         QVERIFY(!history.isDamaged);
     }
 
     void empty_record_counts_as_damaged()
     {
-        QVERIFY(parseHistory(kOutputWithTwoBackups + "legacy_history=\n").isDamaged);
-        QVERIFY(parseHistory(kOutputWithTwoBackups + "backup_record=\n").isDamaged);
-        QVERIFY(!parseHistory(kOutputWithTwoBackups).isDamaged);
+        QVERIFY(parseHistory("backup=20260101T100005Z-101\nbackup_record=\n").isDamaged);
     }
 
     void copied_folder_has_no_history_of_its_own()
     {
         const NodeHistory history =
-            parseHistory(kOutputWithTwoBackups + kVersion1HistoryOutput,
+            parseHistory(kOutputWithTwoBackups + kHistoryOutput,
                          {u"copy.domain"_s, u"192.0.2.40"_s, u"/opt/das"_s});
         QVERIFY(history.nodes.isEmpty());
         QVERIFY(history.backups.last().belongsToOtherCluster);
@@ -76,9 +66,9 @@ private slots:
     void removed_node_is_no_longer_listed()
     {
         const NodeHistory history =
-            parseHistory(kVersion1HistoryOutput + "history=own=das.domain\t192.0.2.11\t/opt/das\n"
-                                                  "history=removed=n1\t192.0.2.11\t/opt/das\n"
-                                                  "history=finished=20260303T100000000Z\n");
+            parseHistory(kHistoryOutput + "history=own=das.domain\t192.0.2.11\t/opt/das\n"
+                                          "history=removed=n1\t192.0.2.11\t/opt/das\n"
+                                          "history=finished=20260303T100000000Z\n");
         QVERIFY(history.nodes.isEmpty());
         QCOMPARE(history.removedNodes.value(history.lastFinishedDeploymentId).size(), 1);
     }
