@@ -202,6 +202,7 @@ QString clusterShellVariables(const ProductProfile &profile, const ClusterPlan &
     for (const NodePlan &node : plan.nodes)
         nodes.append(u"node=%1\t%2\t%3"_s.arg(node.id, node.ip, node.home));
     return shellAssignment("domain"_L1, plan.cluster.domain) +
+           shellAssignment("plan_timeout"_L1, QString::number(plan.ssh.timeoutSeconds)) +
            shellAssignment("cluster_nodes"_L1, nodes.join(u'\n')) +
            shellAssignment("hosts_lines"_L1, QString::fromUtf8(hostsFileLines(plan)).trimmed()) +
            shellFlagAssignment("synchronizes"_L1,
@@ -285,6 +286,8 @@ QString NodeScripts::nodeShellVariables(const NodePlan &node, const NodeChanges 
         planned != nullptr && planned->ip == node.ip && planned->home == node.home;
     return shellAssignment("node"_L1, node.id) + shellAssignment("address"_L1, node.ip) +
            shellAssignment("plan_home"_L1, node.home) +
+           shellAssignment("plan_java_home"_L1,
+                           node.javaHome.isEmpty() ? m_plan.cluster.javaHome : node.javaHome) +
            shellAssignment("cluster_port"_L1,
                            matchesNodeInPlan ? QString::number(node.port) : QString()) +
            shellAssignment("snapshot_home"_L1, readSnapshotOrigin(node.snapshot).home) +

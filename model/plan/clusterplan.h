@@ -229,6 +229,9 @@ struct ClusterSettings {
     /// The time in seconds after which the cluster removes a member that no longer responds. With
     /// 0, a deployment does not change this timeout.
     int failoverSeconds = 0;
+    /// The folder of the JDK that runs the servers. If it is empty, each server uses the Java of
+    /// the user who runs it.
+    QString javaHome;
     QJsonObject unknownKeys;
 
     bool operator==(const ClusterSettings &) const = default;
@@ -280,6 +283,12 @@ struct SshPlan {
     QString jumpHost;
     /// The user who owns the installation folders and runs the servers.
     QString owner;
+    /// True if a deployment makes each server a systemd service where the host allows that.
+    bool installsService = true;
+    /// True if a deployment adds the names of the cluster to /etc/hosts where the host allows that.
+    bool managesHostsFile = true;
+    /// The time in seconds that a server may take to start, to join the cluster, or to stop.
+    int timeoutSeconds = 600;
     QJsonObject unknownKeys;
 
     bool operator==(const SshPlan &) const = default;
@@ -297,6 +306,8 @@ struct NodePlan {
     /// The maximum Java heap size in -Xmx syntax, such as "4g". If it is empty, the value in the
     /// node's start script is kept.
     QString heapSize;
+    /// The folder of the node's JDK. If it is empty, ClusterSettings::javaHome applies.
+    QString javaHome;
     QString hostName;
     QString managementHostName;
     /// The name of the database that holds the node's local registry (datasource WSO2_CARBON_DB).

@@ -293,6 +293,9 @@ constexpr Setting kClusterSettings[]{
                 "the longest pause of Java. With 0, DAS Setup sets no time."),
      .minimum = 0,
      .maximum = 3600},
+    {.key = "javaHome"_L1,
+     .accessor = kStructMemberAccessor<&ClusterSettings::javaHome>,
+     .presence = OmittedIfDefault},
     {.key = "secureVault"_L1,
      .accessor = kStructMemberAccessor<&ClusterSettings::usesSecureVault>,
      .presence = OmittedIfDefault,
@@ -370,6 +373,15 @@ constexpr Setting kSshSettings[]{
     {.key = "owner"_L1,
      .accessor = kStructMemberAccessor<&SshPlan::owner>,
      .presence = OmittedIfDefault},
+    {.key = "service"_L1,
+     .accessor = kStructMemberAccessor<&SshPlan::installsService>,
+     .presence = OmittedIfDefault},
+    {.key = "manageHostsFile"_L1,
+     .accessor = kStructMemberAccessor<&SshPlan::managesHostsFile>,
+     .presence = OmittedIfDefault},
+    {.key = "timeoutSeconds"_L1,
+     .accessor = kStructMemberAccessor<&SshPlan::timeoutSeconds>,
+     .presence = OmittedIfDefault},
 };
 
 constexpr Setting kNodeSettings[]{
@@ -402,6 +414,9 @@ constexpr Setting kNodeSettings[]{
      .label = QT_TRANSLATE_NOOP("das", "Heap size"),
      .help = QT_TRANSLATE_NOOP("das", "Sets -Xmx in wso2server.sh, such as 4g or 2048m. Leave it "
                                       "empty to keep the size that is there.")},
+    {.key = "javaHome"_L1,
+     .accessor = kStructMemberAccessor<&NodePlan::javaHome>,
+     .presence = OmittedIfDefault},
     {.key = "hostName"_L1,
      .accessor = kStructMemberAccessor<&NodePlan::hostName>,
      .label = QT_TRANSLATE_NOOP("das", "Host name"),

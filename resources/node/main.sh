@@ -91,7 +91,7 @@ read_options() {
     for variable in $shared_variables; do
         eval "$variable="
     done
-    timeout=600 needs_restart=yes service_action=install is_confirmed='' is_finished='' only_folder='' folder_argument=''
+    timeout=$plan_timeout needs_restart=yes service_action=install is_confirmed='' is_finished='' only_folder='' folder_argument=''
     closes_event_ports='' releases_shards=''
     while [ $# -gt 0 ]; do
         word_count=1

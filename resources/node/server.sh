@@ -22,9 +22,10 @@ server_instance() {
     say "$process:${20}"
 }
 
-# Sets `java_home` from --java-home, from JAVA_HOME, from the login profile of the server's user, or from the java in its PATH.
+# Sets `java_home` from --java-home, from the plan, from JAVA_HOME, from the login profile of the server's user, or from the java in
+# its PATH.
 find_java() {
-    java_home=${java_home:-${JAVA_HOME:-}}
+    java_home=${java_home:-${plan_java_home:-${JAVA_HOME:-}}}
     [ -z "$java_home" ] || return 0
     login_shell=$(command -v bash || echo /bin/sh) # The user's own shell may be nologin.
     # shellcheck disable=SC2016 # The login shell expands the text.

@@ -108,7 +108,9 @@ private slots:
     {
         ClusterPlan plan = planWithoutIssues();
         QVERIFY(!planToJson(plan).contains("\"ssh\""));
-        plan.ssh = {u"admin"_s, 2222, u"~/my keys/id"_s, u"me@[2001:db8::1]:22"_s, u"wso2"_s, {}};
+        plan.ssh = {
+            u"admin"_s, 2222, u"~/my keys/id"_s, u"me@[2001:db8::1]:22"_s, u"wso2"_s, false, false,
+            90,         {}};
         QCOMPARE(issueLines(validatePlan(plan)), QStringList());
         QVERIFY(planFromJson(planToJson(plan), {}).value().ssh == plan.ssh);
     }
@@ -573,6 +575,12 @@ QList<Mistake> mistakes()
     addRow("warning sync.commit-node.not-well-known cluster/wellKnownMembers",
            [](ClusterPlan &plan) { plan.cluster.wellKnownMembers = Role::Analyzer; });
     addRow("error ssh.port.range ssh/port", [](ClusterPlan &plan) { plan.ssh.port = 65536; });
+    addRow("error ssh.timeout.range ssh/timeoutSeconds",
+           [](ClusterPlan &plan) { plan.ssh.timeoutSeconds = 0; });
+    addRow("error java.home.not-absolute cluster/javaHome",
+           [](ClusterPlan &plan) { plan.cluster.javaHome = u"jdk8"_s; });
+    addRow("error java.home.not-absolute nodes/1/javaHome",
+           [](ClusterPlan &plan) { plan.nodes[1].javaHome = u"jdk8"_s; });
     addRow("error ssh.name.invalid ssh/user",
            [](ClusterPlan &plan) { plan.ssh.user = u"-oProxyCommand=x"_s; });
     addRow("error ssh.name.invalid ssh/jumpHost",

@@ -45,6 +45,7 @@ void TestSamplePlan::default_sample_is_the_cluster_from_the_wso2_guide()
                          .port = 4000,
                          .portOffset = 0,
                          .heapSize = {},
+                         .javaHome = {},
                          .hostName = u"receiver1.example.com"_s,
                          .managementHostName = u"mgt.receiver1.example.com"_s,
                          .database = u"dasreceiver1"_s,

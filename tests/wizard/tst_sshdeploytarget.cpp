@@ -508,8 +508,9 @@ private slots:
         fixture.driver.fill(u"sshDeployPortEdit"_s, u"2222"_s);
         fixture.driver.fill(u"sshDeployOwnerEdit"_s, u"wso2"_s);
         fixture.driver.fill(u"sshDeployPasswordEdit"_s, u"secret"_s);
-        QVERIFY(fixture.plan().ssh ==
-                SshPlan({u"admin"_s, 2222, u"key"_s, u"gateway"_s, u"wso2"_s, {}}));
+        QVERIFY(
+            fixture.plan().ssh ==
+            SshPlan({u"admin"_s, 2222, u"key"_s, u"gateway"_s, u"wso2"_s, true, true, 600, {}}));
         const SshAccess access = DeploymentState::of(session).access();
         QCOMPARE(access.keyFile, fixture.path(u"key"_s));
         QCOMPARE(access.password, u"secret"_s);

@@ -181,6 +181,7 @@ NodePlan suggestedNode(const ClusterPlan &plan, const NodePlan *templateNode)
     node.id = firstUnusedNodeId(plan, incrementedName(templateNode->id, 1));
     node.roles = templateNode->roles;
     node.heapSize = templateNode->heapSize;
+    node.javaHome = templateNode->javaHome;
     deriveNamesFromTemplateNode(plan, *templateNode, node);
     return node;
 }
