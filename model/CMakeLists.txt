@@ -172,13 +172,13 @@ set(sources
     import/peercomparison.cpp
     import/remainingchanges.cpp
     remote/remoteimport.cpp
-    remote/remoteshell.cpp
+    remote/hostshell.cpp
     remote/runfolder.cpp
     remote/sshaccess.cpp
     remote/sshconfig.cpp
-    remote/sshprocess.cpp
+    remote/processcalls.cpp
     remote/sshrefusal.cpp
-    remote/sshsession.cpp
+    remote/sshtransport.cpp
     cluster/clusterinspector.cpp
     cluster/clustermonitor.cpp
     cluster/clusterstate.cpp

@@ -6,7 +6,7 @@
 
 #include "cli/command.h"
 #include "cli/commandcontext.h"
-#include "remote/sshsession.h"
+#include "remote/sshtransport.h"
 
 namespace das {
 

@@ -21,7 +21,7 @@ constexpr qsizetype kMaxFailureCauseLength = 600;
 
 } // namespace
 
-NodeOutput runOnThisComputer(const RemoteCommand &command, const CancelCheck &isCancelled)
+NodeOutput runOnThisComputer(const HostCommand &command, const CancelCheck &isCancelled)
 {
     QProcess shell;
     shell.start(u"sh"_s,
@@ -65,7 +65,7 @@ NodeOutput parseNodeOutput(int exitCode, const QByteArray &output, const QString
 }
 
 ClusterInspector::ClusterInspector(const DeploymentInput &work, const HostSettings &settings,
-                                   SshSession &ssh, CancelCheck isCancelled)
+                                   SshTransport &ssh, CancelCheck isCancelled)
     : m_work(work),
       m_settings(settings),
       m_ssh(ssh),
@@ -126,7 +126,7 @@ QList<NodeOutput> ClusterInspector::takeSnapshots(const QStringList &nodes, cons
                                                   bool includeSecrets)
 {
     const QByteArray text = "digest_salt=" + salt + '\n' + snapshotScript({*m_work.profile});
-    QList<RemoteCommand> commands;
+    QList<HostCommand> commands;
     for (const QString &name : nodes) {
         QStringList arguments{m_currentFolderByNode.value(name, node(name).home)};
         if (includeSecrets)
@@ -138,7 +138,7 @@ QList<NodeOutput> ClusterInspector::takeSnapshots(const QStringList &nodes, cons
 
 QList<NodeOutput> ClusterInspector::run(const QList<NodeCommandLine> &commands)
 {
-    QList<RemoteCommand> remoteCommands;
+    QList<HostCommand> remoteCommands;
     for (const auto &[name, arguments] : commands)
         remoteCommands.append(remoteCommand(name, script(name),
                                             arguments + commonArguments(name) << u"--porcelain"_s));
@@ -190,27 +190,27 @@ QByteArray ClusterInspector::script(const QString &name)
     return cachedScript;
 }
 
-RemoteCommand ClusterInspector::remoteCommand(const QString &name, const QByteArray &text,
-                                              const QStringList &arguments) const
+HostCommand ClusterInspector::remoteCommand(const QString &name, const QByteArray &text,
+                                            const QStringList &arguments) const
 {
     return {.host = node(name).ip,
             .script = text,
             .arguments = arguments,
-            .privilege = m_ssh.access().owner.isEmpty() ? RemoteCommand::Privilege::SshUser
-                                                        : RemoteCommand::Privilege::Root,
+            .privilege = m_ssh.access().owner.isEmpty() ? HostCommand::Privilege::SshUser
+                                                        : HostCommand::Privilege::Root,
             .timeout = std::chrono::seconds(m_settings.timeoutSeconds) * kCommandTimeoutMultiplier +
                        kExtraTimeForConnecting};
 }
 
-QList<NodeOutput> ClusterInspector::runScripts(const QList<RemoteCommand> &commands)
+QList<NodeOutput> ClusterInspector::runScripts(const QList<HostCommand> &commands)
 {
     QList<NodeOutput> outputs;
     if (m_settings.areNodesInstalledLocally) {
-        for (const RemoteCommand &command : commands)
+        for (const HostCommand &command : commands)
             outputs.append(runOnThisComputer(command, m_isCancelled));
         return outputs;
     }
-    for (const RemoteResult &result : m_ssh.run(commands, m_isCancelled)) {
+    for (const HostResult &result : m_ssh.run(commands, m_isCancelled)) {
         if (result)
             outputs.append(parseNodeOutput(result->exitCode, result->output, result->errors));
         else

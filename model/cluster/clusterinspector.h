@@ -4,7 +4,7 @@
 #include "cluster/hostsettings.h"
 #include "cluster/remotelog.h"
 #include "export/nodescript.h"
-#include "remote/sshsession.h"
+#include "remote/sshtransport.h"
 #include "work/deploymentinput.h"
 
 namespace das {
@@ -24,9 +24,9 @@ struct NodeOutput {
 /// failed without printing a reason, the last line of `otherErrors` becomes the reason.
 NodeOutput parseNodeOutput(int exitCode, const QByteArray &output, const QString &otherErrors = {});
 
-/// Runs a command on this computer as the current user, in the way that SshSession runs it on a
+/// Runs a command on this computer as the current user, in the way that SshTransport runs it on a
 /// host.
-NodeOutput runOnThisComputer(const RemoteCommand &command, const CancelCheck &isCancelled);
+NodeOutput runOnThisComputer(const HostCommand &command, const CancelCheck &isCancelled);
 
 /// One invocation of the helper script node.sh: the node to run it on, and its arguments.
 struct NodeCommandLine {
@@ -39,7 +39,7 @@ struct NodeCommandLine {
 /// outlive the object.
 class ClusterInspector {
 public:
-    ClusterInspector(const DeploymentInput &work, const HostSettings &settings, SshSession &ssh,
+    ClusterInspector(const DeploymentInput &work, const HostSettings &settings, SshTransport &ssh,
                      CancelCheck isCancelled);
 
     /// Registers a node that is no longer in the plan, under the name KnownNode::displayName().
@@ -84,15 +84,15 @@ public:
     QByteArray script(const QString &name);
 
 private:
-    RemoteCommand remoteCommand(const QString &name, const QByteArray &text,
-                                const QStringList &arguments) const;
-    QList<NodeOutput> runScripts(const QList<RemoteCommand> &commands);
+    HostCommand remoteCommand(const QString &name, const QByteArray &text,
+                              const QStringList &arguments) const;
+    QList<NodeOutput> runScripts(const QList<HostCommand> &commands);
     QList<NodeState> queryNodeStates(const QStringList &nodes, const QStringList &options);
     NodeState parseStatusOutput(const QString &name, const NodeOutput &result);
 
     const DeploymentInput &m_work;
     const HostSettings &m_settings;
-    SshSession &m_ssh;
+    SshTransport &m_ssh;
     CancelCheck m_isCancelled;
     NodeScripts m_scripts;
     FileHashCache m_fileHashCache;

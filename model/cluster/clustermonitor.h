@@ -40,7 +40,7 @@ public:
 private:
     DeploymentInput m_work;
     MonitorOptions m_options;
-    SshSession m_ssh;
+    SshTransport m_ssh;
     ClusterInspector m_inspector;
     ClusterState m_state;
 };

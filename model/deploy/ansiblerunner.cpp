@@ -84,7 +84,7 @@ void addInventoryHost(YAML::Emitter &yaml, const SshConnection &connection, cons
     yaml << YAML::EndMap;
 }
 
-Result<> writeBatchFiles(const QList<AnsibleStep> &steps, const SshSession &ssh,
+Result<> writeBatchFiles(const QList<AnsibleStep> &steps, const SshTransport &ssh,
                          const QString &folder)
 {
     QDir().mkpath(folder); // If this fails, writeFile() reports the reason.
@@ -147,7 +147,7 @@ Result<QString> findAnsible()
     return program;
 }
 
-AnsibleRunner::AnsibleRunner(const SshSession &ssh)
+AnsibleRunner::AnsibleRunner(const SshTransport &ssh)
     : m_ssh(ssh),
       m_folder(ssh.folder().filePath(u"ansible"_s))
 {

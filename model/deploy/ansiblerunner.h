@@ -9,7 +9,7 @@ namespace das {
 
 /// One command of node.sh that Ansible runs on one host.
 struct AnsibleStep {
-    QString host;             ///< The address of the host, as in RemoteCommand::host.
+    QString host;             ///< The address of the host, as in HostCommand::host.
     QList<BundleFile> bundle; ///< The files to copy to the host, including node.sh.
     QStringList arguments;
     QString pack = {}; ///< The zip of the product pack, if the host needs it.
@@ -21,7 +21,7 @@ struct AnsibleStep {
 class AnsibleRunner {
 public:
     /// Ansible uses the connections and the private folder of `ssh`, which must outlive the runner.
-    explicit AnsibleRunner(const SshSession &ssh);
+    explicit AnsibleRunner(const SshTransport &ssh);
     ~AnsibleRunner();
     Q_DISABLE_COPY_MOVE(AnsibleRunner)
 
@@ -37,7 +37,7 @@ private:
     Result<> startProcess(const QString &program);
     void killProcess();
 
-    const SshSession &m_ssh;
+    const SshTransport &m_ssh;
     QString m_folder;
     QProcess m_process;
 };

@@ -7,7 +7,7 @@
 #include "cluster/diagnosis.h"
 #include "deploy/nodeprogress.h"
 #include "deploy/risk.h"
-#include "remote/sshsession.h"
+#include "remote/sshtransport.h"
 #include "work/deploymentinput.h"
 
 #include <functional>

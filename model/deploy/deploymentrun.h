@@ -19,7 +19,7 @@ struct DeploymentRun {
     DeploymentInput work;
     const DeploymentOptions &options;
     HostSettings settings;
-    SshSession ssh;
+    SshTransport ssh;
     ClusterInspector inspector;
     AnsibleRunner ansible{ssh};
     RunIdentity identity;

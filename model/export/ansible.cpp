@@ -263,7 +263,7 @@ Result<ExportResult> writeAnsible(const DeploymentInput &work, const QString &fo
     QStringList hosts;
     for (const NodePlan &node : work.plan.nodes)
         hosts.append(node.ip);
-    // The playbooks start ssh without DAS Setup, so the check of SshSession does not cover them.
+    // The playbooks start ssh without DAS Setup, so the check of SshTransport does not cover them.
     if (const QList<InvalidSshValue> invalidValues = findInvalidSshValues(work.plan.ssh, hosts);
         !invalidValues.isEmpty())
         return fail(invalidValues.first().message + u". "_s + invalidValues.first().remedy);

@@ -2,7 +2,7 @@
 
 /// \file
 /// Decides which values may be passed to ssh, sudo and Ansible. A plan can come from another
-/// person, so only known characters are accepted (facts: launcher, ssh settings). SshSession, the
+/// person, so only known characters are accepted (facts: launcher, ssh settings). SshTransport, the
 /// Ansible export and the rules of `check` all use these functions.
 
 #include "plan/clusterplan.h"

@@ -87,7 +87,7 @@ Issue unreachableMemberIssue(const QString &host, const QString &reason)
 
 /// Returns whether the command failed only because the user must first accept a host key or enter a
 /// password.
-bool needsHostKeyOrPassword(const RemoteResult &result)
+bool needsHostKeyOrPassword(const HostResult &result)
 {
     using enum SshRefusal::Kind;
     return !result &&
@@ -117,7 +117,7 @@ Result<> RemoteImport::run(const CancelCheck &isCancelled)
     if (m_pendingQuestion == Question::HostKeys)
         m_trustedKeys += m_hostsAwaitingAnswer;
     setPendingQuestion(Question::None, {});
-    const QList<RemoteResult> results = takeSnapshots(isCancelled);
+    const QList<HostResult> results = takeSnapshots(isCancelled);
     if (isCancelled())
         return fail(Text::tr("stopped; nothing was changed"));
     const QList<Host> hosts = std::exchange(m_hostsToRead, {});
@@ -188,18 +188,18 @@ Result<ImportedCluster> RemoteImport::import(const QString &folder, const QStrin
     return cluster;
 }
 
-QList<RemoteResult> RemoteImport::takeSnapshots(const CancelCheck &isCancelled)
+QList<HostResult> RemoteImport::takeSnapshots(const CancelCheck &isCancelled)
 {
     if (m_hostsToRead.isEmpty())
         return {};
     const QByteArray script =
         "wants_comparison=yes\n" + snapshotScript(builtInProfiles(), m_snapshots.value(0).home);
-    QList<RemoteCommand> commands;
+    QList<HostCommand> commands;
     for (const Host &host : std::as_const(m_hostsToRead)) {
         commands.append({.host = host.name,
                          .script = script,
                          .arguments = host.home.isEmpty() ? QStringList() : QStringList(host.home),
-                         .privilege = RemoteCommand::Privilege::RootIfDenied,
+                         .privilege = HostCommand::Privilege::RootIfDenied,
                          .user = host.user});
     }
     // This thread cannot ask the user, so it records the SSH session's password prompt and declines
@@ -210,9 +210,9 @@ QList<RemoteResult> RemoteImport::takeSnapshots(const CancelCheck &isCancelled)
                 kind == PasswordKind::Ssh ? Question::SshPassword : Question::SudoPassword, {host});
         return QString();
     };
-    SshSession session(m_sshAccess,
-                       {[this](const QList<HostKey> &keys) { return trustKeysOrAskUser(keys); },
-                        deferPasswordPrompt});
+    SshTransport session(m_sshAccess,
+                         {[this](const QList<HostKey> &keys) { return trustKeysOrAskUser(keys); },
+                          deferPasswordPrompt});
     return session.run(commands, isCancelled);
 }
 
@@ -230,7 +230,7 @@ bool RemoteImport::trustKeysOrAskUser(const QList<HostKey> &keys)
     return hostsAwaitingAnswer.isEmpty();
 }
 
-Result<> RemoteImport::addSnapshots(const Host &host, const RemoteResult &result)
+Result<> RemoteImport::addSnapshots(const Host &host, const HostResult &result)
 {
     if (!result)
         return fail(result.error().text(), host.name);

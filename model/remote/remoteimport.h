@@ -2,7 +2,7 @@
 
 #include "import/importhomes.h"
 #include "pack/snapshot.h"
-#include "remote/sshsession.h"
+#include "remote/sshtransport.h"
 #include "support/progresscallbacks.h"
 
 namespace das {
@@ -63,9 +63,9 @@ private:
         QStringList ports = {};
     };
 
-    QList<RemoteResult> takeSnapshots(const CancelCheck &isCancelled);
+    QList<HostResult> takeSnapshots(const CancelCheck &isCancelled);
     bool trustKeysOrAskUser(const QList<HostKey> &keys);
-    Result<> addSnapshots(const Host &host, const RemoteResult &result);
+    Result<> addSnapshots(const Host &host, const HostResult &result);
     void discoverClusterMembers();
     void setPendingQuestion(Question question, const QStringList &hostsAwaitingAnswer);
 

@@ -1,6 +1,6 @@
 #include "remote/runfolder.h"
 
-#include "remote/sshprocess.h"
+#include "remote/processcalls.h"
 #include "support/fileio.h"
 
 #include <QDir>

@@ -17,8 +17,8 @@ void checkSshPort(const RuleInput &input, Issues &issues)
                     [](ClusterPlan &plan) { plan.ssh.port = 0; }});
 }
 
-/// Reports the settings that SshSession would refuse. The rules for the nodes' addresses are
-/// stricter than SshSession, so the addresses are not checked again here.
+/// Reports the settings that SshTransport would refuse. The rules for the nodes' addresses are
+/// stricter than SshTransport, so the addresses are not checked again here.
 void checkSshValues(const RuleInput &input, Issues &issues)
 {
     for (const InvalidSshValue &value : findInvalidSshValues(input.plan.ssh))

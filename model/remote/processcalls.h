@@ -15,7 +15,7 @@
 namespace das {
 
 /// One invocation of ssh.
-struct SshCall {
+struct ProcessCall {
     QStringList arguments;
     QStringList environment; ///< The complete environment, as NAME=VALUE entries.
     QByteArray input;
@@ -26,7 +26,7 @@ struct SshCall {
 };
 
 /// Describes how an invocation of ssh ended.
-struct SshProcessResult {
+struct ProcessCallResult {
     enum class Reason : quint8 { Exited, NotStarted, TimedOut, TooMuchOutput, Cancelled };
 
     Reason reason = Reason::Cancelled;
@@ -38,11 +38,12 @@ struct SshProcessResult {
 /// The exit code with which ssh reports its own errors, such as a failed connection. DAS Setup also
 /// uses this code if ssh was killed by a signal.
 inline constexpr int kSshFailureCode = 255;
-inline constexpr qsizetype kMaxSshErrorBytes = 8192;
+inline constexpr qsizetype kMaxErrorOutputBytes = 8192;
 
 /// Runs one ssh process for each of `calls`, up to 20 in parallel. Returns the results in the order
 /// of `calls`.
-QList<SshProcessResult> runSshCalls(const QList<SshCall> &calls, const CancelCheck &isCancelled);
+QList<ProcessCallResult> runProcessCalls(const QList<ProcessCall> &calls,
+                                         const CancelCheck &isCancelled);
 
 /// Tells the ssh process that shares its connection through `controlPath` to exit, if there is one.
 /// This equals `ssh -O exit`, but starts no process.

@@ -1,7 +1,7 @@
-#include "remote/sshsession.h"
+#include "remote/sshtransport.h"
 
 #include "plan/sshvalues.h"
-#include "remote/remoteshell.h"
+#include "remote/hostshell.h"
 #include "remote/sshconfig.h"
 #include "support/fileio.h"
 #include "support/text.h"
@@ -27,7 +27,7 @@ const QString kTrustedKeysFile = u"trusted-keys"_s;
 
 /// The shell script that ssh runs (as SSH_ASKPASS) instead of prompting the user. It reads its
 /// answers from files in its own folder. For an unknown host key, it records the fingerprint, so
-/// that SshSession can ask the user. It never supplies the passphrase of a private key.
+/// that SshTransport can ask the user. It never supplies the passphrase of a private key.
 constexpr QByteArrayView kAskpassScript = R"sh(#!/bin/sh
 folder=${0%/*}
 case $1 in
@@ -90,32 +90,32 @@ bool mayHideJumpHostError(const QString &errors)
 
 /// Returns the error message and advice for an ssh process that did not exit normally, for example
 /// because it failed to start or timed out.
-SshRefusal explainAbortedCall(const SshProcessResult &exit, std::chrono::seconds timeout)
+SshRefusal explainAbortedCall(const ProcessCallResult &exit, std::chrono::seconds timeout)
 {
     using enum SshRefusal::Kind;
     switch (exit.reason) {
-    case SshProcessResult::Reason::NotStarted:
+    case ProcessCallResult::Reason::NotStarted:
         if (exit.code == ENOENT)
             return {Other, Text::tr("The program ssh is not installed on this computer"),
                     Text::tr("Install the OpenSSH client")};
         return {Other,
                 Text::tr("The program ssh failed to start: %1").arg(qt_error_string(exit.code))};
-    case SshProcessResult::Reason::TimedOut:
+    case ProcessCallResult::Reason::TimedOut:
         return {ConnectionLost,
                 Text::tr("The host did not finish the command within %1 s").arg(timeout.count())};
-    case SshProcessResult::Reason::TooMuchOutput:
+    case ProcessCallResult::Reason::TooMuchOutput:
         return {Other, Text::tr("The host sent too much output")};
-    case SshProcessResult::Reason::Cancelled:
-    case SshProcessResult::Reason::Exited:
+    case ProcessCallResult::Reason::Cancelled:
+    case ProcessCallResult::Reason::Exited:
         break;
     }
     return {Cancelled, Text::tr("The command was cancelled")};
 }
 
-RemoteResult toRemoteResult(const RemoteShellReply &reply, const QString &user)
+HostResult toHostResult(const HostShellReply &reply, const QString &user)
 {
-    using enum RemoteShellReply::State;
-    const RemoteOutput &result = reply.result;
+    using enum HostShellReply::State;
+    const HostOutput &result = reply.result;
     if (reply.state == RanAsSshUser || reply.state == RanWithSudo ||
         (reply.state != SudoRefused && result.exitCode == 0))
         return result;
@@ -126,7 +126,7 @@ RemoteResult toRemoteResult(const RemoteShellReply &reply, const QString &user)
     // shell such as nologin prints its refusal there.
     const bool hasErrors = !result.errors.trimmed().isEmpty();
     SshRefusal refusal = explainSshError(
-        hasErrors ? result.errors : QString::fromUtf8(result.output.right(kMaxSshErrorBytes)),
+        hasErrors ? result.errors : QString::fromUtf8(result.output.right(kMaxErrorOutputBytes)),
         user);
     if (refusal.kind == SshRefusal::Kind::ConnectionLost)
         refusal.kind = SshRefusal::Kind::Unreachable;
@@ -154,21 +154,21 @@ std::optional<SshRefusal> refusalOfInvalidValue(const SshAccess &access, const Q
 
 /// A remote command with its result and its sign-in state. The command is retried after the user
 /// has accepted a host key or entered a password.
-struct SshSession::Job {
-    RemoteCommand command;
+struct SshTransport::Job {
+    HostCommand command;
     QString unknownHostKeyFile; ///< The file in which the askpass script records a fingerprint.
-    RemoteResult result = tl::unexpected(explainAbortedCall({}, {}));
+    HostResult result = tl::unexpected(explainAbortedCall({}, {}));
     bool isPending = true;
     bool usesSharedConnection = true;
     bool wasSshPasswordAvailable = false;
     bool wasSignInDenied = false;
-    RemoteShellOptions options = {};
+    HostShellOptions options = {};
     QString unknownHostKeyFingerprint = {};
 
     bool wasRefused(SshRefusal::Kind kind) const { return !result && result.error().kind == kind; }
 };
 
-SshSession::SshSession(SshAccess access, SignInCallbacks questions)
+SshTransport::SshTransport(SshAccess access, SignInCallbacks questions)
     : m_sshAccess(std::move(access)),
       m_signInCallbacks(std::move(questions)),
       m_sshAliasByHost(readHostAliases(userSshFolder())),
@@ -181,7 +181,7 @@ SshSession::SshSession(SshAccess access, SignInCallbacks questions)
         writePrivateFile(kSshPasswordFile, m_sshAccess.password.toUtf8() + '\n');
 }
 
-SshSession::~SshSession()
+SshTransport::~SshTransport()
 {
     for (const Login &login : std::as_const(m_logins)) {
         if (!login.controlPath.isEmpty())
@@ -189,11 +189,11 @@ SshSession::~SshSession()
     }
 }
 
-QList<RemoteResult> SshSession::run(const QList<RemoteCommand> &commands,
+QList<HostResult> SshTransport::run(const QList<HostCommand> &commands,
                                     const CancelCheck &isCancelled)
 {
     QList<Job> jobs;
-    for (const RemoteCommand &command : commands) {
+    for (const HostCommand &command : commands) {
         jobs.append({command, m_folder.filePath(u"unknown-key-%1"_s.arg(jobs.size()))});
         std::optional<SshRefusal> refusal =
             refusalOfInvalidValue(m_sshAccess, command.host, userFor(command));
@@ -210,7 +210,7 @@ QList<RemoteResult> SshSession::run(const QList<RemoteCommand> &commands,
         if ((isCancelled && isCancelled()) || !prepareRetries(jobs))
             break;
     }
-    QList<RemoteResult> results;
+    QList<HostResult> results;
     for (const Job &job : std::as_const(jobs)) {
         if (job.isPending && !m_folderWriteResult)
             results.append(tl::unexpected(SshRefusal{.cause = m_folderWriteResult.error().text()}));
@@ -224,7 +224,7 @@ QList<RemoteResult> SshSession::run(const QList<RemoteCommand> &commands,
     return results;
 }
 
-Result<SshConnection> SshSession::connectionTo(const QString &host) const
+Result<SshConnection> SshTransport::connectionTo(const QString &host) const
 {
     const QString user = m_lastUserByHost.value(host, m_sshAccess.user);
     if (const std::optional<SshRefusal> refusal = refusalOfInvalidValue(m_sshAccess, host, user))
@@ -232,7 +232,7 @@ Result<SshConnection> SshSession::connectionTo(const QString &host) const
     return connectionFor(host, user, true);
 }
 
-QProcessEnvironment SshSession::environment() const
+QProcessEnvironment SshTransport::environment() const
 {
     QProcessEnvironment variables = QProcessEnvironment::systemEnvironment();
     variables.insert(u"SSH_ASKPASS"_s, m_folder.filePath(kAskpassFile));
@@ -243,8 +243,8 @@ QProcessEnvironment SshSession::environment() const
     return variables;
 }
 
-SshConnection SshSession::connectionFor(const QString &host, const QString &user,
-                                        bool usesSharedConnection) const
+SshConnection SshTransport::connectionFor(const QString &host, const QString &user,
+                                          bool usesSharedConnection) const
 {
     const Login login = m_logins.value(user + u'@' + host);
     // The user's own ssh arguments come before DAS Setup's defaults. They thus take precedence,
@@ -271,12 +271,12 @@ SshConnection SshSession::connectionFor(const QString &host, const QString &user
             login.sudoNeedsTerminal};
 }
 
-QString SshSession::userFor(const RemoteCommand &command) const
+QString SshTransport::userFor(const HostCommand &command) const
 {
     return command.user.isEmpty() ? m_sshAccess.user : command.user;
 }
 
-SshSession::Login &SshSession::loginFor(const RemoteCommand &command)
+SshTransport::Login &SshTransport::loginFor(const HostCommand &command)
 {
     const QString key = userFor(command) + u'@' + command.host;
     if (!m_logins.contains(key)) {
@@ -286,22 +286,22 @@ SshSession::Login &SshSession::loginFor(const RemoteCommand &command)
     return m_logins[key];
 }
 
-QString SshSession::sudoPassword() const
+QString SshTransport::sudoPassword() const
 {
     return m_sshAccess.sudoPassword.isEmpty() ? m_sshAccess.password : m_sshAccess.sudoPassword;
 }
 
-void SshSession::runPendingJobs(QList<Job> &jobs, const CancelCheck &isCancelled)
+void SshTransport::runPendingJobs(QList<Job> &jobs, const CancelCheck &isCancelled)
 {
     const QStringList variables = environment().toStringList();
     QList<Job *> started;
-    QList<SshCall> calls;
+    QList<ProcessCall> calls;
     QSet<QString> hostsTryingSudoPassword;
     for (Job &job : jobs) {
         if (!job.isPending)
             continue;
         const Login &login = loginFor(job.command);
-        const bool needsSudo = job.command.privilege != RemoteCommand::Privilege::SshUser;
+        const bool needsSudo = job.command.privilege != HostCommand::Privilege::SshUser;
         // Send the sudo password only to a host whose sudo has asked for it. Until sudo has
         // accepted the password, only one command may try it, because repeated failures can lock
         // the user out.
@@ -323,23 +323,23 @@ void SshSession::runPendingJobs(QList<Job> &jobs, const CancelCheck &isCancelled
             variables + QStringList(u"DAS_SETUP_UNKNOWN_KEY_FILE="_s + job.unknownHostKeyFile);
         started.append(&job);
     }
-    QList<SshProcessResult> processResults = runSshCalls(calls, isCancelled);
+    QList<ProcessCallResult> processResults = runProcessCalls(calls, isCancelled);
     for (qsizetype i = 0; i < processResults.size(); ++i)
         handleSshResult(*started[i], std::move(processResults[i]));
 }
 
-void SshSession::handleSshResult(Job &job, SshProcessResult exit)
+void SshTransport::handleSshResult(Job &job, ProcessCallResult exit)
 {
-    using enum RemoteShellReply::State;
+    using enum HostShellReply::State;
     job.isPending = false;
     job.wasSignInDenied = false;
     job.unknownHostKeyFingerprint.clear();
-    if (exit.reason != SshProcessResult::Reason::Exited) {
+    if (exit.reason != ProcessCallResult::Reason::Exited) {
         job.result = tl::unexpected(explainAbortedCall(exit, job.command.timeout));
         return;
     }
-    const RemoteShellReply reply = parseRemoteShellReply(std::move(exit), m_scriptOutputDelimiter);
-    job.result = toRemoteResult(reply, userFor(job.command));
+    const HostShellReply reply = parseHostShellReply(std::move(exit), m_scriptOutputDelimiter);
+    job.result = toHostResult(reply, userFor(job.command));
     job.wasSignInDenied =
         reply.state == NotStarted && (job.wasRefused(SshRefusal::Kind::AccessDenied) ||
                                       job.wasRefused(SshRefusal::Kind::NeedsSshPassword));
@@ -366,7 +366,7 @@ void SshSession::handleSshResult(Job &job, SshProcessResult exit)
     }
 }
 
-bool SshSession::prepareRetries(QList<Job> &jobs)
+bool SshTransport::prepareRetries(QList<Job> &jobs)
 {
     // Finish all pending jobs before asking the user for host keys or passwords, so that each
     // question is asked only once.
@@ -387,7 +387,7 @@ bool SshSession::prepareRetries(QList<Job> &jobs)
     return std::ranges::any_of(jobs, &Job::isPending);
 }
 
-bool SshSession::askToTrustHostKeys(QList<Job> &jobs)
+bool SshTransport::askToTrustHostKeys(QList<Job> &jobs)
 {
     QList<HostKey> keys;
     for (const Job &job : std::as_const(jobs)) {
@@ -411,7 +411,7 @@ bool SshSession::askToTrustHostKeys(QList<Job> &jobs)
     return true;
 }
 
-bool SshSession::obtainPassword(PasswordKind kind, const QString &host)
+bool SshTransport::obtainPassword(PasswordKind kind, const QString &host)
 {
     const bool isForSsh = kind == PasswordKind::Ssh;
     if (!(isForSsh ? m_sshAccess.password : sudoPassword()).isEmpty())
@@ -426,7 +426,7 @@ bool SshSession::obtainPassword(PasswordKind kind, const QString &host)
     return !password.isEmpty();
 }
 
-void SshSession::writePrivateFile(const QString &name, const QByteArray &bytes)
+void SshTransport::writePrivateFile(const QString &name, const QByteArray &bytes)
 {
     if (m_folderWriteResult)
         m_folderWriteResult = writeFile(m_folder.filePath(name), bytes, kPrivateFileMode);

@@ -17,11 +17,11 @@
 
 namespace das {
 
-struct SshProcessResult;
+struct ProcessCallResult;
 
 /// The key of a host, or of its jump host, that is not yet in the user's known_hosts file.
 struct HostKey {
-    QString host;        ///< The RemoteCommand::host whose connection needs the key.
+    QString host;        ///< The HostCommand::host whose connection needs the key.
     QString fingerprint; ///< The fingerprint as ssh prints it, starting with "SHA256:".
 
     bool operator==(const HostKey &) const = default;
@@ -41,7 +41,7 @@ struct SignInCallbacks {
 };
 
 /// A POSIX shell script to run on a host.
-struct RemoteCommand {
+struct HostCommand {
     enum class Privilege : quint8 {
         SshUser,
         Root, ///< Uses sudo, unless the SSH user is root.
@@ -62,16 +62,16 @@ struct RemoteCommand {
 };
 
 /// The result of a script that ran to its end.
-struct RemoteOutput {
+struct HostOutput {
     int exitCode = 0;
     QByteArray output; ///< The standard output, without banners and messages of the login shell.
     QString errors;    ///< The last few kilobytes of the standard error output.
 };
 
-using RemoteResult = tl::expected<RemoteOutput, SshRefusal>;
+using HostResult = tl::expected<HostOutput, SshRefusal>;
 
 /// The ssh settings with which another program, such as Ansible, can connect to a host in the same
-/// way as SshSession.
+/// way as SshTransport.
 struct SshConnection {
     QString destination;   ///< The host, or its alias in the user's SSH configuration.
     QStringList arguments; ///< All options for ssh, in the form that sftp and scp accept too.
@@ -82,17 +82,17 @@ struct SshConnection {
 /// Runs commands on hosts over SSH. It keeps one connection to each host open for reuse, and
 /// remembers the host keys and passwords that the user has confirmed or entered. Use it from one
 /// thread only.
-class SshSession {
+class SshTransport {
 public:
-    SshSession(SshAccess access, SignInCallbacks questions);
-    ~SshSession();
-    Q_DISABLE_COPY_MOVE(SshSession)
+    SshTransport(SshAccess access, SignInCallbacks questions);
+    ~SshTransport();
+    Q_DISABLE_COPY_MOVE(SshTransport)
 
     /// Runs the commands in parallel, and returns their results in the same order. Asks the user to
     /// confirm host keys and enter passwords as needed. A command fails if its host stops
     /// responding for about 30 seconds. It fails without starting ssh if findInvalidSshValues()
     /// rejects its host, its user or the access settings.
-    QList<RemoteResult> run(const QList<RemoteCommand> &commands, const CancelCheck &isCancelled);
+    QList<HostResult> run(const QList<HostCommand> &commands, const CancelCheck &isCancelled);
 
     /// Returns the access settings, including the passwords that the user has entered.
     const SshAccess &access() const { return m_sshAccess; }
@@ -124,11 +124,11 @@ private:
 
     SshConnection connectionFor(const QString &host, const QString &user,
                                 bool usesSharedConnection) const;
-    QString userFor(const RemoteCommand &command) const;
-    Login &loginFor(const RemoteCommand &command);
+    QString userFor(const HostCommand &command) const;
+    Login &loginFor(const HostCommand &command);
     QString sudoPassword() const;
     void runPendingJobs(QList<Job> &jobs, const CancelCheck &isCancelled);
-    void handleSshResult(Job &job, SshProcessResult exit);
+    void handleSshResult(Job &job, ProcessCallResult exit);
     /// Asks the user for the host key confirmations and passwords that `jobs` need in order to sign
     /// in. Returns true if at least one job should be retried.
     bool prepareRetries(QList<Job> &jobs);

@@ -1,4 +1,4 @@
-#include "remote/sshsession.h"
+#include "remote/sshtransport.h"
 #include "support/fileio.h"
 #include "support/sshserver.h"
 #include "support/testmain.h"
@@ -7,10 +7,10 @@
 #include <QScopeGuard>
 #include <QTest>
 
-namespace das::tst_sshsession {
+namespace das::tst_sshtransport {
 
 /// Runs scripts through a real SSH server whose login prints a greeting.
-class TestSshSession : public QObject {
+class TestSshTransport : public QObject {
     Q_OBJECT
 
     QTemporaryDir m_folder;
@@ -33,7 +33,7 @@ class TestSshSession : public QObject {
         }};
     }
 
-    static RemoteCommand remoteCommand(const QByteArray &script, const QStringList &arguments = {})
+    static HostCommand remoteCommand(const QByteArray &script, const QStringList &arguments = {})
     {
         return {u"127.0.0.1"_s, script, arguments};
     }
@@ -61,8 +61,8 @@ private slots:
     void declined_host_key_prevents_the_sign_in()
     {
         const qsizetype signInCountBefore = signInCount();
-        SshSession session(sshAccess(), hostKeyPromptHandlers(false));
-        const RemoteResult result =
+        SshTransport session(sshAccess(), hostKeyPromptHandlers(false));
+        const HostResult result =
             session.run({remoteCommand("true"), remoteCommand("true")}, {}).first();
         QVERIFY(!result);
         QCOMPARE(result.error().kind, SshRefusal::Kind::UnknownHostKey);
@@ -98,7 +98,7 @@ private slots:
         QFETCH(const QString, value);
         QFETCH(const bool, isValid);
         SshAccess access = sshAccess();
-        RemoteCommand command = remoteCommand("true");
+        HostCommand command = remoteCommand("true");
         const QHash<QString, QString *> settings{
             {u"user"_s, &access.user},          {u"command user"_s, &command.user},
             {u"owner"_s, &access.owner},        {u"host"_s, &command.host},
@@ -107,8 +107,8 @@ private slots:
         // Without a PATH, each attempt to start ssh fails with a message of its own.
         const auto restorePath = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
         qputenv("PATH", m_folder.path().toUtf8());
-        SshSession session(access, {});
-        const RemoteResult result = session.run({command}, {}).first();
+        SshTransport session(access, {});
+        const HostResult result = session.run({command}, {}).first();
         QVERIFY(!result);
         QVERIFY2(result.error().cause.contains(isValid ? "ssh is not installed"_L1
                                                        : "is not a valid name for SSH"_L1),
@@ -122,7 +122,7 @@ private slots:
         SshAccess accessWithUnauthorizedKey = sshAccess();
         accessWithUnauthorizedKey.keyFile = m_folder.filePath(u"other key"_s);
         test::SshServer::makeKey(accessWithUnauthorizedKey.keyFile);
-        SshSession session(accessWithUnauthorizedKey, hostKeyPromptHandlers(true));
+        SshTransport session(accessWithUnauthorizedKey, hostKeyPromptHandlers(true));
         QVERIFY(!session.run({remoteCommand("true")}, {}).first());
 
         // The key file now contains the correct key, so a second attempt to sign in would succeed.
@@ -130,15 +130,15 @@ private slots:
                 QFile::remove(accessWithUnauthorizedKey.keyFile + u".pub"_s));
         QVERIFY(QFile::copy(sshAccess().keyFile, accessWithUnauthorizedKey.keyFile));
         QVERIFY(!session.run({remoteCommand("true")}, {}).first());
-        QVERIFY(SshSession(accessWithUnauthorizedKey, {}).run({remoteCommand("true")}, {}).first());
+        QVERIFY(
+            SshTransport(accessWithUnauthorizedKey, {}).run({remoteCommand("true")}, {}).first());
     }
 
     void script_gets_its_arguments_and_returns_only_its_own_output()
     {
-        SshSession session(sshAccess(), hostKeyPromptHandlers(true));
+        SshTransport session(sshAccess(), hostKeyPromptHandlers(true));
         const QByteArray script = "printf '%s|' \"$0\" \"$@\" \"$das_script\"; echo oops >&2";
-        const RemoteResult result =
-            session.run({remoteCommand(script, {u"a 'b"_s, {}})}, {}).first();
+        const HostResult result = session.run({remoteCommand(script, {u"a 'b"_s, {}})}, {}).first();
         QVERIFY2(result, qPrintable(result ? QString() : result.error().text()));
         QCOMPARE(result->output, "node.sh|a 'b||" + script + '|');
         QCOMPARE(result->errors, u"oops\n"_s);
@@ -146,10 +146,10 @@ private slots:
 
     void commands_share_one_connection_and_keep_their_exit_codes()
     {
-        SshSession session(sshAccess(), hostKeyPromptHandlers(true));
+        SshTransport session(sshAccess(), hostKeyPromptHandlers(true));
         const qsizetype signInCountBefore = signInCount();
         for (const int code : {0, 4, 255}) {
-            const RemoteResult result =
+            const HostResult result =
                 session.run({remoteCommand("exit " + QByteArray::number(code))}, {}).first();
             QVERIFY(result);
             QCOMPARE(result->exitCode, code);
@@ -162,7 +162,7 @@ private slots:
         const auto areAllSessionsClosed = [this] {
             return m_server.output().count("Disconnected from user") == signInCount();
         };
-        QVERIFY(SshSession(sshAccess(), hostKeyPromptHandlers(true))
+        QVERIFY(SshTransport(sshAccess(), hostKeyPromptHandlers(true))
                     .run({remoteCommand("true")}, {})
                     .first());
         QTRY_VERIFY(areAllSessionsClosed());
@@ -170,8 +170,8 @@ private slots:
 
     void error_output_is_bounded()
     {
-        SshSession session(sshAccess(), hostKeyPromptHandlers(true));
-        const RemoteResult result =
+        SshTransport session(sshAccess(), hostKeyPromptHandlers(true));
+        const HostResult result =
             session.run({remoteCommand("yes | head -c 999999 >&2")}, {}).first();
         QVERIFY(result);
         QVERIFY(result->errors.size() < 10000);
@@ -179,11 +179,11 @@ private slots:
 
     void cancelling_ends_a_running_command()
     {
-        SshSession session(sshAccess(), hostKeyPromptHandlers(true));
+        SshTransport session(sshAccess(), hostKeyPromptHandlers(true));
         const QString marker = m_folder.filePath(u"running"_s);
-        const RemoteCommand endlessCommand =
+        const HostCommand endlessCommand =
             remoteCommand(R"(touch "$1"; while [ -e "$1" ]; do sleep 1; done)", {marker});
-        const RemoteResult result =
+        const HostResult result =
             session.run({endlessCommand}, [&marker] { return QFile::exists(marker); }).first();
         QVERIFY(QFile::remove(marker));
         QVERIFY(!result);
@@ -196,16 +196,16 @@ private slots:
         const QByteArray entry = "[127.0.0.1]:" + QByteArray::number(m_server.port()) + ' ' +
                                  readFile(m_folder.filePath(u"old.pub"_s)).value();
         QVERIFY(writeFile(m_folder.filePath(u"known"_s), entry, kPrivateFileMode));
-        SshSession session(sshAccess(), hostKeyPromptHandlers(true));
-        const RemoteResult result = session.run({remoteCommand("true")}, {}).first();
+        SshTransport session(sshAccess(), hostKeyPromptHandlers(true));
+        const HostResult result = session.run({remoteCommand("true")}, {}).first();
         QVERIFY(!result);
         QCOMPARE(result.error().cause, u"The host key has changed"_s);
         QVERIFY(m_promptedHostKeys.isEmpty());
     }
 };
 
-const test::Registration<TestSshSession> registration;
+const test::Registration<TestSshTransport> registration;
 
-} // namespace das::tst_sshsession
+} // namespace das::tst_sshtransport
 
-#include "tst_sshsession.moc"
+#include "tst_sshtransport.moc"

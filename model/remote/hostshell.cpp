@@ -1,4 +1,4 @@
-#include "remote/remoteshell.h"
+#include "remote/hostshell.h"
 
 #include "support/shellquote.h"
 
@@ -74,14 +74,14 @@ das_main_in_terminal() {
 }
 )sh";
 
-QByteArray privilegeWrapperName(RemoteCommand::Privilege privilege)
+QByteArray privilegeWrapperName(HostCommand::Privilege privilege)
 {
     switch (privilege) {
-    case RemoteCommand::Privilege::Root:
+    case HostCommand::Privilege::Root:
         return "das_as_root";
-    case RemoteCommand::Privilege::RootIfDenied:
+    case HostCommand::Privilege::RootIfDenied:
         return "das_as_root_if_denied";
-    case RemoteCommand::Privilege::SshUser:
+    case HostCommand::Privilege::SshUser:
         break;
     }
     return "das_as_user";
@@ -89,10 +89,10 @@ QByteArray privilegeWrapperName(RemoteCommand::Privilege privilege)
 
 /// Returns the shell code to send to the remote shell's standard input. The code is enclosed in
 /// braces, so the shell runs nothing until all of it has arrived.
-QByteArray remoteShellInput(const RemoteCommand &command, const RemoteShellOptions &options)
+QByteArray remoteShellInput(const HostCommand &command, const HostShellOptions &options)
 {
     QByteArray input = "{\ndas_marker=" + options.marker;
-    input += "\ndas_exit_denied=" + QByteArray::number(RemoteCommand::kPermissionDeniedExitCode);
+    input += "\ndas_exit_denied=" + QByteArray::number(HostCommand::kPermissionDeniedExitCode);
     input += "\ndas_password=" + shellQuoted(options.sudoPassword).toUtf8();
     input += "\ndas_text='" + QByteArray(command.script).replace('\'', R"('\'')") + '\'';
     input.append(kRemoteShellFunctions);
@@ -127,10 +127,10 @@ std::optional<QByteArray> takeTextAfterLastLabel(QByteArray &bytes, const QByteA
 
 } // namespace
 
-SshCall makeRemoteShellCall(const RemoteCommand &command, const SshConnection &connection,
-                            const RemoteShellOptions &options)
+ProcessCall makeRemoteShellCall(const HostCommand &command, const SshConnection &connection,
+                                const HostShellOptions &options)
 {
-    SshCall call;
+    ProcessCall call;
     call.input = remoteShellInput(command, options);
     call.timeout = command.timeout;
     // The login shell may be tcsh or fish, so the command uses only syntax that all shells share.
@@ -151,14 +151,14 @@ SshCall makeRemoteShellCall(const RemoteCommand &command, const SshConnection &c
     return call;
 }
 
-RemoteShellReply parseRemoteShellReply(SshProcessResult exit, const QByteArray &marker)
+HostShellReply parseHostShellReply(ProcessCallResult exit, const QByteArray &marker)
 {
-    using enum RemoteShellReply::State;
+    using enum HostShellReply::State;
     // If ssh allocated a terminal, standard output and standard error arrive as one stream. The
     // error text then comes last, after a marker line, so split it off.
     if (const auto errors = takeTextAfterLastLabel(exit.output, marker + "-errors\n"))
-        exit.errors = errors->right(kMaxSshErrorBytes);
-    RemoteShellReply reply;
+        exit.errors = errors->right(kMaxErrorOutputBytes);
+    HostShellReply reply;
     if (removeUpToLastOccurrence(exit.output, marker + "-begin\n"))
         reply.state = Interrupted;
     removeUpToLastOccurrence(exit.errors, marker + "-begin\n");

@@ -1,4 +1,4 @@
-#include "remote/sshprocess.h"
+#include "remote/processcalls.h"
 
 #include "support/fileio.h"
 
@@ -75,11 +75,11 @@ bool readChunk(int &descriptor, QByteArray &bytes)
     return count > 0;
 }
 
-/// A running ssh process, whose output and exit code are stored in an SshProcessResult. The
+/// A running ssh process, whose output and exit code are stored in an ProcessCallResult. The
 /// destructor kills the process if it still runs.
 class SshProcess {
 public:
-    SshProcess(const SshCall &call, SshProcessResult &exit)
+    SshProcess(const ProcessCall &call, ProcessCallResult &exit)
         : m_sshCall(call),
           m_result(exit),
           m_deadline(call.timeout),
@@ -92,7 +92,7 @@ public:
             m_pid =
                 spawnInNewSession(QStringList(u"ssh"_s) + call.arguments, call.environment, child);
         if (m_pid < 0)
-            m_result = {.reason = SshProcessResult::Reason::NotStarted, .code = errno};
+            m_result = {.reason = ProcessCallResult::Reason::NotStarted, .code = errno};
         for (int *descriptor : {&child.input, &child.output, &child.errors})
             closeStream(*descriptor);
     }
@@ -124,11 +124,11 @@ public:
         const bool hasReadData = readStreams();
         writeInput();
         if (m_result.output.size() > kMaxFileSizeBytes) {
-            m_result = {.reason = SshProcessResult::Reason::TooMuchOutput};
+            m_result = {.reason = ProcessCallResult::Reason::TooMuchOutput};
             return true;
         }
         if (m_deadline.hasExpired()) {
-            m_result.reason = SshProcessResult::Reason::TimedOut;
+            m_result.reason = ProcessCallResult::Reason::TimedOut;
             return true;
         }
         const bool areOutputStreamsClosed = m_streams.output < 0 && m_streams.errors < 0;
@@ -140,8 +140,8 @@ private:
     {
         const bool hasOutput = readChunk(m_streams.output, m_result.output);
         const bool hasErrors = readChunk(m_streams.errors, m_result.errors);
-        if (m_result.errors.size() > kMaxSshErrorBytes)
-            m_result.errors = m_result.errors.last(kMaxSshErrorBytes);
+        if (m_result.errors.size() > kMaxErrorOutputBytes)
+            m_result.errors = m_result.errors.last(kMaxErrorOutputBytes);
         if (hasOutput && !m_isReadyForInput) {
             const qsizetype from = m_result.output.size() - 2 * qsizetype(kReadChunkBytes);
             m_isReadyForInput = m_result.output.indexOf(m_sshCall.readyForInputMarker,
@@ -177,13 +177,13 @@ private:
         while (readStreams() && m_result.output.size() <= kMaxFileSizeBytes &&
                !m_deadline.hasExpired()) {
         }
-        m_result.reason = SshProcessResult::Reason::Exited;
+        m_result.reason = ProcessCallResult::Reason::Exited;
         m_result.code = WIFEXITED(status) ? WEXITSTATUS(status) : kSshFailureCode;
         return true;
     }
 
-    const SshCall &m_sshCall;
-    SshProcessResult &m_result;
+    const ProcessCall &m_sshCall;
+    ProcessCallResult &m_result;
     QDeadlineTimer m_deadline;
     bool m_isReadyForInput;
     pid_t m_pid = -1;
@@ -242,9 +242,10 @@ pid_t spawnInNewSession(const QStringList &command, const QStringList &environme
     return pid;
 }
 
-QList<SshProcessResult> runSshCalls(const QList<SshCall> &calls, const CancelCheck &isCancelled)
+QList<ProcessCallResult> runProcessCalls(const QList<ProcessCall> &calls,
+                                         const CancelCheck &isCancelled)
 {
-    QList<SshProcessResult> processResults(calls.size());
+    QList<ProcessCallResult> processResults(calls.size());
     std::list<SshProcess> running;
     qsizetype nextCallIndex = 0;
     while ((nextCallIndex < calls.size() || !running.empty()) && !(isCancelled && isCancelled())) {

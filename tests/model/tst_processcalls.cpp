@@ -1,4 +1,4 @@
-#include "remote/sshprocess.h"
+#include "remote/processcalls.h"
 
 #include "support/testmain.h"
 
@@ -8,11 +8,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-namespace das::tst_sshprocess {
+namespace das::tst_processcalls {
 
 using namespace Qt::StringLiterals;
 
-class TestSshProcess : public QObject {
+class TestProcessCalls : public QObject {
     Q_OBJECT
 
 private slots:
@@ -37,8 +37,8 @@ private slots:
     }
 };
 
-const test::Registration<TestSshProcess> registration;
+const test::Registration<TestProcessCalls> registration;
 
-} // namespace das::tst_sshprocess
+} // namespace das::tst_processcalls
 
-#include "tst_sshprocess.moc"
+#include "tst_processcalls.moc"

@@ -1,14 +1,14 @@
 #pragma once
 
 /// \file
-/// Wraps a RemoteCommand in the shell code that runs it on the host, and parses the reply.
+/// Wraps a HostCommand in the shell code that runs it on the host, and parses the reply.
 
-#include "remote/sshprocess.h"
-#include "remote/sshsession.h"
+#include "remote/processcalls.h"
+#include "remote/sshtransport.h"
 
 namespace das {
 
-struct RemoteShellOptions {
+struct HostShellOptions {
     /// A random word that separates the script's output from that of the login shell and of sudo.
     QByteArray marker;
     QString sudoPassword = {};
@@ -16,11 +16,11 @@ struct RemoteShellOptions {
 };
 
 /// Returns the arguments and the standard input with which ssh runs `command` on the host of
-/// `connection`. The caller must still set SshCall::environment.
-SshCall makeRemoteShellCall(const RemoteCommand &command, const SshConnection &connection,
-                            const RemoteShellOptions &options);
+/// `connection`. The caller must still set ProcessCall::environment.
+ProcessCall makeRemoteShellCall(const HostCommand &command, const SshConnection &connection,
+                                const HostShellOptions &options);
 
-struct RemoteShellReply {
+struct HostShellReply {
     enum class State : quint8 {
         NotStarted,  ///< The script did not start, or the host did not report its start.
         Interrupted, ///< The script started, but the host did not report its end.
@@ -30,11 +30,11 @@ struct RemoteShellReply {
     };
 
     State state = State::NotStarted;
-    RemoteOutput result;
+    HostOutput result;
 };
 
 /// Extracts the remote script's own output from the output of ssh, which can also contain login
 /// banners and messages of sudo. `marker` is the random word that delimits the script's output.
-RemoteShellReply parseRemoteShellReply(SshProcessResult exit, const QByteArray &marker);
+HostShellReply parseHostShellReply(ProcessCallResult exit, const QByteArray &marker);
 
 } // namespace das
