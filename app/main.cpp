@@ -81,7 +81,7 @@ int writeScreenshots(das::SetupWizard &wizard, const QString &folder)
     const QStringList widthAndHeight = qEnvironmentVariable("DAS_SETUP_SIZE").split(u'x');
     const QSize size(widthAndHeight.value(0).toInt(&isNumber), widthAndHeight.value(1).toInt());
     wizard.resize(isNumber ? size : kScreenshotSize);
-    // Clear PATH so that the wizard cannot find Ansible. Otherwise, a page could open SSH
+    // Clear PATH so that the wizard cannot find ssh. Otherwise, a page could open SSH
     // connections to the nodes while the screenshots are taken.
     qputenv("PATH", {});
     // Move the mouse pointer off the window, so that the screenshots show no hover effects.

@@ -56,6 +56,7 @@ set(sources
     pack/jardownloads.cpp
     pack/jars.cpp
     pack/missingdrivers.cpp
+    pack/packarchive.cpp
     pack/packproduct.cpp
     pack/cachingpack.cpp
     pack/packsource.cpp
@@ -171,10 +172,10 @@ set(sources
     import/importhomes.cpp
     import/peercomparison.cpp
     import/remainingchanges.cpp
+    remote/localtransport.cpp
     remote/remoteimport.cpp
     remote/hostshell.cpp
     remote/runfolder.cpp
-    remote/sshaccess.cpp
     remote/sshconfig.cpp
     remote/processcalls.cpp
     remote/sshrefusal.cpp
@@ -188,14 +189,12 @@ set(sources
     cluster/testeventstep.cpp
     cluster/testeventrecorder.cpp
     cluster/hostchecks.cpp
-    cluster/hostsettings.cpp
     cluster/nodecontrol.cpp
     cluster/nodehistory.cpp
     cluster/remotelog.cpp
     cluster/serverconnection.cpp
     cluster/testevent.cpp
     cluster/teststream.cpp
-    deploy/ansiblerunner.cpp
     deploy/changereview.cpp
     deploy/deployment.cpp
     deploy/deploymentrecords.cpp
@@ -239,12 +238,10 @@ set(DAS_MODEL_FOLDERS ${folders} PARENT_SCOPE)
 target_link_libraries(das_support PRIVATE das_translations)
 target_link_libraries(das_profile PRIVATE das_resources Qt6::Xml)
 target_link_libraries(das_verify PRIVATE Qt6::Xml)
-target_link_libraries(das_pack PUBLIC PkgConfig::LIBZIP)
+target_link_libraries(das_pack PUBLIC PkgConfig::LIBZIP PRIVATE PkgConfig::LIBARCHIVE)
 target_link_libraries(das_change PRIVATE pugixml::pugixml)
 target_link_libraries(das_export PRIVATE yaml-cpp)
-target_link_libraries(das_remote PRIVATE yaml-cpp)
-target_link_libraries(das_cluster PRIVATE Qt6::Network yaml-cpp)
-target_link_libraries(das_deploy PRIVATE yaml-cpp)
+target_link_libraries(das_cluster PRIVATE Qt6::Network)
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 15)
     # The diff library dtl 1.20 has an error in a template function that is never called. GCC reports it since version 15.

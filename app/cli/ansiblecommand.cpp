@@ -13,7 +13,7 @@ void runAnsible(CommandContext &context)
     std::optional<DeploymentInput> work = loadValidPlan(context);
     if (!work)
         return;
-    if (const Result<> deployable = checkAnsibleSupport(work->plan); !deployable)
+    if (const Result<> deployable = checkSshDeploymentSupport(work->plan); !deployable)
         return context.reportError(ExitUsage, deployable.error());
     const std::optional<PackInspectionResults> packs =
         inspectNodeSources(nodeSourcesForBundles(*work), *work, context);

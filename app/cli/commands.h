@@ -41,7 +41,6 @@ CommandOption secretsOption();
 /// "id, title".
 CommandOption jsonOption(const QString &commaSeparatedKeys);
 CommandOption trustNewHostKeysOption();
-CommandOption settingsOption();
 
 /// Returns the IDs of the supported products, for the completion of --product.
 QStringList productIds();

@@ -240,11 +240,10 @@ std::optional<DeploymentInput> loadDeploymentInput(DeploymentKind kind, CommandC
     std::optional<DeploymentInput> work = loadValidPlan(context);
     if (!work)
         return std::nullopt;
-    if (kind == DeploymentKind::CheckLocally)
+    if (context.hasFlag(u"--local"_s))
         return work;
-    const Result<QString> ansible = checkAnsibleSupport(work->plan).and_then(findAnsible);
-    if (!ansible) {
-        context.reportError(ExitUsage, ansible.error());
+    if (const Result<> supported = checkSshDeploymentSupport(work->plan); !supported) {
+        context.reportError(ExitUsage, supported.error());
         return std::nullopt;
     }
     if (kind == DeploymentKind::Undo)
@@ -269,7 +268,8 @@ void runDeployment(DeploymentKind kind, CommandContext &context)
         *work,
         {.kind = kind,
          .access = *access,
-         .settingsFile = context.text(u"--settings"_s),
+         .isLocal = context.hasFlag(u"--local"_s),
+         .skipsHostChecks = context.hasFlag(u"--skip-host-checks"_s),
          .prepareDatabases = context.hasFlag(u"--no-databases"_s) ? DatabasePreparation()
                                                                   : databasePreparationStep(*work),
          .signIn = terminalSignInCallbacks(context),
@@ -313,7 +313,7 @@ void runDeploy(CommandContext &context)
         if (!context.hasFlag(u"--check"_s))
             runLocalDeployment(context);
         else if (!rejectOptions({u"--node"_s}, u"--check"_s, context))
-            runDeployment(DeploymentKind::CheckLocally, context);
+            runDeployment(DeploymentKind::Check, context);
     } else if (!context.text(u"--node"_s).isEmpty()) {
         context.reportError(ExitUsage, {Text::tr("--node can only be used with --local")});
     } else if (context.hasFlag(u"--check"_s)) {
@@ -404,6 +404,8 @@ Command deployCommand()
          Text::tr("Shows what would be done on each node, and changes nothing")},
         {u"--yes"_s, OptionKind::Flag,
          Text::tr("Removes nodes without asking. With --local: deploys even if a server runs")},
+        {u"--skip-host-checks"_s, OptionKind::Flag,
+         Text::tr("Checks only Java and the installation folder of each host")},
         acceptOption(),
         fetchJarsOption()};
     return {u"deploy"_s,

@@ -87,12 +87,7 @@ bool askUserToContinueImport(RemoteImport &remoteImport, const CommandContext &c
 std::optional<ImportedCluster> importOverSsh(const QStringList &addresses, const QStringList &paths,
                                              const QString &folder, CommandContext &context)
 {
-    const Result<SshAccess> access = withAnsibleSettings({}, context.text(u"--settings"_s));
-    if (!access) {
-        context.reportError(ExitFailure, access.error());
-        return std::nullopt;
-    }
-    RemoteImport remoteImport(addresses, *access);
+    RemoteImport remoteImport(addresses);
     const auto neverCancel = [] { return false; };
     Result<> importStepResult = remoteImport.run(neverCancel);
     for (; importStepResult && remoteImport.question() != RemoteImport::Question::None;
@@ -189,7 +184,6 @@ Command importCommand()
           u"ID"_s, Completion::oneOf(productIds)},
          {u"--yes"_s, OptionKind::Flag, Text::tr("Signs in to the other members without asking")},
          trustNewHostKeysOption(),
-         settingsOption(),
          {u"--json"_s, OptionKind::Flag,
           Text::tr("Prints the issues instead of the plan, as a JSON array of objects with these "
                    "keys: %1")

@@ -13,13 +13,6 @@ CommandOption trustNewHostKeysOption()
             Text::tr("Trusts unknown host keys. A changed host key is always rejected")};
 }
 
-CommandOption settingsOption()
-{
-    return {u"--settings"_s, OptionKind::Text,
-            Text::tr("Settings for the hosts, as in settings.yml of `das-setup ansible`"),
-            u"FILE"_s, Completion::file(u"yml"_s)};
-}
-
 QList<CommandOption> signInOptions()
 {
     return {{u"--user"_s, OptionKind::Text,
@@ -31,7 +24,6 @@ QList<CommandOption> signInOptions()
                       "that is root"),
              u"NAME"_s, Completion::user()},
             trustNewHostKeysOption(),
-            settingsOption(),
             secretsOption()};
 }
 

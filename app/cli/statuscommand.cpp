@@ -72,20 +72,14 @@ std::optional<DeploymentInput> loadNonEmptyPlan(CommandContext &context)
     return std::nullopt;
 }
 
-/// Returns the options for monitoring the cluster. Fails if the secrets file or the file of
-/// --settings cannot be used.
-Result<MonitorOptions> readMonitorOptions(const ClusterPlan &plan, const CommandContext &context)
+/// Returns how the nodes are reached. Fails if the secrets file cannot be used.
+Result<NodeAccess> readNodeAccess(const ClusterPlan &plan, const CommandContext &context)
 {
-    const QString file = context.text(u"--settings"_s);
-    const Result<SshAccess> access =
-        sshAccessFromPlan(plan, context).and_then([&file](const SshAccess &planned) {
-            return withAnsibleSettings(planned, file);
-        });
-    Result<HostSettings> settings = readHostSettings(file);
-    if (!access || !settings)
-        return tl::unexpected(access ? settings.error() : access.error());
-    settings->areNodesInstalledLocally = areNodesOnThisComputer(plan, *access);
-    return MonitorOptions{*access, *settings, terminalSignInCallbacks(context)};
+    return sshAccessFromPlan(plan, context).map([&](const SshAccess &access) {
+        return NodeAccess{.access = access,
+                          .isLocal = areNodesOnThisComputer(plan, access),
+                          .signIn = terminalSignInCallbacks(context)};
+    });
 }
 
 QStringList formatClusterStatus(const ClusterDiagnosis &diagnosis)
@@ -182,7 +176,7 @@ void runStatus(CommandContext &context)
         return;
     if (!context.optionValues(u"--logs"_s).isEmpty())
         return printStatusFromLogFiles(*work, context);
-    Result<MonitorOptions> options = readMonitorOptions(work->plan, context);
+    Result<NodeAccess> options = readNodeAccess(work->plan, context);
     if (!options)
         return context.reportError(ExitUsage, options.error());
     const Interruption interruption;

@@ -1,12 +1,9 @@
 #include "cluster/clusterinspector.h"
 
-#include "export/ansiblevars.h"
+#include "remote/localtransport.h"
 #include "support/oneline.h"
-#include "support/process.h"
 #include "support/text.h"
 
-#include <QProcess>
-#include <QRegularExpression>
 #include <QScopedValueRollback>
 
 namespace das {
@@ -19,22 +16,41 @@ constexpr int kCommandTimeoutMultiplier = 4;
 constexpr std::chrono::seconds kExtraTimeForConnecting{120};
 constexpr qsizetype kMaxFailureCauseLength = 600;
 
-} // namespace
-
-NodeOutput runOnThisComputer(const HostCommand &command, const CancelCheck &isCancelled)
+/// If node.sh has failed without printing a reason, the last line of its error output is the
+/// reason.
+NodeOutput toNodeOutput(const HostResult &hostResult)
 {
-    QProcess shell;
-    shell.start(u"sh"_s,
-                QStringList{u"-c"_s, uR"(das_script=$(cat); eval "$das_script")"_s, u"node.sh"_s} +
-                    command.arguments);
-    shell.write(command.script);
-    shell.closeWriteChannel();
-    waitForExitOrCancel(shell, isCancelled);
-    if (shell.error() == QProcess::FailedToStart || shell.exitStatus() != QProcess::NormalExit)
-        return {.failure = NodeFailure{shell.errorString()}};
-    return parseNodeOutput(shell.exitCode(), shell.readAllStandardOutput(),
-                           QString::fromUtf8(shell.readAllStandardError()));
+    if (!hostResult)
+        return {.failure = NodeFailure{hostResult.error().cause, hostResult.error().remedy, true},
+                .wasConnectionLost = hostResult.error().kind == SshRefusal::Kind::ConnectionLost};
+    const auto &[exitCode, output, otherErrors, inputError] = *hostResult;
+    NodeOutput result{.exitCode = exitCode, .output = output};
+    if (exitCode == 0)
+        return result;
+    const QList<KeyValueLine> lines = parseKeyValueOutput(output);
+    const QStringList failedChecks = valuesForKey(lines, "failed"_L1);
+    QString cause = failedChecks.isEmpty() ? valuesForKey(lines, "error"_L1).join(u". "_s)
+                                           : failedChecks.first();
+    if (failedChecks.size() > 1)
+        cause = Text::tr("%1 (and %2 more)").arg(cause).arg(failedChecks.size() - 1);
+    if (!inputError.isEmpty())
+        cause = inputError;
+    if (cause.isEmpty())
+        cause = otherErrors.trimmed().section(u'\n', -1);
+    if (cause.isEmpty())
+        cause = Text::tr("node.sh has ended unexpectedly, with exit code %1").arg(exitCode);
+    result.failure = {oneLine(cause.left(kMaxFailureCauseLength))};
+    return result;
 }
+
+std::unique_ptr<Transport> createTransport(const NodeAccess &access)
+{
+    if (access.isLocal)
+        return std::make_unique<LocalTransport>();
+    return std::make_unique<SshTransport>(access.access, access.signIn);
+}
+
+} // namespace
 
 SshAccess sshAccessFromPlan(const ClusterPlan &plan)
 {
@@ -45,38 +61,14 @@ SshAccess sshAccessFromPlan(const ClusterPlan &plan)
             .owner = plan.ssh.owner};
 }
 
-NodeOutput parseNodeOutput(int exitCode, const QByteArray &output, const QString &otherErrors)
-{
-    NodeOutput result{.exitCode = exitCode, .output = output};
-    if (exitCode == 0)
-        return result;
-    const QList<KeyValueLine> lines = parseKeyValueOutput(output);
-    const QStringList failedChecks = valuesForKey(lines, "failed"_L1);
-    QString cause = failedChecks.isEmpty() ? valuesForKey(lines, "error"_L1).join(u". "_s)
-                                           : failedChecks.first();
-    if (failedChecks.size() > 1)
-        cause = Text::tr("%1 (and %2 more)").arg(cause).arg(failedChecks.size() - 1);
-    if (cause.isEmpty())
-        cause = otherErrors.trimmed().section(u'\n', -1);
-    if (cause.isEmpty())
-        cause = Text::tr("node.sh has ended unexpectedly, with exit code %1").arg(exitCode);
-    result.failure = {oneLine(cause.left(kMaxFailureCauseLength))};
-    return result;
-}
-
-ClusterInspector::ClusterInspector(const DeploymentInput &work, const HostSettings &settings,
-                                   SshTransport &ssh, CancelCheck isCancelled)
+ClusterInspector::ClusterInspector(const DeploymentInput &work, NodeAccess access)
     : m_work(work),
-      m_settings(settings),
-      m_ssh(ssh),
-      m_isCancelled(std::move(isCancelled)),
+      m_access(std::move(access)),
+      m_transport(createTransport(m_access)),
       m_scripts(*work.profile, work.plan)
 {
-    const QStringList ansibleHostNames = inventoryHostNames(work.plan);
-    for (qsizetype i = 0; i < ansibleHostNames.size(); ++i) {
-        m_nodes.insert(work.plan.nodes[i].id, work.plan.nodes[i]);
-        m_ansibleHostNameByNode.insert(work.plan.nodes[i].id, ansibleHostNames[i]);
-    }
+    for (const NodePlan &node : work.plan.nodes)
+        m_nodes.insert(node.id, node);
     for (const NodeChanges &changes : predictStartScriptChanges(*work.profile, work.plan))
         m_predictedStartScriptChangesByNode.insert(changes.nodeId, changes);
 }
@@ -87,7 +79,6 @@ void ClusterInspector::addFormerNode(const KnownNode &node)
     formerNodePlan.id = node.id;
     formerNodePlan.ip = node.address;
     formerNodePlan.home = node.home;
-    m_ansibleHostNameByNode.insert(node.displayName(), node.id);
 }
 
 QList<NodeState> ClusterInspector::observe(const QStringList &nodes)
@@ -128,95 +119,94 @@ QList<NodeOutput> ClusterInspector::takeSnapshots(const QStringList &nodes, cons
     const QByteArray text = "digest_salt=" + salt + '\n' + snapshotScript({*m_work.profile});
     QList<HostCommand> commands;
     for (const QString &name : nodes) {
-        QStringList arguments{m_currentFolderByNode.value(name, node(name).home)};
+        QStringList arguments{m_currentFolderByNode.value(name, installationFolder(name))};
         if (includeSecrets)
             arguments.prepend(u"--with-secrets"_s);
-        commands.append(remoteCommand(name, text, arguments));
+        commands.append(hostCommand(name, text, arguments));
     }
     return runScripts(commands);
 }
 
 QList<NodeOutput> ClusterInspector::run(const QList<NodeCommandLine> &commands)
 {
-    QList<HostCommand> remoteCommands;
-    for (const auto &[name, arguments] : commands)
-        remoteCommands.append(remoteCommand(name, script(name),
-                                            arguments + commonArguments(name) << u"--porcelain"_s));
-    return runScripts(remoteCommands);
+    QList<HostCommand> hostCommands;
+    for (const NodeCommandLine &command : commands)
+        hostCommands.append(nodeScriptCommand(command));
+    return runScripts(hostCommands);
 }
 
 QList<NodeOutput> ClusterInspector::runUncancellable(const QList<NodeCommandLine> &commands)
 {
-    const QScopedValueRollback<CancelCheck> disableCancellation(m_isCancelled,
+    const QScopedValueRollback<CancelCheck> disableCancellation(m_access.isCancelled,
                                                                 [] { return false; });
     return run(commands);
 }
 
+QString ClusterInspector::installationFolder(const QString &name) const
+{
+    return m_access.isLocal ? node(name).folderOnThisComputer() : node(name).home;
+}
+
+/// Returns the arguments that every command of node.sh needs. The last one is the installation
+/// folder.
 QStringList ClusterInspector::commonArguments(const QString &name) const
 {
-    static const QRegularExpression hostNamePlaceholderPattern(u"{{ *inventory_hostname *}}"_s);
-    QStringList arguments{u"--for-deployment"_s, u"--timeout"_s,
-                          QString::number(m_settings.timeoutSeconds)};
-    const auto addIfSet = [&arguments](const QString &option, const QString &value) {
-        if (!value.isEmpty())
-            arguments += {option, value};
-    };
-    addIfSet(u"--owner"_s, m_ssh.access().owner);
-    addIfSet(u"--from"_s, m_previousFolderByNode.value(name));
-    addIfSet(u"--java-home"_s, m_settings.javaHome);
-    addIfSet(u"--java-versions"_s, m_settings.acceptedJavaVersions.join(u' '));
-    // --hosts-file lets node.sh edit the hosts file, such as /etc/hosts. Omit it for a node that
-    // was removed from the plan, because another node on the same host may still need the entries.
-    if (m_work.plan.node(name) != nullptr)
-        addIfSet(u"--hosts-file"_s,
-                 QString(m_settings.hostsFile)
-                     .replace(hostNamePlaceholderPattern, m_ansibleHostNameByNode[name]));
-    if (m_settings.installsService)
+    QStringList arguments{u"--porcelain"_s, u"--for-deployment"_s};
+    if (!m_access.isLocal && !m_access.access.owner.isEmpty())
+        arguments += {u"--owner"_s, m_access.access.owner};
+    if (m_previousFolderByNode.contains(name))
+        arguments += {u"--from"_s, m_previousFolderByNode[name]};
+    const SshPlan &ssh = m_work.plan.ssh;
+    // A node that was removed from the plan leaves the hosts file alone, because another node on
+    // the same host may still need the entries.
+    if (m_access.scope == HostScope::Host && ssh.managesHostsFile &&
+        m_work.plan.node(name) != nullptr)
+        arguments += {u"--hosts-file"_s, u"/etc/hosts"_s};
+    if (m_access.scope == HostScope::Host && ssh.installsService)
         arguments.append(u"--service"_s);
-    return arguments << node(name).home;
+    return arguments << installationFolder(name);
 }
 
-QByteArray ClusterInspector::script(const QString &name, const NodeChanges &changes)
+HostCommand ClusterInspector::nodeScriptCommand(const NodeCommandLine &command)
 {
-    return m_scripts.scriptFor(node(name), changes, m_fileHashCache);
+    const QString &name = command.node;
+    const QStringList arguments = command.arguments + commonArguments(name);
+    if (command.changes == nullptr) {
+        QByteArray &script = m_scriptCache[name];
+        if (script.isEmpty())
+            script = m_scripts.scriptWithoutInstallOrSnapshot(
+                node(name), m_predictedStartScriptChangesByNode.value(name));
+        return hostCommand(name, script, arguments);
+    }
+    HostCommand result = hostCommand(
+        name, m_scripts.scriptFor(node(name), *command.changes, m_fileHashCache), arguments);
+    result.input.append(filesForNodeScript(*command.changes));
+    result.arguments += {u"--files"_s, QString::number(result.input.first().size)};
+    if (command.pack) {
+        result.input.append(*command.pack);
+        result.arguments += {u"--pack"_s, u"-"_s};
+    }
+    return result;
 }
 
-QByteArray ClusterInspector::script(const QString &name)
-{
-    QByteArray &cachedScript = m_scriptCache[name];
-    if (cachedScript.isEmpty())
-        cachedScript = m_scripts.scriptWithoutInstallOrSnapshot(
-            node(name), m_predictedStartScriptChangesByNode.value(name));
-    return cachedScript;
-}
-
-HostCommand ClusterInspector::remoteCommand(const QString &name, const QByteArray &text,
-                                            const QStringList &arguments) const
+HostCommand ClusterInspector::hostCommand(const QString &name, const QByteArray &text,
+                                          const QStringList &arguments) const
 {
     return {.host = node(name).ip,
             .script = text,
             .arguments = arguments,
-            .privilege = m_ssh.access().owner.isEmpty() ? HostCommand::Privilege::SshUser
-                                                        : HostCommand::Privilege::Root,
-            .timeout = std::chrono::seconds(m_settings.timeoutSeconds) * kCommandTimeoutMultiplier +
-                       kExtraTimeForConnecting};
+            .privilege = m_access.access.owner.isEmpty() ? HostCommand::Privilege::SshUser
+                                                         : HostCommand::Privilege::Root,
+            .timeout =
+                std::chrono::seconds(m_work.plan.ssh.timeoutSeconds) * kCommandTimeoutMultiplier +
+                kExtraTimeForConnecting};
 }
 
 QList<NodeOutput> ClusterInspector::runScripts(const QList<HostCommand> &commands)
 {
     QList<NodeOutput> outputs;
-    if (m_settings.areNodesInstalledLocally) {
-        for (const HostCommand &command : commands)
-            outputs.append(runOnThisComputer(command, m_isCancelled));
-        return outputs;
-    }
-    for (const HostResult &result : m_ssh.run(commands, m_isCancelled)) {
-        if (result)
-            outputs.append(parseNodeOutput(result->exitCode, result->output, result->errors));
-        else
-            outputs.append(
-                {.failure = NodeFailure{result.error().cause, result.error().remedy, true}});
-    }
+    for (const HostResult &result : m_transport->run(commands, m_access.isCancelled))
+        outputs.append(toNodeOutput(result));
     return outputs;
 }
 
@@ -231,7 +221,7 @@ NodeState ClusterInspector::parseStatusOutput(const QString &name, const NodeOut
         readNodeState(name, lines, {m_work.plan.cluster.domain, nodePlan.ip, nodePlan.home});
     if (!state.failure) {
         m_currentFolderByNode[name] =
-            state.currentHome.isEmpty() ? nodePlan.home : state.currentHome;
+            state.currentHome.isEmpty() ? installationFolder(name) : state.currentHome;
         m_serverLogByNode[name].read(lines);
         state.log = m_serverLogByNode[name].facts();
     }

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "cluster/clusterstate.h"
-#include "cluster/hostsettings.h"
 #include "cluster/remotelog.h"
 #include "export/nodescript.h"
 #include "remote/sshtransport.h"
@@ -18,29 +17,39 @@ struct NodeOutput {
     std::optional<NodeFailure> failure = {};
     int exitCode = -1; ///< The exit code, or -1 if node.sh did not finish.
     QByteArray output = {};
+    bool wasConnectionLost = false; ///< True if the connection ended after the command had begun.
 };
 
-/// Converts the exit code and output of the helper script node.sh to a NodeOutput. If the script
-/// failed without printing a reason, the last line of `otherErrors` becomes the reason.
-NodeOutput parseNodeOutput(int exitCode, const QByteArray &output, const QString &otherErrors = {});
+/// What node.sh may change besides the installation folder.
+enum class HostScope : quint8 {
+    Servers, ///< It may start and stop the server, but does not set up the host.
+    Host,    ///< It also maintains the hosts file and the service, if the plan allows that.
+};
 
-/// Runs a command on this computer as the current user, in the way that SshTransport runs it on a
-/// host.
-NodeOutput runOnThisComputer(const HostCommand &command, const CancelCheck &isCancelled);
+/// Describes how the nodes are reached.
+struct NodeAccess {
+    SshAccess access = {};
+    /// True if the nodes are in folders on this computer, so that SSH is not used.
+    bool isLocal = false;
+    HostScope scope = HostScope::Servers;
+    SignInCallbacks signIn = {};
+    CancelCheck isCancelled = [] { return false; };
+};
 
 /// One invocation of the helper script node.sh: the node to run it on, and its arguments.
 struct NodeCommandLine {
     QString node;
     QStringList arguments; ///< The name of the command, followed by its options.
+    /// The files that the command installs, or nullptr. They must outlive the command.
+    const NodeChanges *changes = nullptr;
+    std::optional<InputStream> pack = {}; ///< The product pack to unpack first, as a tar archive.
 };
 
-/// Queries the nodes by running the helper script node.sh on them, either over SSH or on this
-/// computer. Unlike a deployment, it does not need Ansible. The constructor's arguments must
-/// outlive the object.
+/// Runs node.sh on the nodes, either over SSH or on this computer, and reads their state from its
+/// output. `work` must outlive the object.
 class ClusterInspector {
 public:
-    ClusterInspector(const DeploymentInput &work, const HostSettings &settings, SshTransport &ssh,
-                     CancelCheck isCancelled);
+    ClusterInspector(const DeploymentInput &work, NodeAccess access);
 
     /// Registers a node that is no longer in the plan, under the name KnownNode::displayName().
     void addFormerNode(const KnownNode &node);
@@ -68,36 +77,27 @@ public:
     QList<NodeOutput> takeSnapshots(const QStringList &nodes, const QByteArray &salt,
                                     bool includeSecrets = false);
     /// Runs each command of the helper script node.sh on its node, in parallel, and returns the
-    /// results in the same order. commonArguments() is added to each command.
+    /// results in the same order.
     QList<NodeOutput> run(const QList<NodeCommandLine> &commands);
     /// Runs the commands like run(), but ignores a request to cancel.
     QList<NodeOutput> runUncancellable(const QList<NodeCommandLine> &commands);
 
-    /// Returns the arguments that every node.sh command for the node `name` needs. The last one is
-    /// the installation folder.
-    QStringList commonArguments(const QString &name) const;
-    /// Generates the shell script node.sh for the node `name`, with `changes` as the files to
-    /// install.
-    QByteArray script(const QString &name, const NodeChanges &changes);
-    /// Generates the shell script node.sh for the node `name`. This overload makes a shorter script
-    /// by leaving out the subcommands `install` and `snapshot`.
-    QByteArray script(const QString &name);
-
 private:
-    HostCommand remoteCommand(const QString &name, const QByteArray &text,
-                              const QStringList &arguments) const;
+    QString installationFolder(const QString &name) const;
+    QStringList commonArguments(const QString &name) const;
+    HostCommand nodeScriptCommand(const NodeCommandLine &command);
+    HostCommand hostCommand(const QString &name, const QByteArray &text,
+                            const QStringList &arguments) const;
     QList<NodeOutput> runScripts(const QList<HostCommand> &commands);
     QList<NodeState> queryNodeStates(const QStringList &nodes, const QStringList &options);
     NodeState parseStatusOutput(const QString &name, const NodeOutput &result);
 
     const DeploymentInput &m_work;
-    const HostSettings &m_settings;
-    SshTransport &m_ssh;
-    CancelCheck m_isCancelled;
+    NodeAccess m_access;
+    std::unique_ptr<Transport> m_transport;
     NodeScripts m_scripts;
     FileHashCache m_fileHashCache;
     QHash<QString, NodePlan> m_nodes;
-    QHash<QString, QString> m_ansibleHostNameByNode;
     QHash<QString, QString> m_previousFolderByNode;
     /// The installation folder that the last inspection found, by node ID.
     QHash<QString, QString> m_currentFolderByNode;

@@ -8,21 +8,6 @@
 
 namespace das {
 
-namespace {
-
-/// If the nodes are installed on this computer, returns `work` with each NodePlan::home set to the
-/// node's local installation folder. Otherwise returns `work` unchanged.
-DeploymentInput withLocalInstallationFolders(DeploymentInput work, const HostSettings &settings)
-{
-    if (settings.areNodesInstalledLocally) {
-        for (NodePlan &node : work.plan.nodes)
-            node.home = node.folderOnThisComputer();
-    }
-    return work;
-}
-
-} // namespace
-
 bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access)
 {
     const auto hasSeparateLocalFolder = [](const NodePlan &node) {
@@ -39,11 +24,9 @@ bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access)
            folders.size() == plan.nodes.size();
 }
 
-ClusterMonitor::ClusterMonitor(DeploymentInput work, MonitorOptions options)
-    : m_work(withLocalInstallationFolders(std::move(work), options.settings)),
-      m_options(std::move(options)),
-      m_ssh(m_options.access, m_options.signIn),
-      m_inspector(m_work, m_options.settings, m_ssh, m_options.isCancelled)
+ClusterMonitor::ClusterMonitor(DeploymentInput work, NodeAccess options)
+    : m_work(std::move(work)),
+      m_inspector(m_work, std::move(options))
 {
 }
 

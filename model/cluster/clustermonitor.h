@@ -5,15 +5,6 @@
 
 namespace das {
 
-struct MonitorOptions {
-    SshAccess access = {};
-    /// Host settings such as JAVA_HOME and the timeout. The caller must initialize
-    /// `settings.areNodesInstalledLocally` by calling areNodesOnThisComputer().
-    HostSettings settings = {};
-    SignInCallbacks signIn = {};
-    CancelCheck isCancelled = [] { return false; };
-};
-
 /// Returns true if the nodes can be inspected without SSH. This requires that `access` contains no
 /// SSH settings, and that each node has its own installation folder on this computer.
 bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access);
@@ -22,7 +13,7 @@ bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access);
 /// reads only the new part of each log. Use a monitor from one thread only; its functions block.
 class ClusterMonitor {
 public:
-    ClusterMonitor(DeploymentInput work, MonitorOptions options);
+    ClusterMonitor(DeploymentInput work, NodeAccess options);
     Q_DISABLE_COPY_MOVE(ClusterMonitor)
     ~ClusterMonitor() = default;
 
@@ -39,8 +30,6 @@ public:
 
 private:
     DeploymentInput m_work;
-    MonitorOptions m_options;
-    SshTransport m_ssh;
     ClusterInspector m_inspector;
     ClusterState m_state;
 };

@@ -27,11 +27,9 @@ bool areAllNodeAddressesLocal(const ClusterPlan &plan)
     });
 }
 
-Result<> controlServer(const DeploymentInput &work, MonitorOptions options, const QString &node,
+Result<> controlServer(const DeploymentInput &work, NodeAccess options, const QString &node,
                        ServerControlCommand command)
 {
-    options.settings.installsService = false;
-    options.settings.hostsFile.clear();
     ClusterMonitor monitor(work, std::move(options));
     const NodeState state = monitor.inspector().inspect({node}).first();
     if (state.failure)
@@ -46,7 +44,7 @@ Result<> controlServer(const DeploymentInput &work, MonitorOptions options, cons
     return {};
 }
 
-Result<QString> readServerLog(const DeploymentInput &work, const MonitorOptions &options,
+Result<QString> readServerLog(const DeploymentInput &work, const NodeAccess &options,
                               const QString &node, int maxLines)
 {
     constexpr qsizetype kMaxLineLength = 2000;

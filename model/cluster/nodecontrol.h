@@ -20,12 +20,12 @@ bool areAllNodeAddressesLocal(const ClusterPlan &plan);
 ///
 /// Fails if the node cannot be reached, if a deployment has locked it, or if the server does not
 /// start.
-Result<> controlServer(const DeploymentInput &work, MonitorOptions options, const QString &node,
+Result<> controlServer(const DeploymentInput &work, NodeAccess options, const QString &node,
                        ServerControlCommand command);
 
 /// Returns the last `maxLines` lines that the server of `node` has logged in its last run. Very
 /// long lines are shortened. Fails if the node cannot be reached or has no installation folder.
-Result<QString> readServerLog(const DeploymentInput &work, const MonitorOptions &options,
+Result<QString> readServerLog(const DeploymentInput &work, const NodeAccess &options,
                               const QString &node, int maxLines);
 
 } // namespace das

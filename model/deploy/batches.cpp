@@ -131,31 +131,37 @@ QStringList lockArguments(DeploymentRun &run, const QString &node)
     return arguments;
 }
 
-AnsibleStep createAnsibleStep(DeploymentRun &run, const QString &node,
-                              const NodeActionDetails &details)
+NodeCommandLine commandForStep(DeploymentRun &run, const QString &node,
+                               const NodeActionDetails &details)
 {
-    const NodeState &stateWhenScheduled = *run.clusterStateWhenScheduled.find(node);
-    AnsibleStep step{run.inspector.node(node).ip, {}, details.arguments};
-    step.arguments += lockArguments(run, node);
-    step.arguments += {u"--job"_s, u"%1.%2"_s.arg(run.identity.id()).arg(run.batchCount),
-                       u"--deployment"_s, run.schedule.deployment};
-    step.arguments += run.inspector.commonArguments(node);
-    if (!details.installsFiles) {
-        step.bundle = {{kNodeScriptPath, run.inspector.script(node)}};
-        return step;
+    NodeCommandLine command{node, details.arguments + lockArguments(run, node)};
+    command.arguments += {u"--job"_s, u"%1.%2"_s.arg(run.identity.id()).arg(run.batchCount),
+                          u"--deployment"_s, run.schedule.deployment};
+    if (details.installsFiles) {
+        command.changes = &run.pending.constFind(node)->bundle;
+        if (run.clusterStateWhenScheduled.find(node)->needsProductUnpacked)
+            command.pack = run.pack;
     }
-    const NodeChanges &changes = run.pending[node].bundle;
-    step.bundle = bundleFilesToInstall(changes);
-    step.bundle.append({kNodeScriptPath, run.inspector.script(node, changes)});
-    if (stateWhenScheduled.needsProductUnpacked)
-        step.pack = run.work.source;
-    return step;
+    return command;
 }
 
-Result<QList<NodeOutput>> runAnsibleSteps(DeploymentRun &run, const QList<AnsibleStep> &steps)
+/// Runs the commands of one batch. Those whose connection was lost are sent once more, because
+/// every command of node.sh can be repeated, and a repeated job only waits for the first.
+QList<NodeOutput> runCommands(DeploymentRun &run, const QList<NodeCommandLine> &commands)
 {
     ++run.batchCount;
-    return run.ansible.run(steps, [&run] { return run.stopRequest() == StopRequest::Now; });
+    QList<NodeOutput> outputs = run.inspector.run(commands);
+    QList<NodeCommandLine> lostCommands;
+    for (qsizetype i = 0; i < commands.size(); ++i) {
+        if (outputs[i].wasConnectionLost)
+            lostCommands.append(commands[i]);
+    }
+    QList<NodeOutput> repeatedOutputs = run.inspector.run(lostCommands);
+    for (NodeOutput &output : outputs) {
+        if (output.wasConnectionLost)
+            output = repeatedOutputs.takeFirst();
+    }
+    return outputs;
 }
 
 /// Returns the ID of the other event receiver in the high-availability pair of `node`. Returns an
@@ -179,20 +185,20 @@ QString findPartnerReceiver(const DeploymentRun &run, const QString &node)
 /// If a receiver restarts with its event ports blocked, an extra step waits until the other
 /// receiver of the high-availability pair is active. A failure of that extra step only loses some
 /// events, so it does not stop the deployment.
-Result<QList<NodeOutput>> runStepsInParallel(DeploymentRun &run, const StepBatch &batch)
+QList<NodeOutput> runStepsInParallel(DeploymentRun &run, const StepBatch &batch)
 {
     run.showActivity(nodesOfBatch(batch), actionDetails(batch.first()).activity);
-    QList<AnsibleStep> steps;
+    QList<NodeCommandLine> steps;
     for (const NodeStep &step : batch)
-        steps.append(createAnsibleStep(run, step.node, actionDetails(step)));
+        steps.append(commandForStep(run, step.node, actionDetails(step)));
     if (run.closesEventPorts && steps.first().arguments.first() == "restart"_L1) {
         steps.first().arguments.insert(1, u"--close-event-ports"_s);
         if (const QString partner = findPartnerReceiver(run, batch.first().node);
             !partner.isEmpty())
-            steps.append(createAnsibleStep(
+            steps.append(commandForStep(
                 run, partner, actionDetails({partner, HoldClientsUntilReceiverIsActive{}})));
     }
-    return runAnsibleSteps(run, steps);
+    return runCommands(run, steps);
 }
 
 void appendSentence(QString &text, const QString &sentence)
@@ -273,8 +279,8 @@ void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput
 
 /// Called when installing the files has failed on one node of `batch`. Rolls back every node on
 /// which the batch has changed files.
-Result<> revertInstallation(DeploymentRun &run, const StepBatch &batch,
-                            const QList<NodeOutput> &outputs)
+void revertInstallation(DeploymentRun &run, const StepBatch &batch,
+                        const QList<NodeOutput> &outputs)
 {
     StepBatch rollbackSteps;
     for (qsizetype i = 0; i < batch.size(); ++i) {
@@ -286,14 +292,12 @@ Result<> revertInstallation(DeploymentRun &run, const StepBatch &batch,
                                                            : NodeAction(RemoveNode{restoreTo})});
     }
     if (rollbackSteps.isEmpty() || run.stopRequest() == StopRequest::Now)
-        return {};
-    return runStepsInParallel(run, rollbackSteps).map([&](const QList<NodeOutput> &results) {
-        for (qsizetype i = 0; i < rollbackSteps.size(); ++i) {
-            recordStepResult(run, rollbackSteps[i], results[i]);
-            run.progressForNode(rollbackSteps[i].node).hasChangedFiles =
-                results[i].failure.has_value();
-        }
-    });
+        return;
+    const QList<NodeOutput> results = runStepsInParallel(run, rollbackSteps);
+    for (qsizetype i = 0; i < rollbackSteps.size(); ++i) {
+        recordStepResult(run, rollbackSteps[i], results[i]);
+        run.progressForNode(rollbackSteps[i].node).hasChangedFiles = results[i].failure.has_value();
+    }
 }
 
 /// If `step` restarts a node, checks that the nodes which take over its work in the meantime are
@@ -362,7 +366,7 @@ QStringList waitUntilJoined(DeploymentRun &run, const QStringList &started,
     return nodesToWaitFor;
 }
 
-Result<> checkNodesJoinedCluster(DeploymentRun &run, const StepBatch &batch)
+void checkNodesJoinedCluster(DeploymentRun &run, const StepBatch &batch)
 {
     const QStringList started = nodesOfBatch(batch);
     const QString observerNode = chooseNodeToObserveJoins(run, started);
@@ -377,31 +381,27 @@ Result<> checkNodesJoinedCluster(DeploymentRun &run, const StepBatch &batch)
     }
     if (unjoinedNodes.isEmpty() || run.isUndo() ||
         !std::holds_alternative<RestartServer>(batch.first().action))
-        return {};
+        return;
     const QString &node = batch.first().node;
     const RestartServer restore{
         .restoreTo = run.clusterStateWhenScheduled.find(node)->history.lastBackupName()};
-    return runStepsInParallel(run, {{node, restore}}).map([&](const QList<NodeOutput> &outputs) {
-        run.progressForNode(node).hasChangedFiles = outputs.first().failure.has_value();
-        appendServerStateToRemedy(run, node, outputs.first());
-    });
+    const NodeOutput output = runStepsInParallel(run, {{node, restore}}).first();
+    run.progressForNode(node).hasChangedFiles = output.failure.has_value();
+    appendServerStateToRemedy(run, node, output);
 }
 
-Result<> runBatch(DeploymentRun &run, const StepBatch &batch)
+void runBatch(DeploymentRun &run, const StepBatch &batch)
 {
     if (!areFailoverNodesRunning(run, batch.first()))
-        return {};
-    const Result<QList<NodeOutput>> outputs = runStepsInParallel(run, batch);
-    if (!outputs)
-        return tl::unexpected(outputs.error());
+        return;
+    const QList<NodeOutput> outputs = runStepsInParallel(run, batch);
     for (qsizetype i = 0; i < batch.size(); ++i)
-        recordStepResult(run, batch[i], outputs->at(i));
-    if (run.result.outcome != DeploymentResult::Outcome::Failed)
-        return actionDetails(batch.first()).startsServer ? checkNodesJoinedCluster(run, batch)
-                                                         : Result<>();
-    return std::holds_alternative<InstallFiles>(batch.first().action)
-               ? revertInstallation(run, batch, *outputs)
-               : Result<>();
+        recordStepResult(run, batch[i], outputs[i]);
+    const bool hasFailed = run.result.outcome == DeploymentResult::Outcome::Failed;
+    if (!hasFailed && actionDetails(batch.first()).startsServer)
+        checkNodesJoinedCluster(run, batch);
+    else if (hasFailed && std::holds_alternative<InstallFiles>(batch.first().action))
+        revertInstallation(run, batch, outputs);
 }
 
 /// Returns the ID of an indexer node that is running but has dropped out of the cluster's group of
@@ -448,7 +448,7 @@ NodeFailure notInClusterFailure(const QString &member)
                      "started with older files")};
 }
 
-Result<> rejoinDroppedIndexers(DeploymentRun &run, const QStringList &observerNodes)
+void rejoinDroppedIndexers(DeploymentRun &run, const QStringList &observerNodes)
 {
     constexpr int kMaxIndexerRestarts = 2;
     QHash<QString, int> restartCounts;
@@ -463,55 +463,46 @@ Result<> rejoinDroppedIndexers(DeploymentRun &run, const QStringList &observerNo
             break;
         }
         const NodeStep step{indexer, RejoinIndexer{}};
-        const Result<QList<NodeOutput>> outputs = runStepsInParallel(run, {step});
-        if (!outputs)
-            return tl::unexpected(outputs.error());
-        recordStepResult(run, step, outputs->first());
-        if (!outputs->first().failure)
+        const NodeOutput output = runStepsInParallel(run, {step}).first();
+        recordStepResult(run, step, output);
+        if (!output.failure)
             run.progressForNode(indexer).message =
                 Text::tr("restarted, because it had dropped out of the group of indexers");
     }
-    return {};
 }
 
-Result<> runBatches(DeploymentRun &run)
+void runBatches(DeploymentRun &run)
 {
     for (const StepBatch &batch : std::as_const(run.schedule.batches)) {
         if (!run.canContinue())
             break;
-        const Result<> restartResult = runBatch(run, batch).and_then([&] {
-            return std::holds_alternative<RestartServer>(batch.first().action)
-                       ? rejoinDroppedIndexers(run, nodesOfBatch(batch))
-                       : Result<>();
-        });
-        if (!restartResult)
-            return tl::unexpected(restartResult.error());
+        runBatch(run, batch);
+        if (std::holds_alternative<RestartServer>(batch.first().action))
+            rejoinDroppedIndexers(run, nodesOfBatch(batch));
     }
-    return {};
 }
 
-Result<> unlockNodes(DeploymentRun &run, bool isFinished)
+void unlockNodes(DeploymentRun &run, bool isFinished)
 {
     QStringList nodes = run.lockedNodes;
     nodes.removeIf([&run](const QString &node) { return run.unreachableNodes.contains(node); });
     if (nodes.isEmpty() || run.stopRequest() == StopRequest::Now)
-        return {};
+        return;
     const NodeActionDetails unlockAction{
         QStringList{u"unlock"_s} + (isFinished ? deploymentHistoryArguments(run) : QStringList()),
         {}};
-    QList<AnsibleStep> steps;
+    QList<NodeCommandLine> steps;
     for (const QString &node : std::as_const(nodes))
-        steps.append(createAnsibleStep(run, node, unlockAction));
-    return runAnsibleSteps(run, steps).map([&](const QList<NodeOutput> &outputs) {
-        bool areNodesStillLocked = nodes.size() != run.lockedNodes.size();
-        for (qsizetype i = 0; i < nodes.size(); ++i) {
-            const std::optional<NodeFailure> &failure = outputs[i].failure;
-            areNodesStillLocked = areNodesStillLocked || failure.has_value();
-            if (failure && isFinished)
-                run.fail(nodes[i], *failure);
-        }
-        run.identity.setHoldsLocks(areNodesStillLocked);
-    });
+        steps.append(commandForStep(run, node, unlockAction));
+    const QList<NodeOutput> outputs = runCommands(run, steps);
+    bool areNodesStillLocked = nodes.size() != run.lockedNodes.size();
+    for (qsizetype i = 0; i < nodes.size(); ++i) {
+        const std::optional<NodeFailure> &failure = outputs[i].failure;
+        areNodesStillLocked = areNodesStillLocked || failure.has_value();
+        if (failure && isFinished)
+            run.fail(nodes[i], *failure);
+    }
+    run.identity.setHoldsLocks(areNodesStillLocked);
 }
 
 } // namespace das

@@ -3,6 +3,7 @@
 #include "deploy/deploymentrecords.h"
 #include "deploy/deploymentrun.h"
 #include "pack/missingdrivers.h"
+#include "pack/packarchive.h"
 #include "support/fileio.h"
 #include "support/text.h"
 #include "verify/clusterverdict.h"
@@ -21,6 +22,7 @@ namespace {
 
 using Outcome = DeploymentResult::Outcome;
 
+constexpr qint64 kFreeMegabytesForServer = 1024;
 constexpr qint64 kBytesPerMegabyte = qint64(1024) * 1024;
 
 /// Inspects all nodes. If a deployment record or another node's history lists an earlier
@@ -118,9 +120,8 @@ Result<QStringList> findNodesToCopySecretsFrom(const DeploymentRun &run, const C
 Result<DeploymentInput> chooseSourceFilesForNodes(DeploymentRun &run)
 {
     const auto inputWithSourceFiles = [&run] {
-        return run.canContinue()
-                   ? withSourceFilesForNodes(run.work, run.state, run.ssh.folder().path())
-                   : run.work;
+        return run.canContinue() ? withSourceFilesForNodes(run.work, run.state, run.folder.path())
+                                 : run.work;
     };
     return nodesNeedingSnapshots(run.work, run.state)
         .and_then([&run](const QStringList &nodes) { return takeSnapshots(run, nodes); })
@@ -187,16 +188,15 @@ QStringList jarNamesInPack(const DeploymentInput &work)
 NodeCommandLine hostCheckCommand(const DeploymentRun &run, const QString &node)
 {
     const NodeState &state = *run.state.find(node);
-    qint64 requiredFreeMegabytes = run.settings.freeMegabytes;
-    // While the product pack is being unpacked, the host briefly needs space for two copies.
+    qint64 requiredFreeMegabytes = kFreeMegabytesForServer;
+    // The unpacked product needs more space than its zip, but less than twice as much.
     if (state.needsProductUnpacked)
         requiredFreeMegabytes += 2 * QFileInfo(run.work.source).size() / kBytesPerMegabyte;
     QStringList arguments{u"check"_s, u"--free-megabytes"_s,
                           QString::number(requiredFreeMegabytes)};
     // Skip the check of the host's prerequisites if the user has turned it off. A deployment also
     // skips it for a server that is already running. A check-only run does not.
-    if (!run.settings.isHostCheckEnabled || run.options.skipsHostChecks ||
-        (state.isRunning() && !run.isCheckOnly()))
+    if (run.options.skipsHostChecks || (state.isRunning() && !run.isCheckOnly()))
         arguments.append(u"--no-host-check"_s);
     return {node, arguments};
 }
@@ -456,7 +456,9 @@ Result<> diagnoseCluster(DeploymentRun &run)
     if (run.schedule.batches.isEmpty() ||
         std::ranges::none_of(run.result.diagnosis.nodes, hasIndexerLeftCluster))
         return {};
-    return rejoinDroppedIndexers(run, run.nodeIds()).map(inspectAndDiagnose);
+    rejoinDroppedIndexers(run, run.nodeIds());
+    inspectAndDiagnose();
+    return {};
 }
 
 /// Performs the final check of a deployment. Marks a node as joined if the server logs show that it
@@ -495,7 +497,21 @@ Result<> checkClusterAfterDeployment(DeploymentRun &run)
 Result<> recordDeploymentAndUnlockNodes(DeploymentRun &run)
 {
     run.hasReleasedLocks = true;
-    return unlockNodes(run, true);
+    unlockNodes(run, true);
+    return {};
+}
+
+Result<> changeNodes(DeploymentRun &run)
+{
+    if (!run.isUndo() && std::ranges::any_of(run.state.nodes, &NodeState::needsProductUnpacked) &&
+        QFileInfo(run.work.source).isFile()) {
+        const Result<InputStream> pack = packAsTarArchive(run.work.source);
+        if (!pack)
+            return tl::unexpected(pack.error());
+        run.pack = *pack;
+    }
+    runBatches(run);
+    return {};
 }
 
 /// Updates the plan's snapshot files (local copies of the nodes' configuration), which are out of
@@ -589,7 +605,7 @@ constexpr Phase kReviewPhases[]{
 constexpr Phase kChangePhases[]{
     {QT_TRANSLATE_NOOP("das", "Checking the running servers"), checkRunningNodesFormOneCluster},
     {QT_TRANSLATE_NOOP("das", "Preparing the databases"), createDatabases},
-    {QT_TRANSLATE_NOOP("das", "Configuring the nodes"), runBatches},
+    {QT_TRANSLATE_NOOP("das", "Configuring the nodes"), changeNodes},
     {QT_TRANSLATE_NOOP("das", "Checking the cluster"), diagnoseCluster},
     {QT_TRANSLATE_NOOP("das", "Checking the cluster"), checkClusterAfterDeployment},
     {QT_TRANSLATE_NOOP("das", "Recording the deployment"), recordDeploymentAndUnlockNodes},
@@ -617,23 +633,16 @@ Result<DeploymentResult> deploy(const DeploymentInput &work, const DeploymentOpt
 {
     const bool isDeployOrUndo =
         options.kind == DeploymentKind::Deploy || options.kind == DeploymentKind::Undo;
-    if (const Result<QString> ansible = findAnsible(); !ansible && isDeployOrUndo)
-        return tl::unexpected(ansible.error());
-    const Result<SshAccess> access = withAnsibleSettings(options.access, options.settingsFile);
-    Result<HostSettings> settings = readHostSettings(options.settingsFile);
-    if (!access || !settings)
-        return tl::unexpected(access ? settings.error() : access.error());
-    settings->areNodesInstalledLocally = options.kind == DeploymentKind::CheckLocally;
-    DeploymentRun run(work, options, *access, *settings);
+    DeploymentRun run(work, options);
     run.work.isPreview = options.kind != DeploymentKind::Deploy;
     Result<> finished =
-        run.ssh.folder().check().and_then([&run] { return runPhases(run, kReviewPhases); });
+        run.folder.check().and_then([&run] { return runPhases(run, kReviewPhases); });
     if (finished && isDeployOrUndo && run.canContinue()) {
         finished = runPhases(run, kChangePhases);
         // Release the nodes' deployment locks. A failure can be ignored, because the next
         // deployment from this computer takes over any lock that remains.
         if (!run.hasReleasedLocks)
-            std::ignore = unlockNodes(run, false);
+            unlockNodes(run, false);
         recordDeployment(work.plan, options.kind, run.result.nodes);
     }
     run.showActivity({}, {});

@@ -15,9 +15,8 @@
 namespace das {
 
 enum class DeploymentKind : quint8 {
-    Check,        ///< Checks that all nodes can be reached and are ready. It changes nothing.
-    CheckLocally, ///< Like Check, but for nodes that are installed on this computer.
-    DryRun,       ///< Finds out what Deploy would do on each node. It changes nothing.
+    Check,  ///< Checks that all nodes can be reached and are ready. It changes nothing.
+    DryRun, ///< Finds out what Deploy would do on each node. It changes nothing.
     Deploy,
     Undo,
 };
@@ -51,10 +50,7 @@ using DatabasePreparation = std::function<Result<QString>(const CancelCheck &isC
 struct DeploymentOptions {
     DeploymentKind kind = DeploymentKind::Deploy;
     SshAccess access = {};
-    /// The path of an optional YAML file with host and SSH settings, in the format of the
-    /// settings.yml that `das-setup ansible` writes. The file's SSH settings override
-    /// DeploymentOptions::access.
-    QString settingsFile = {};
+    bool isLocal = false;         ///< True to use the folders on this computer instead of SSH.
     bool skipsHostChecks = false; ///< True to deploy even to hosts that fail their check.
     /// The IDs of the nodes that the user has excluded from this deployment.
     QStringList skippedNodes = {};
@@ -106,15 +102,12 @@ struct DeploymentResult {
     ClusterDiagnosis diagnosis = {};
 };
 
-/// Returns the path of ansible-playbook. Fails with installation advice if it is missing.
-Result<QString> findAnsible();
-
 /// Deploys the plan to the nodes. Depending on `options.kind`, it can instead check the nodes,
 /// perform a dry run or undo the last deployment. To resume a failed or stopped deployment, call it
 /// again.
 ///
 /// Problems with a node are reported in the result. The function itself fails for problems on this
-/// computer, such as an unreadable product pack or a missing Ansible.
+/// computer, such as an unreadable product pack.
 Result<DeploymentResult> deploy(const DeploymentInput &work, const DeploymentOptions &options);
 
 } // namespace das

@@ -4,19 +4,10 @@
 
 namespace das {
 
-DeploymentRun::DeploymentRun(DeploymentInput clusterWork, const DeploymentOptions &runOptions,
-                             SshAccess access, HostSettings hostSettings)
+DeploymentRun::DeploymentRun(DeploymentInput clusterWork, const DeploymentOptions &runOptions)
     : work(std::move(clusterWork)),
       options(runOptions),
-      settings(std::move(hostSettings)),
-      ssh(std::move(access), signInCallbacks()),
-      // The callback tells the inspector when to cancel. Before the first node is locked, nothing
-      // has been changed, so any stop request cancels at once. Later, only StopRequest::Now does.
-      inspector(work, settings, ssh,
-                [this] {
-                    return stopRequest() >=
-                           (lockedNodes.isEmpty() ? StopRequest::AfterStep : StopRequest::Now);
-                }),
+      inspector(work, nodeAccess()),
       result{.nodes = initialProgress(work.plan)}
 {
 }
@@ -82,6 +73,16 @@ void DeploymentRun::inspect(const QStringList &nodes)
         if (observed.failure)
             fail(observed.node, *observed.failure);
     }
+}
+
+NodeAccess DeploymentRun::nodeAccess()
+{
+    // Before the first node is locked, nothing has been changed, so any stop request cancels a
+    // command at once. Later, only StopRequest::Now does.
+    const auto isCancelled = [this] {
+        return stopRequest() >= (lockedNodes.isEmpty() ? StopRequest::AfterStep : StopRequest::Now);
+    };
+    return {options.access, options.isLocal, HostScope::Host, signInCallbacks(), isCancelled};
 }
 
 SignInCallbacks DeploymentRun::signInCallbacks()

@@ -1,27 +1,23 @@
 #pragma once
 
 #include "cluster/clusterinspector.h"
-#include "deploy/ansiblerunner.h"
 #include "deploy/deployment.h"
 #include "deploy/runidentity.h"
 #include "deploy/schedule.h"
 
 namespace das {
 
-/// The data that all stages of one deployment share, such as the SSH session, the nodes' state and
+/// The data that all stages of one deployment share, such as the connections, the nodes' state and
 /// the schedule. The DeploymentOptions must outlive the object.
 struct DeploymentRun {
-    DeploymentRun(DeploymentInput clusterWork, const DeploymentOptions &runOptions,
-                  SshAccess access, HostSettings hostSettings);
+    DeploymentRun(DeploymentInput clusterWork, const DeploymentOptions &runOptions);
     Q_DISABLE_COPY_MOVE(DeploymentRun)
     ~DeploymentRun() = default;
 
     DeploymentInput work;
     const DeploymentOptions &options;
-    HostSettings settings;
-    SshTransport ssh;
+    RunFolder folder; ///< The place for the snapshots that are taken during the run.
     ClusterInspector inspector;
-    AnsibleRunner ansible{ssh};
     RunIdentity identity;
 
     /// The state of the nodes at the time when the deployment's steps were planned.
@@ -30,7 +26,8 @@ struct DeploymentRun {
     QList<KnownNode> formerNodes;
     QHash<QString, PendingChanges> pending; ///< The pending changes, by node ID.
     Schedule schedule;
-    QStringList lockedNodes; ///< The nodes on which this run has tried to take the lock.
+    std::optional<InputStream> pack; ///< The product pack, if a node needs it.
+    QStringList lockedNodes;         ///< The nodes on which this run has tried to take the lock.
     QStringList unreachableNodes;
     bool hasReleasedLocks = false;
     /// True if the user allows a firewall rule to block a receiver's event ports while it restarts.
@@ -39,11 +36,7 @@ struct DeploymentRun {
     DeploymentResult result;
 
     bool isUndo() const { return options.kind == DeploymentKind::Undo; }
-    bool isCheckOnly() const
-    {
-        return options.kind == DeploymentKind::Check ||
-               options.kind == DeploymentKind::CheckLocally;
-    }
+    bool isCheckOnly() const { return options.kind == DeploymentKind::Check; }
     /// Returns the IDs of the plan's nodes that are not skipped.
     QStringList nodeIds() const;
     /// Returns true if no node has failed, and the user has neither declined nor stopped the run.
@@ -60,6 +53,7 @@ struct DeploymentRun {
 
 private:
     SignInCallbacks signInCallbacks();
+    NodeAccess nodeAccess();
 };
 
 /// Returns the error for a running node that is not in the same cluster as the node `member`.
@@ -70,16 +64,14 @@ NodeFailure notInClusterFailure(const QString &member);
 /// and of the nodes `observerNodes`.
 ///
 /// If two restarts do not help, the node is marked as failed, but its files are not rolled back.
-/// The function itself fails only if Ansible cannot be run.
-Result<> rejoinDroppedIndexers(DeploymentRun &run, const QStringList &observerNodes);
+void rejoinDroppedIndexers(DeploymentRun &run, const QStringList &observerNodes);
 
-/// Runs the scheduled batches of parallel steps, and checks the cluster between them. Stops
-/// at the first batch in which a node fails. The function itself fails only if Ansible cannot be
-/// run.
-Result<> runBatches(DeploymentRun &run);
+/// Runs the scheduled batches of parallel steps, and checks the cluster between them. Stops at the
+/// first batch in which a node fails.
+void runBatches(DeploymentRun &run);
 
 /// Releases the lock on all nodes that can be reached. If `isFinished` is true, their history
-/// records that the deployment is complete. Fails if Ansible cannot be run.
-Result<> unlockNodes(DeploymentRun &run, bool isFinished);
+/// records that the deployment is complete.
+void unlockNodes(DeploymentRun &run, bool isFinished);
 
 } // namespace das

@@ -27,8 +27,6 @@ namespace {
 
 const QString kAnsibleResourceFolder = u":/das/ansible/"_s;
 const QString kAnsibleSettingsFile = u"settings.yml"_s;
-const QString kStepPlaybookFileName = u"step.yml"_s;
-const QString kProgressPluginPath = u"callback_plugins/das_progress.py"_s;
 const QByteArray kAnsibleNoteForRunbook =
     "\n"
     "**With Ansible**, the playbooks carry out sections 3, 5 and 7 for you. See `../README.md`. "
@@ -49,8 +47,7 @@ QStringList playbookFiles()
     QDirIterator files(kAnsibleResourceFolder, QDir::Files, QDirIterator::Subdirectories);
     while (files.hasNext()) {
         const QString name = files.next().mid(kAnsibleResourceFolder.size());
-        if (name != kAnsibleSettingsFile && name != kStepPlaybookFileName &&
-            name != kProgressPluginPath)
+        if (name != kAnsibleSettingsFile)
             names.append(name);
     }
     names.sort();
@@ -227,7 +224,7 @@ private:
 
 } // namespace
 
-Result<> checkAnsibleSupport(const ClusterPlan &plan)
+Result<> checkSshDeploymentSupport(const ClusterPlan &plan)
 {
     if (isStandalone(plan)) // Its address would lead to this computer.
         return fail(Text::tr("%1 is a standalone server without an address; create a bundle, or "
@@ -236,29 +233,16 @@ Result<> checkAnsibleSupport(const ClusterPlan &plan)
     if (!plan.cluster.usesSecureVault)
         return {};
     return fail(Text::tr(
-        "cluster/secureVault: playbooks do not support Secure Vault, which asks for the keystore "
+        "cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for "
+        "the keystore "
         "password on each host; create bundles and follow the runbook, or turn Secure Vault off"));
-}
-
-Result<> writeAnsibleStepRunnerFiles(const QString &folder)
-{
-    initAnsibleResources();
-    for (const QString &name : {u"ansible.cfg"_s, kStepPlaybookFileName,
-                                u"action_plugins/das_node.py"_s, kProgressPluginPath}) {
-        const QString path = folder + u'/' + name;
-        QDir().mkpath(QFileInfo(path).path()); // If this fails, writeFile() reports the reason.
-        if (Result<> written = writeFile(path, readAnsibleResource(name), kPublicFileMode);
-            !written)
-            return written;
-    }
-    return {};
 }
 
 Result<ExportResult> writeAnsible(const DeploymentInput &work, const QString &folder,
                                   const ProgressCallback &progress,
                                   ForeignExportPolicy foreignExportPolicy)
 {
-    if (const Result<> supported = checkAnsibleSupport(work.plan); !supported)
+    if (const Result<> supported = checkSshDeploymentSupport(work.plan); !supported)
         return tl::unexpected(supported.error());
     QStringList hosts;
     for (const NodePlan &node : work.plan.nodes)

@@ -320,6 +320,24 @@ QString NodeScripts::portListShellFunctions(const NodePlan &node) const
                                         endpointsAsShellArguments(connections, false));
 }
 
+InputStream filesForNodeScript(const NodeChanges &changes)
+{
+    QByteArrayList parts;
+    for (const FileChange &file : changes.files)
+        parts += {QByteArray::number(file.after.size()) + '\n', file.after};
+    // A file that need not change is sent without contents.
+    parts.append(
+        QByteArray("0\n").repeated(changes.unchangedFiles ? changes.unchangedFiles->size() : 0));
+    qint64 size = 0;
+    for (const QByteArray &part : std::as_const(parts))
+        size += part.size();
+    return {size, [parts](const InputStream::Receiver &receive) {
+                std::ignore =
+                    std::ranges::all_of(parts, receive); // It stops if the reader has gone.
+                return Result<>();
+            }};
+}
+
 QByteArray snapshotScript(const QList<ProductProfile> &profiles, const QString &usualHome)
 {
     const QString text = kScriptHeader + snapshotShellVariables(profiles, usualHome) +

@@ -9,6 +9,7 @@
 #include "export/filesums.h"
 #include "plan/clusterplan.h"
 #include "profile/ports.h"
+#include "support/inputstream.h"
 
 #include <QByteArray>
 
@@ -46,6 +47,11 @@ private:
     QString m_clusterShellVariables;
     mutable QString m_snapshotVariables; ///< Cached shell variables for `node.sh snapshot`.
 };
+
+/// Returns the files of `changes` in the form that node.sh reads from its standard input with the
+/// option --files. Each file is a line with its size, followed by its contents. They come in the
+/// order in which the script for the same `changes` lists them.
+InputStream filesForNodeScript(const NodeChanges &changes);
 
 /// Returns a script that finds servers of the given products and prints a copy of their
 /// configuration, as `node.sh snapshot` does. `usualHome` is the installation folder to try if no

@@ -4,7 +4,7 @@
 /// Wraps a HostCommand in the shell code that runs it on the host, and parses the reply.
 
 #include "remote/processcalls.h"
-#include "remote/sshtransport.h"
+#include "remote/transport.h"
 
 namespace das {
 
@@ -15,10 +15,12 @@ struct HostShellOptions {
     bool usesTerminal = false; ///< True to request a terminal, which sudo may require.
 };
 
-/// Returns the arguments and the standard input with which ssh runs `command` on the host of
-/// `connection`. The caller must still set ProcessCall::environment.
-ProcessCall makeRemoteShellCall(const HostCommand &command, const SshConnection &connection,
-                                const HostShellOptions &options);
+/// Returns a new random word for HostShellOptions::marker.
+QByteArray newOutputMarker();
+
+/// Returns the call of the shell that runs `command`. The program of the call is a command line
+/// that any login shell understands. Without a terminal, it is just "sh".
+ProcessCall hostShellCall(const HostCommand &command, const HostShellOptions &options);
 
 struct HostShellReply {
     enum class State : quint8 {
@@ -36,5 +38,8 @@ struct HostShellReply {
 /// Extracts the remote script's own output from the output of ssh, which can also contain login
 /// banners and messages of sudo. `marker` is the random word that delimits the script's output.
 HostShellReply parseHostShellReply(ProcessCallResult exit, const QByteArray &marker);
+
+/// Explains why `call` did not exit by itself, for example because it timed out.
+SshRefusal explainAbortedCall(const ProcessCallResult &exit, const ProcessCall &call);
 
 } // namespace das

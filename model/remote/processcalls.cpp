@@ -3,292 +3,133 @@
 #include "support/fileio.h"
 
 #include <QDeadlineTimer>
-#include <QFile>
+#include <QProcess>
+#include <QThreadPool>
 
-#include <array>
-#include <cerrno>
+#include <atomic>
 #include <csignal>
-#include <cstdlib>
-#include <fcntl.h>
-#include <list>
-#include <poll.h>
-#include <sys/socket.h>
-#include <sys/un.h>
-#include <sys/wait.h>
 #include <unistd.h>
-#include <vector>
 
 namespace das {
 
 namespace {
 
-constexpr size_t kMaxParallelCalls = 20;
+constexpr int kMaxParallelCalls = 20;
 constexpr int kCancelCheckIntervalMs = 100;
-constexpr size_t kReadChunkBytes = 65536;
 
-/// A list of strings in the form that exec() takes.
-class ExecStringArray {
+/// Carries out one ProcessCall in the current thread.
+class RunningCall {
 public:
-    explicit ExecStringArray(const QStringList &strings)
+    RunningCall(const ProcessCall &call, const std::atomic_bool &isCancelled)
+        : m_call(call),
+          m_isCancelled(isCancelled),
+          m_deadline(call.timeout)
     {
-        for (const QString &string : strings)
-            m_stringPointers.push_back(m_encodedStrings.emplace_back(string.toLocal8Bit()).data());
-        m_stringPointers.push_back(nullptr);
     }
-    char *const *data() const { return m_stringPointers.data(); }
+
+    ProcessCallResult run()
+    {
+        m_process.setProcessEnvironment(m_call.environment);
+        m_process.setChildProcessModifier([] { ::setsid(); });
+        m_process.start(m_call.program, m_call.arguments);
+        if (!m_process.waitForStarted(-1))
+            return {.reason = ProcessCallResult::Reason::NotStarted,
+                    .errors = m_process.errorString().toUtf8()};
+        sendInput();
+        m_process.closeWriteChannel();
+        while (waitWith(&QProcess::waitForReadyRead)) {
+        }
+        m_result.code =
+            m_process.exitStatus() == QProcess::NormalExit ? m_process.exitCode() : kSshFailureCode;
+        return m_result;
+    }
 
 private:
-    std::list<QByteArray> m_encodedStrings;
-    std::vector<char *> m_stringPointers;
-};
-
-void closeStream(int &descriptor)
-{
-    if (descriptor >= 0)
-        ::close(std::exchange(descriptor, -1));
-}
-
-/// Creates a connected pair of sockets for communicating with a child process. Sockets are used
-/// instead of a pipe because they can be written without the risk of SIGPIPE.
-bool openSocketPair(int &parentSocket, int &childSocket)
-{
-    std::array<int, 2> socketEnds{-1, -1};
-    const bool isPairCreated =
-        ::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, socketEnds.data()) == 0;
-    parentSocket = socketEnds[0];
-    childSocket = socketEnds[1];
-    return isPairCreated;
-}
-
-/// Reads available data from `descriptor` without blocking, and appends it to `bytes`. Closes the
-/// descriptor at the end of the stream. Returns false if no data was read.
-bool readChunk(int &descriptor, QByteArray &bytes)
-{
-    if (descriptor < 0)
-        return false;
-    std::array<char, kReadChunkBytes> chunk; // NOLINT(cppcoreguidelines-pro-type-member-init)
-    const ssize_t count = ::recv(descriptor, chunk.data(), chunk.size(), MSG_DONTWAIT);
-    if (count > 0)
-        bytes.append(chunk.data(), count);
-    else if (count == 0 || (errno != EAGAIN && errno != EINTR))
-        closeStream(descriptor);
-    return count > 0;
-}
-
-/// A running ssh process, whose output and exit code are stored in an ProcessCallResult. The
-/// destructor kills the process if it still runs.
-class SshProcess {
-public:
-    SshProcess(const ProcessCall &call, ProcessCallResult &exit)
-        : m_sshCall(call),
-          m_result(exit),
-          m_deadline(call.timeout),
-          m_isReadyForInput(call.readyForInputMarker.isEmpty())
+    void sendInput()
     {
-        ChildStreams child;
-        if (openSocketPair(m_streams.input, child.input) &&
-            openSocketPair(m_streams.output, child.output) &&
-            openSocketPair(m_streams.errors, child.errors))
-            m_pid =
-                spawnInNewSession(QStringList(u"ssh"_s) + call.arguments, call.environment, child);
-        if (m_pid < 0)
-            m_result = {.reason = ProcessCallResult::Reason::NotStarted, .code = errno};
-        for (int *descriptor : {&child.input, &child.output, &child.errors})
-            closeStream(*descriptor);
-    }
-
-    ~SshProcess()
-    {
-        if (m_pid > 0) {
-            ::kill(-m_pid, SIGKILL); // The group includes any ssh process for a jump host.
-            ::waitpid(m_pid, nullptr, 0);
+        for (const ProcessInput &input : m_call.input) {
+            while (!m_result.output.contains(input.awaitedOutput)) {
+                if (!waitWith(&QProcess::waitForReadyRead))
+                    return;
+            }
+            const Result<> sent =
+                input.stream.send([this](QByteArrayView bytes) { return write(bytes); });
+            if (!sent) {
+                m_result.inputError = sent.error().text();
+                return;
+            }
         }
-        for (int *descriptor : {&m_streams.input, &m_streams.output, &m_streams.errors})
-            closeStream(*descriptor);
-    }
-    Q_DISABLE_COPY_MOVE(SshProcess)
-
-    void addPollRequests(std::vector<pollfd> &pollRequests) const
-    {
-        pollRequests.push_back({m_isReadyForInput ? m_streams.input : -1, POLLOUT, 0});
-        pollRequests.push_back({m_streams.output, POLLIN, 0});
-        pollRequests.push_back({m_streams.errors, POLLIN, 0});
     }
 
-    /// Reads the available output of ssh and writes pending input to it, without blocking. Returns
-    /// true if ssh has exited, has timed out or has printed too much.
-    bool transferDataAndCheckExit()
+    /// Blocks until the program has taken `bytes`. Returns false if it no longer reads its input.
+    bool write(QByteArrayView bytes)
     {
-        if (m_pid < 0)
-            return true;
-        const bool hasReadData = readStreams();
-        writeInput();
+        m_isReadingInput = m_isReadingInput && m_process.state() == QProcess::Running;
+        if (m_isReadingInput)
+            m_process.write(bytes.data(), bytes.size());
+        while (m_isReadingInput && m_process.bytesToWrite() > 0)
+            m_isReadingInput = waitWith(&QProcess::waitForBytesWritten) &&
+                               m_process.error() != QProcess::WriteError;
+        return m_isReadingInput;
+    }
+
+    /// Waits briefly with `wait`, collects the output, and enforces the limits. Returns false if
+    /// the program has ended.
+    bool waitWith(bool (QProcess::*wait)(int))
+    {
+        using enum ProcessCallResult::Reason;
+        (m_process.*wait)(kCancelCheckIntervalMs);
+        m_result.output += m_process.readAllStandardOutput();
+        m_result.errors =
+            (m_result.errors + m_process.readAllStandardError()).right(kMaxErrorOutputBytes);
         if (m_result.output.size() > kMaxFileSizeBytes) {
-            m_result = {.reason = ProcessCallResult::Reason::TooMuchOutput};
-            return true;
+            m_result.output.clear();
+            end(TooMuchOutput);
+        } else if (m_process.state() == QProcess::Running &&
+                   (m_isCancelled || m_deadline.hasExpired())) {
+            end(m_isCancelled ? Cancelled : TimedOut);
         }
-        if (m_deadline.hasExpired()) {
-            m_result.reason = ProcessCallResult::Reason::TimedOut;
-            return true;
-        }
-        const bool areOutputStreamsClosed = m_streams.output < 0 && m_streams.errors < 0;
-        return (areOutputStreamsClosed || !hasReadData) && collectExitCode(areOutputStreamsClosed);
+        return m_process.state() == QProcess::Running;
     }
 
-private:
-    bool readStreams()
+    void end(ProcessCallResult::Reason reason)
     {
-        const bool hasOutput = readChunk(m_streams.output, m_result.output);
-        const bool hasErrors = readChunk(m_streams.errors, m_result.errors);
-        if (m_result.errors.size() > kMaxErrorOutputBytes)
-            m_result.errors = m_result.errors.last(kMaxErrorOutputBytes);
-        if (hasOutput && !m_isReadyForInput) {
-            const qsizetype from = m_result.output.size() - 2 * qsizetype(kReadChunkBytes);
-            m_isReadyForInput = m_result.output.indexOf(m_sshCall.readyForInputMarker,
-                                                        std::max<qsizetype>(from, 0)) >= 0;
-        }
-        return hasOutput || hasErrors;
-    }
-
-    void writeInput()
-    {
-        if (!m_isReadyForInput || m_streams.input < 0)
+        m_result.reason = reason;
+        if (m_process.state() != QProcess::Running)
             return;
-        const QByteArrayView unwrittenInput =
-            QByteArrayView(m_sshCall.input).sliced(m_writtenBytes);
-        const ssize_t count = ::send(m_streams.input, unwrittenInput.data(),
-                                     size_t(unwrittenInput.size()), MSG_DONTWAIT | MSG_NOSIGNAL);
-        if (count == unwrittenInput.size() || (count < 0 && errno != EAGAIN && errno != EINTR))
-            closeStream(m_streams.input);
-        else if (count > 0)
-            m_writtenBytes += count;
+        // The other processes of the group get SIGTERM, because node.sh ignores it while it
+        // replaces files. The group also includes any ssh process for a jump host.
+        ::kill(-static_cast<pid_t>(m_process.processId()), SIGTERM);
+        m_process.kill();
+        m_process.waitForFinished(-1);
     }
 
-    /// Returns true and stores the exit code if ssh has exited. Blocks only if
-    /// `areOutputStreamsClosed` is true, because ssh is then about to exit. The streams can also
-    /// stay open after ssh has exited, because its ProxyCommand inherits them.
-    bool collectExitCode(bool areOutputStreamsClosed)
-    {
-        int status = -1;
-        const pid_t endedPid = ::waitpid(m_pid, &status, areOutputStreamsClosed ? 0 : WNOHANG);
-        if (endedPid == 0 || (endedPid < 0 && errno == EINTR))
-            return false;
-        m_pid = -1;
-        while (readStreams() && m_result.output.size() <= kMaxFileSizeBytes &&
-               !m_deadline.hasExpired()) {
-        }
-        m_result.reason = ProcessCallResult::Reason::Exited;
-        m_result.code = WIFEXITED(status) ? WEXITSTATUS(status) : kSshFailureCode;
-        return true;
-    }
-
-    const ProcessCall &m_sshCall;
-    ProcessCallResult &m_result;
+    const ProcessCall &m_call;
+    const std::atomic_bool &m_isCancelled;
     QDeadlineTimer m_deadline;
-    bool m_isReadyForInput;
-    pid_t m_pid = -1;
-    ChildStreams m_streams; ///< The descriptors connected to ssh's stdin, stdout and stderr.
-    qsizetype m_writtenBytes = 0;
+    QProcess m_process;
+    ProcessCallResult m_result{.reason = ProcessCallResult::Reason::Exited};
+    bool m_isReadingInput = true;
 };
-
-/// Runs in the child process after fork(), where only async-signal-safe functions are allowed.
-/// Returns only if it fails, with errno set.
-void execInNewSession(const ExecStringArray &command, const ExecStringArray &environment,
-                      const ChildStreams &streams)
-{
-    int target = STDIN_FILENO;
-    for (const int stream : {streams.input, streams.output, streams.errors}) {
-        const int source = stream >= 0 ? stream : ::open("/dev/null", O_RDWR | O_CLOEXEC);
-        // Clear the close-on-exec flag explicitly, because dup2() leaves it set if both descriptors
-        // are the same.
-        if (::dup2(source, target) < 0 || ::fcntl(target, F_SETFD, 0) < 0)
-            return;
-        ++target;
-    }
-    if (::setsid() >= 0)
-        ::execvpe(*command.data(), command.data(), environment.data());
-}
 
 } // namespace
-
-// This function uses fork() and exec(), because posix_spawn() can create a new session only since
-// glibc 2.26, and DAS Setup must also run with glibc 2.17.
-pid_t spawnInNewSession(const QStringList &command, const QStringList &environment,
-                        const ChildStreams &streams)
-{
-    const ExecStringArray arguments(command);
-    const ExecStringArray variables(environment);
-    // If exec() fails, the child process sends its errno to the parent through this socket pair. If
-    // exec() succeeds, the child's socket is closed and the parent receives nothing.
-    int parentSocket = -1;
-    int childSocket = -1;
-    if (!openSocketPair(parentSocket, childSocket))
-        return -1;
-    pid_t pid = ::fork();
-    if (pid == 0) {
-        execInNewSession(arguments, variables, streams);
-        const int childErrno = errno;
-        ::send(childSocket, &childErrno, sizeof childErrno, MSG_NOSIGNAL);
-        ::_exit(EXIT_FAILURE);
-    }
-    int error = pid < 0 ? errno : 0;
-    closeStream(childSocket);
-    while (::recv(parentSocket, &error, sizeof error, MSG_WAITALL) < 0 && errno == EINTR) {
-    }
-    closeStream(parentSocket);
-    if (pid > 0 && error != 0)
-        ::waitpid(std::exchange(pid, -1), nullptr, 0);
-    errno = error;
-    return pid;
-}
 
 QList<ProcessCallResult> runProcessCalls(const QList<ProcessCall> &calls,
                                          const CancelCheck &isCancelled)
 {
-    QList<ProcessCallResult> processResults(calls.size());
-    std::list<SshProcess> running;
-    qsizetype nextCallIndex = 0;
-    while ((nextCallIndex < calls.size() || !running.empty()) && !(isCancelled && isCancelled())) {
-        std::vector<pollfd> pollRequests;
-        for (const SshProcess &process : running)
-            process.addPollRequests(pollRequests);
-        if (nextCallIndex < calls.size() && running.size() < kMaxParallelCalls) {
-            running.emplace_back(calls[nextCallIndex], processResults[nextCallIndex]);
-            ++nextCallIndex;
-        } else {
-            ::poll(pollRequests.data(), pollRequests.size(), kCancelCheckIntervalMs);
-        }
-        running.remove_if([](SshProcess &process) { return process.transferDataAndCheckExit(); });
+    QList<ProcessCallResult> results(calls.size());
+    std::atomic_bool wasCancelled = isCancelled && isCancelled();
+    QThreadPool threads;
+    threads.setMaxThreadCount(kMaxParallelCalls);
+    for (qsizetype i = 0; i < calls.size(); ++i) {
+        threads.start([&call = calls[i], &result = results[i], &wasCancelled] {
+            if (!wasCancelled)
+                result = RunningCall(call, wasCancelled).run();
+        });
     }
-    running.clear();
-    return processResults;
-}
-
-void closeSharedConnection(const QString &controlPath)
-{
-    // These bytes ask the ssh master process (ControlMaster) to exit. They encode the messages
-    // MUX_MSG_HELLO and MUX_C_TERMINATE (see PROTOCOL.mux in OpenSSH). The master's replies have
-    // the same size as these messages.
-    QByteArray terminateRequest =
-        QByteArray::fromHex("00000008 00000001 00000004 00000008 10000005 00000000");
-    constexpr timeval replyTimeout{.tv_sec = 0, .tv_usec = 200'000};
-    sockaddr_un address{};
-    address.sun_family = AF_UNIX;
-    qstrncpy(std::data(address.sun_path), QFile::encodeName(controlPath).constData(),
-             sizeof address.sun_path);
-    int controlSocket = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    ::setsockopt(controlSocket, SOL_SOCKET, SO_RCVTIMEO, &replyTimeout, sizeof replyTimeout);
-    // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast)
-    if (::connect(controlSocket, reinterpret_cast<const sockaddr *>(&address), sizeof address) ==
-            0 &&
-        ::send(controlSocket, terminateRequest.constData(), size_t(terminateRequest.size()),
-               MSG_NOSIGNAL) > 0)
-        ::recv(controlSocket, terminateRequest.data(), size_t(terminateRequest.size()),
-               MSG_WAITALL);
-    closeStream(controlSocket);
-    // Remove the control socket now. ssh also removes it when it exits, but that could happen while
-    // this program is already deleting the socket's folder.
-    QFile::remove(controlPath);
+    while (!threads.waitForDone(kCancelCheckIntervalMs))
+        wasCancelled = wasCancelled || (isCancelled && isCancelled());
+    return results;
 }
 
 } // namespace das

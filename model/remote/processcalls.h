@@ -1,64 +1,55 @@
 #pragma once
 
 /// \file
-/// Starts ssh processes in parallel and collects their output. It needs no event loop, so it works
-/// in any thread.
+/// Runs programs such as ssh in parallel, and collects their output. It needs no event loop, so it
+/// works in any thread.
 
+#include "support/inputstream.h"
 #include "support/progresscallbacks.h"
 
-#include <QByteArray>
-#include <QStringList>
+#include <QProcessEnvironment>
 
 #include <chrono>
-#include <sys/types.h>
 
 namespace das {
 
-/// One invocation of ssh.
-struct ProcessCall {
-    QStringList arguments;
-    QStringList environment; ///< The complete environment, as NAME=VALUE entries.
-    QByteArray input;
-    /// If not empty, `input` is sent to ssh only after ssh has printed this text to standard
-    /// output.
-    QByteArray readyForInputMarker;
-    std::chrono::seconds timeout{};
+/// A part of a program's standard input.
+struct ProcessInput {
+    InputStream stream;
+    /// The stream is sent only after the program has printed this text to its standard output.
+    QByteArray awaitedOutput = {};
 };
 
-/// Describes how an invocation of ssh ended.
+/// One invocation of a program. It runs in a session of its own, where it has no terminal and does
+/// not receive Ctrl-C.
+struct ProcessCall {
+    QString program;
+    QStringList arguments = {};
+    QList<ProcessInput> input = {};
+    std::chrono::seconds timeout{};
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+};
+
+/// Describes how an invocation of a program ended.
 struct ProcessCallResult {
     enum class Reason : quint8 { Exited, NotStarted, TimedOut, TooMuchOutput, Cancelled };
 
     Reason reason = Reason::Cancelled;
-    int code = 0; ///< The exit code, or the value of errno if ssh did not start.
+    int code = 0; ///< The exit code. It is kSshFailureCode if a signal has ended the program.
     QByteArray output = {};
-    QByteArray errors = {}; ///< The last few kilobytes of the standard error output.
+    /// The last few kilobytes of the standard error output, or the reason why the program did not
+    /// start.
+    QByteArray errors = {};
+    QString inputError = {}; ///< The reason why a part of the input could not be read, if any.
 };
 
-/// The exit code with which ssh reports its own errors, such as a failed connection. DAS Setup also
-/// uses this code if ssh was killed by a signal.
+/// The exit code with which ssh reports its own errors, such as a failed connection.
 inline constexpr int kSshFailureCode = 255;
 inline constexpr qsizetype kMaxErrorOutputBytes = 8192;
 
-/// Runs one ssh process for each of `calls`, up to 20 in parallel. Returns the results in the order
-/// of `calls`.
+/// Runs up to 20 of `calls` at a time, and returns the results in the order of `calls`.
+/// `isCancelled` is polled in the calling thread, and may be empty.
 QList<ProcessCallResult> runProcessCalls(const QList<ProcessCall> &calls,
                                          const CancelCheck &isCancelled);
-
-/// Tells the ssh process that shares its connection through `controlPath` to exit, if there is one.
-/// This equals `ssh -O exit`, but starts no process.
-void closeSharedConnection(const QString &controlPath);
-
-/// The file descriptors that become the standard streams of a child. -1 stands for /dev/null.
-struct ChildStreams {
-    int input = -1;
-    int output = -1;
-    int errors = -1;
-};
-
-/// Starts `command` in a new session, where it has no terminal and does not receive the terminal's
-/// signals. Returns the process ID, or -1 with errno set. The caller must wait for the process.
-pid_t spawnInNewSession(const QStringList &command, const QStringList &environment,
-                        const ChildStreams &streams);
 
 } // namespace das

@@ -1,18 +1,12 @@
 #include "remote/runfolder.h"
 
-#include "remote/processcalls.h"
 #include "support/fileio.h"
 
 #include <QDir>
-#include <QProcess>
 
-#include <array>
-#include <cerrno>
-#include <csignal>
 #include <fcntl.h>
 #include <sys/file.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 namespace das {
@@ -59,22 +53,18 @@ RunFolder::RunFolder() : m_folder(QDir::temp().filePath(kTempFolderNameTemplate)
 /// because the next RunFolder also removes an abandoned folder.
 void RunFolder::startWatchdog()
 {
-    std::array<int, 2> pipeEnds{};
-    if (!m_folder.isValid() || ::pipe2(pipeEnds.data(), O_CLOEXEC) != 0)
+    if (!m_folder.isValid())
         return;
-    m_watchdog = spawnInNewSession({u"/bin/sh"_s, u"-c"_s, uR"(read x; rm -rf -- "$0")"_s, path()},
-                                   QProcess::systemEnvironment(), {.input = pipeEnds[0]});
-    ::close(pipeEnds[0]);
-    m_watchdogPipe = pipeEnds[1];
+    m_watchdog.setChildProcessModifier([] { ::setsid(); });
+    m_watchdog.start(u"/bin/sh"_s, {u"-c"_s, uR"(read x; rm -rf -- "$0")"_s, path()});
+    m_watchdog.waitForStarted(-1);
 }
 
 Result<> RunFolder::lockAndCreateMarkerFile()
 {
     if (!m_folder.isValid())
         return fail(m_folder.errorString(), QDir::tempPath());
-    // Child processes such as Ansible inherit this descriptor, so the folder stays locked for as
-    // long as they run, even if this process is killed.
-    m_lockDescriptor = ::open(QFile::encodeName(path()).constData(), O_RDONLY);
+    m_lockDescriptor = ::open(QFile::encodeName(path()).constData(), O_RDONLY | O_CLOEXEC);
     if (m_lockDescriptor < 0 || ::flock(m_lockDescriptor, LOCK_EX | LOCK_NB) != 0)
         return fail(qt_error_string(), path());
     return writeFile(filePath(kLockMarkerFileName), {}, kPrivateFileMode);
@@ -83,12 +73,8 @@ Result<> RunFolder::lockAndCreateMarkerFile()
 RunFolder::~RunFolder()
 {
     m_folder.remove();
-    if (m_watchdog > 0) {
-        ::kill(m_watchdog, SIGKILL);
-        ::waitpid(m_watchdog, nullptr, 0);
-    }
-    if (m_watchdogPipe >= 0)
-        ::close(m_watchdogPipe);
+    m_watchdog.kill();
+    m_watchdog.waitForFinished(-1);
     if (m_lockDescriptor >= 0)
         ::close(m_lockDescriptor);
 }

@@ -2,9 +2,8 @@
 
 #include "support/result.h"
 
+#include <QProcess>
 #include <QTemporaryDir>
-
-#include <sys/types.h>
 
 namespace das {
 
@@ -30,9 +29,8 @@ private:
 
     QTemporaryDir m_folder;
     Result<> m_state;
-    int m_lockDescriptor = -1; ///< The lock on the folder, which child processes inherit.
-    pid_t m_watchdog = -1;
-    int m_watchdogPipe = -1; ///< The watchdog removes the folder when this pipe is closed.
+    int m_lockDescriptor = -1; ///< The lock, which shows that the folder is still in use.
+    QProcess m_watchdog;       ///< This process removes the folder when its standard input ends.
 };
 
 } // namespace das

@@ -23,6 +23,11 @@ QList<KnownSshError> knownSudoErrors(const QString &user)
         {u"must have a tty to run sudo"_s,
          {NeedsTerminal, Text::tr("The host allows sudo only in a terminal"),
           Text::tr("Remove the option requiretty from the host's sudoers file")}},
+        {u"das-setup: /var/tmp is full"_s,
+         {NoTemporarySpace,
+          Text::tr("The folder /var/tmp of the host is too small for the files that are sent"),
+          Text::tr("Free some space there, or remove the option requiretty from the host's sudoers "
+                   "file")}},
         {u"sudo: (command )?not found"_s,
          {Other, Text::tr("The host has no sudo"),
           Text::tr("Install sudo, or sign in as root or as the owner of the installation folder")}},
@@ -41,7 +46,7 @@ QList<KnownSshError> knownSudoErrors(const QString &user)
         {u"missing sudo password|sudo: a password is required|"
          "sudo(-rs)?: interactive authentication is required"_s,
          {NeedsSudoPassword, Text::tr("The host requires a password for sudo"),
-          Text::tr("Enter the password, or set ansible_become_password in the settings file")}},
+          Text::tr("Enter the password, or supply it as the secret ssh.password")}},
     };
 }
 
@@ -99,7 +104,7 @@ QList<KnownSshError> knownNetworkErrors()
           unreachableHostAdvice}},
         {u"Timeout, server .*not responding|closed by remote host|Connection reset|"
          "(client_loop|packet_write_wait|mux_client\\w*): .*Broken pipe|"
-         "Shared connection to .* closed|Data could not be sent to remote host"_s,
+         "Shared connection to .* closed"_s,
          {ConnectionLost, Text::tr("The connection to the host was lost"), unreachableHostAdvice}},
     };
 }
@@ -133,8 +138,7 @@ SshRefusal explainSshError(const QString &errorOutput, const QString &user)
                 QRegularExpression(known.pattern, QRegularExpression::CaseInsensitiveOption)))
             return known.refusal;
     }
-    QString line =
-        lastErrorLine(QString(errorOutput).remove("Failed to connect to the host via ssh:"_L1));
+    QString line = lastErrorLine(errorOutput);
     if (line.endsWith(u'.') && !line.endsWith("..."_L1))
         line.chop(1);
     return {.cause =

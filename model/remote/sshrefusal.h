@@ -8,12 +8,13 @@ namespace das {
 struct SshRefusal {
     enum class Kind : quint8 {
         Unreachable,    ///< No connection could be made.
-        ConnectionLost, ///< The connection ended or timed out after the command had started.
+        ConnectionLost, ///< The connection ended after the command had started.
         UnknownHostKey,
         AccessDenied,
         NeedsSshPassword,
         NeedsSudoPassword,
-        NeedsTerminal, ///< The sudo configuration has the option requiretty.
+        NeedsTerminal,    ///< The sudo configuration has the option requiretty.
+        NoTemporarySpace, ///< The host cannot store the files that are sent through a terminal.
         Cancelled,
         Other,
     };
@@ -26,7 +27,7 @@ struct SshRefusal {
     QString text() const;
 };
 
-/// Translates the error output of ssh, sudo or Ansible's SSH connection into a cause and a remedy.
+/// Translates the error output of ssh or sudo into a cause and a remedy.
 /// `user` is the SSH user and may be empty. If the error is not recognized, the kind is Kind::Other
 /// and the cause is the last line of `errorOutput`.
 SshRefusal explainSshError(const QString &errorOutput, const QString &user);

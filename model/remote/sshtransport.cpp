@@ -9,9 +9,6 @@
 #include <QFile>
 #include <QRegularExpression>
 #include <QSet>
-#include <QUuid>
-
-#include <cerrno>
 
 namespace das {
 
@@ -68,8 +65,6 @@ QString identityFileOption(QString path)
     return u"-oIdentityFile="_s + path;
 }
 
-/// Returns the ssh options for password authentication. ssh uses the first value of each option.
-/// These options must therefore precede Ansible's, which turn password authentication off.
 QStringList sshPasswordOptions(bool hasPassword)
 {
     if (!hasPassword)
@@ -86,30 +81,6 @@ bool mayHideJumpHostError(const QString &errors)
 {
     return errors.contains("_exchange_identification"_L1) ||
            errors.contains("closed by UNKNOWN"_L1);
-}
-
-/// Returns the error message and advice for an ssh process that did not exit normally, for example
-/// because it failed to start or timed out.
-SshRefusal explainAbortedCall(const ProcessCallResult &exit, std::chrono::seconds timeout)
-{
-    using enum SshRefusal::Kind;
-    switch (exit.reason) {
-    case ProcessCallResult::Reason::NotStarted:
-        if (exit.code == ENOENT)
-            return {Other, Text::tr("The program ssh is not installed on this computer"),
-                    Text::tr("Install the OpenSSH client")};
-        return {Other,
-                Text::tr("The program ssh failed to start: %1").arg(qt_error_string(exit.code))};
-    case ProcessCallResult::Reason::TimedOut:
-        return {ConnectionLost,
-                Text::tr("The host did not finish the command within %1 s").arg(timeout.count())};
-    case ProcessCallResult::Reason::TooMuchOutput:
-        return {Other, Text::tr("The host sent too much output")};
-    case ProcessCallResult::Reason::Cancelled:
-    case ProcessCallResult::Reason::Exited:
-        break;
-    }
-    return {Cancelled, Text::tr("The command was cancelled")};
 }
 
 HostResult toHostResult(const HostShellReply &reply, const QString &user)
@@ -134,7 +105,7 @@ HostResult toHostResult(const HostShellReply &reply, const QString &user)
 }
 
 /// Returns the reason why ssh must not be started for `user` on `host`, or std::nullopt if all
-/// values are valid. SshAccess::extraArguments never come from a plan, and are not checked.
+/// values are valid.
 std::optional<SshRefusal> refusalOfInvalidValue(const SshAccess &access, const QString &host,
                                                 const QString &user)
 {
@@ -157,7 +128,7 @@ std::optional<SshRefusal> refusalOfInvalidValue(const SshAccess &access, const Q
 struct SshTransport::Job {
     HostCommand command;
     QString unknownHostKeyFile; ///< The file in which the askpass script records a fingerprint.
-    HostResult result = tl::unexpected(explainAbortedCall({}, {}));
+    HostResult result = tl::unexpected(SshRefusal());
     bool isPending = true;
     bool usesSharedConnection = true;
     bool wasSshPasswordAvailable = false;
@@ -172,7 +143,7 @@ SshTransport::SshTransport(SshAccess access, SignInCallbacks questions)
     : m_sshAccess(std::move(access)),
       m_signInCallbacks(std::move(questions)),
       m_sshAliasByHost(readHostAliases(userSshFolder())),
-      m_scriptOutputDelimiter("das-" + QUuid::createUuid().toByteArray(QUuid::Id128)),
+      m_scriptOutputDelimiter(newOutputMarker()),
       m_folderWriteResult(m_folder.check())
 {
     writePrivateFile(kAskpassFile, kAskpassScript.toByteArray());
@@ -183,9 +154,20 @@ SshTransport::SshTransport(SshAccess access, SignInCallbacks questions)
 
 SshTransport::~SshTransport()
 {
+    constexpr std::chrono::seconds kExitTimeout(5);
+    QList<ProcessCall> exitRequests;
+    for (const Login &login : std::as_const(m_logins)) {
+        if (QFile::exists(login.controlPath))
+            exitRequests.append({.program = u"ssh"_s,
+                                 .arguments = {u"-F/dev/null"_s, u"-Oexit"_s,
+                                               u"-S"_s + login.controlPath, u"host"_s},
+                                 .timeout = kExitTimeout});
+    }
+    runProcessCalls(exitRequests, {});
+    // ssh also removes its socket, but could do so while the socket's folder is being deleted.
     for (const Login &login : std::as_const(m_logins)) {
         if (!login.controlPath.isEmpty())
-            closeSharedConnection(login.controlPath);
+            QFile::remove(login.controlPath);
     }
 }
 
@@ -224,32 +206,11 @@ QList<HostResult> SshTransport::run(const QList<HostCommand> &commands,
     return results;
 }
 
-Result<SshConnection> SshTransport::connectionTo(const QString &host) const
+QStringList SshTransport::sshOptions(const Job &job)
 {
-    const QString user = m_lastUserByHost.value(host, m_sshAccess.user);
-    if (const std::optional<SshRefusal> refusal = refusalOfInvalidValue(m_sshAccess, host, user))
-        return fail(refusal->text());
-    return connectionFor(host, user, true);
-}
-
-QProcessEnvironment SshTransport::environment() const
-{
-    QProcessEnvironment variables = QProcessEnvironment::systemEnvironment();
-    variables.insert(u"SSH_ASKPASS"_s, m_folder.filePath(kAskpassFile));
-    variables.insert(u"SSH_ASKPASS_REQUIRE"_s, u"force"_s);
-    // Before version 8.4, OpenSSH uses SSH_ASKPASS only if DISPLAY is set.
-    if (variables.value(u"DISPLAY"_s).isEmpty())
-        variables.insert(u"DISPLAY"_s, u"none"_s);
-    return variables;
-}
-
-SshConnection SshTransport::connectionFor(const QString &host, const QString &user,
-                                          bool usesSharedConnection) const
-{
-    const Login login = m_logins.value(user + u'@' + host);
-    // The user's own ssh arguments come before DAS Setup's defaults. They thus take precedence,
-    // because ssh uses the first value of each option.
-    QStringList arguments;
+    const QString user = userFor(job.command);
+    const Login &login = loginFor(job.command);
+    QStringList arguments{u"-oRemoteCommand=none"_s, u"-oClearAllForwardings=yes"_s};
     if (!user.isEmpty())
         arguments.append(u"-oUser="_s + user);
     if (m_sshAccess.port > 0)
@@ -258,17 +219,32 @@ SshConnection SshTransport::connectionFor(const QString &host, const QString &us
         arguments.append(identityFileOption(m_sshAccess.keyFile));
     if (!m_sshAccess.jumpHost.isEmpty())
         arguments.append(u"-oProxyJump="_s + m_sshAccess.jumpHost);
-    arguments += m_sshAccess.extraArguments;
-    if (usesSharedConnection && !login.controlPath.isEmpty())
+    if (job.usesSharedConnection && !login.controlPath.isEmpty())
         arguments += {u"-oControlMaster=auto"_s, u"-oControlPersist=60"_s,
                       u"-oControlPath="_s + login.controlPath};
     else
         arguments += {u"-oControlPersist=no"_s, u"-oControlPath=none"_s};
     arguments += {u"-oConnectTimeout=15"_s, u"-oServerAliveInterval=10"_s,
                   u"-oServerAliveCountMax=3"_s, u"-oBatchMode=no"_s, u"-oFingerprintHash=sha256"_s};
-    arguments += sshPasswordOptions(!m_sshAccess.password.isEmpty());
-    return {m_sshAliasByHost.value(host.toLower(), host), arguments, login.usesSudo,
-            login.sudoNeedsTerminal};
+    return arguments + sshPasswordOptions(!m_sshAccess.password.isEmpty());
+}
+
+ProcessCall SshTransport::sshCall(const Job &job)
+{
+    const QString &host = job.command.host;
+    ProcessCall call = hostShellCall(job.command, job.options);
+    call.arguments =
+        sshOptions(job) + QStringList{job.options.usesTerminal ? u"-tt"_s : u"-T"_s, u"-enone"_s,
+                                      u"--"_s, m_sshAliasByHost.value(host.toLower(), host),
+                                      call.program};
+    call.program = u"ssh"_s;
+    call.environment.insert(u"SSH_ASKPASS"_s, m_folder.filePath(kAskpassFile));
+    call.environment.insert(u"SSH_ASKPASS_REQUIRE"_s, u"force"_s);
+    call.environment.insert(u"DAS_SETUP_UNKNOWN_KEY_FILE"_s, job.unknownHostKeyFile);
+    // Before version 8.4, OpenSSH uses SSH_ASKPASS only if DISPLAY is set.
+    if (call.environment.value(u"DISPLAY"_s).isEmpty())
+        call.environment.insert(u"DISPLAY"_s, u"none"_s);
+    return call;
 }
 
 QString SshTransport::userFor(const HostCommand &command) const
@@ -293,7 +269,6 @@ QString SshTransport::sudoPassword() const
 
 void SshTransport::runPendingJobs(QList<Job> &jobs, const CancelCheck &isCancelled)
 {
-    const QStringList variables = environment().toStringList();
     QList<Job *> started;
     QList<ProcessCall> calls;
     QSet<QString> hostsTryingSudoPassword;
@@ -314,28 +289,22 @@ void SshTransport::runPendingJobs(QList<Job> &jobs, const CancelCheck &isCancell
         job.options = {m_scriptOutputDelimiter, sendsPassword ? sudoPassword() : QString(),
                        needsSudo && login.sudoNeedsTerminal};
         job.wasSshPasswordAvailable = !m_sshAccess.password.isEmpty();
-        const QString user = userFor(job.command);
-        m_lastUserByHost.insert(job.command.host, user);
-        calls.append(makeRemoteShellCall(
-            job.command, connectionFor(job.command.host, user, job.usesSharedConnection),
-            job.options));
-        calls.last().environment =
-            variables + QStringList(u"DAS_SETUP_UNKNOWN_KEY_FILE="_s + job.unknownHostKeyFile);
+        calls.append(sshCall(job));
         started.append(&job);
     }
     QList<ProcessCallResult> processResults = runProcessCalls(calls, isCancelled);
     for (qsizetype i = 0; i < processResults.size(); ++i)
-        handleSshResult(*started[i], std::move(processResults[i]));
+        handleSshResult(*started[i], calls[i], std::move(processResults[i]));
 }
 
-void SshTransport::handleSshResult(Job &job, ProcessCallResult exit)
+void SshTransport::handleSshResult(Job &job, const ProcessCall &call, ProcessCallResult exit)
 {
     using enum HostShellReply::State;
     job.isPending = false;
     job.wasSignInDenied = false;
     job.unknownHostKeyFingerprint.clear();
     if (exit.reason != ProcessCallResult::Reason::Exited) {
-        job.result = tl::unexpected(explainAbortedCall(exit, job.command.timeout));
+        job.result = tl::unexpected(explainAbortedCall(exit, call));
         return;
     }
     const HostShellReply reply = parseHostShellReply(std::move(exit), m_scriptOutputDelimiter);
@@ -346,11 +315,12 @@ void SshTransport::handleSshResult(Job &job, ProcessCallResult exit)
     Login &login = loginFor(job.command);
     const bool wasSudoPasswordSent = !job.options.sudoPassword.isEmpty();
     if (job.result) {
-        login.usesSudo = reply.state == RanWithSudo;
-        login.isSudoPasswordAccepted |= wasSudoPasswordSent && login.usesSudo;
+        login.isSudoPasswordAccepted |= wasSudoPasswordSent && reply.state == RanWithSudo;
     } else if (reply.state == SudoRefused && job.wasRefused(SshRefusal::Kind::NeedsTerminal)) {
         login.sudoNeedsTerminal = true;
         job.isPending = !job.options.usesTerminal;
+    } else if (job.wasRefused(SshRefusal::Kind::NoTemporarySpace)) {
+        return; // sudo was not run.
     } else if (reply.state == SudoRefused && wasSudoPasswordSent) {
         login.sudoRefusal = job.result.error();
     } else if (reply.state == SudoRefused && login.sudoRefusal) {

@@ -1,22 +1,19 @@
 #pragma once
 
 /// \file
-/// Runs shell scripts on hosts with OpenSSH. This is the only place that starts ssh. The import and
-/// the inspection of a cluster use it directly, and Ansible reuses its connections and settings.
+/// Runs shell scripts on hosts with OpenSSH. This is the only place that starts ssh.
 
 #include "remote/runfolder.h"
 #include "remote/sshaccess.h"
-#include "remote/sshrefusal.h"
-#include "support/progresscallbacks.h"
+#include "remote/transport.h"
 
 #include <QHash>
-#include <QProcessEnvironment>
 
-#include <chrono>
 #include <optional>
 
 namespace das {
 
+struct ProcessCall;
 struct ProcessCallResult;
 
 /// The key of a host, or of its jump host, that is not yet in the user's known_hosts file.
@@ -40,69 +37,21 @@ struct SignInCallbacks {
     std::function<QString(PasswordKind kind, const QString &host)> askForPassword = {};
 };
 
-/// A POSIX shell script to run on a host.
-struct HostCommand {
-    enum class Privilege : quint8 {
-        SshUser,
-        Root, ///< Uses sudo, unless the SSH user is root.
-        /// Runs the script as the SSH user, and repeats it with sudo if its exit code is
-        /// kPermissionDeniedExitCode.
-        RootIfDenied,
-    };
-    static constexpr int kPermissionDeniedExitCode = 4;
-
-    QString host; ///< An address, a host name or an alias of the SSH configuration.
-    /// The text of the script. It never appears on a command line or in a file on the host. The
-    /// script finds its own text in the shell variable `das_script`, and $0 is "node.sh".
-    QByteArray script;
-    QStringList arguments = {};
-    Privilege privilege = Privilege::SshUser;
-    QString user = {}; ///< The SSH user. If empty, the session's default user is used.
-    std::chrono::seconds timeout{180};
-};
-
-/// The result of a script that ran to its end.
-struct HostOutput {
-    int exitCode = 0;
-    QByteArray output; ///< The standard output, without banners and messages of the login shell.
-    QString errors;    ///< The last few kilobytes of the standard error output.
-};
-
-using HostResult = tl::expected<HostOutput, SshRefusal>;
-
-/// The ssh settings with which another program, such as Ansible, can connect to a host in the same
-/// way as SshTransport.
-struct SshConnection {
-    QString destination;   ///< The host, or its alias in the user's SSH configuration.
-    QStringList arguments; ///< All options for ssh, in the form that sftp and scp accept too.
-    bool usesSudo = false; ///< True if the last command on this host ran with sudo.
-    bool sudoNeedsTerminal = false;
-};
-
 /// Runs commands on hosts over SSH. It keeps one connection to each host open for reuse, and
 /// remembers the host keys and passwords that the user has confirmed or entered. Use it from one
 /// thread only.
-class SshTransport {
+class SshTransport final : public Transport {
 public:
     SshTransport(SshAccess access, SignInCallbacks questions);
-    ~SshTransport();
+    ~SshTransport() override;
     Q_DISABLE_COPY_MOVE(SshTransport)
 
     /// Runs the commands in parallel, and returns their results in the same order. Asks the user to
     /// confirm host keys and enter passwords as needed. A command fails if its host stops
     /// responding for about 30 seconds. It fails without starting ssh if findInvalidSshValues()
     /// rejects its host, its user or the access settings.
-    QList<HostResult> run(const QList<HostCommand> &commands, const CancelCheck &isCancelled);
-
-    /// Returns the access settings, including the passwords that the user has entered.
-    const SshAccess &access() const { return m_sshAccess; }
-    /// Returns the ssh settings with which another program can connect to `host`. Call this only
-    /// after run() has run a command on that host. Fails for the values that run() rejects.
-    Result<SshConnection> connectionTo(const QString &host) const;
-    /// Returns the environment that ssh needs with the arguments of connectionTo().
-    QProcessEnvironment environment() const;
-    /// Returns the session's private folder, which may hold files with passwords.
-    const RunFolder &folder() const { return m_folder; }
+    QList<HostResult> run(const QList<HostCommand> &commands,
+                          const CancelCheck &isCancelled) override;
 
 private:
     struct Job;
@@ -110,7 +59,6 @@ private:
     /// The sign-in state of one user on one host.
     struct Login {
         QString controlPath; ///< The socket of the shared connection, or empty if there is none.
-        bool usesSudo = false;
         bool sudoNeedsTerminal = false;
         bool sudoNeedsPassword = false;
         bool isSudoPasswordAccepted = false;
@@ -122,13 +70,13 @@ private:
         std::optional<SshRefusal> signInRefusal = {};
     };
 
-    SshConnection connectionFor(const QString &host, const QString &user,
-                                bool usesSharedConnection) const;
+    QStringList sshOptions(const Job &job);
+    ProcessCall sshCall(const Job &job);
     QString userFor(const HostCommand &command) const;
     Login &loginFor(const HostCommand &command);
     QString sudoPassword() const;
     void runPendingJobs(QList<Job> &jobs, const CancelCheck &isCancelled);
-    void handleSshResult(Job &job, ProcessCallResult exit);
+    void handleSshResult(Job &job, const ProcessCall &call, ProcessCallResult exit);
     /// Asks the user for the host key confirmations and passwords that `jobs` need in order to sign
     /// in. Returns true if at least one job should be retried.
     bool prepareRetries(QList<Job> &jobs);
@@ -142,10 +90,9 @@ private:
     RunFolder m_folder;
     QHash<QString, QString> m_sshAliasByHost;
     QByteArray m_scriptOutputDelimiter;
-    Result<> m_folderWriteResult;             ///< Holds an error if the folder cannot be written.
-    QHash<QString, Login> m_logins;           ///< The logins by "USER@HOST".
-    QHash<QString, QString> m_lastUserByHost; ///< The user of the last command, by host.
-    QByteArray m_trustedKeys;                 ///< The accepted fingerprints, one on each line.
+    Result<> m_folderWriteResult;   ///< Holds an error if the folder cannot be written.
+    QHash<QString, Login> m_logins; ///< The logins by "USER@HOST".
+    QByteArray m_trustedKeys;       ///< The accepted fingerprints, one on each line.
     QList<HostKey> m_declinedHostKeys;
     QList<PasswordKind> m_askedPasswordKinds;
 };

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Starts the program of the same name in the folder lib. A symbolic link to this script also works.
-# The programs find their libraries without LD_LIBRARY_PATH, which would also affect ssh, Ansible and Java.
+# The programs find their libraries without LD_LIBRARY_PATH, which would also affect ssh and Java.
 script=$(readlink -f "$0")
 folder=${script%/*}
 

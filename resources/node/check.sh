@@ -319,7 +319,7 @@ print_checks() {
     find_if_manages_hosts
     [ -z "$is_missing" ] || check_missing_home
     if [ -n "$manages_hosts" ] && [ ! -w "$hosts_file" ] && ! is_hosts_block_current "$(print_hosts_block)"; then
-        failed "$hosts_file cannot be written: make it writable, or add the names to DNS and set das_manage_hosts to false"
+        failed "$hosts_file cannot be written: make it writable, or add the names to DNS and set ssh.manageHostsFile to false in the plan"
     fi
     each_link check_link
     [ -z "$planned_home" ] || check_move

@@ -8,7 +8,7 @@ shared_variables='porcelain is_check_only skips_host_check is_forced file_action
 shows_members is_for_deployment wanted_owner java_home timeout needed_megabytes controller_time hosts_file pack run_id job_id run_by
 replaced_run seen_backup deployment undo_target start_goal index_id awaited_members records log_cursor log_texts
 home backups server_home log_file owner account is_run_by_root is_missing file_table manages_hosts stopped_server
-earlier_home planned_home next_home'
+input_size earlier_home planned_home next_home'
 
 trap '' PIPE # The reader of the output can disappear at any time.
 
@@ -19,12 +19,11 @@ run_in_new_shell() ( # PREFIX FUNCTION [ARGUMENT...]
     cd / || exit 3 # The new user may not be allowed to enter the current folder.
     shift
     # shellcheck disable=SC2086,SC2163 # The list must be split into names.
-    export $shared_variables java_versions
+    export $shared_variables
     # shellcheck disable=SC2016,SC2086 # The new shell expands the text.
     printf '%s\n' "$das_script" | $prefix sh -c '
-        das_script=$(cat) is_library=1 become= versions=$java_versions
+        das_script=$(cat) is_library=1 become=
         eval "$das_script"
-        java_versions=$versions
         "$@" </dev/null' node.sh "$@"
 )
 

@@ -24,14 +24,15 @@ matches_snapshot() { # BEFORE PATH
 # Replaces the password placeholders in the bundle's version of PATH, and appends the result to file descriptor 4. That is an already
 # deleted temporary file, so no password is left on the disk.
 fill_file() { # MODE BEFORE AFTER PATH
-    template=$bundle/das-setup/files/$4
+    find_bundle_file "das-setup/files/$4"
+    template=$bundle_file
     if [ "$2" != - ] && ! as_owner test -r "$home/$4"; then
         refuse "$home/$4 is missing or cannot be read"
-    elif [ "$2" = "$3" ] && [ ! -e "$template" ]; then # The plan only needs the file to be unchanged.
+    elif [ "$2" = "$3" ] && [ ! -s "$template" ]; then # The plan only needs the file to be unchanged.
         matches_snapshot "$2" "$4" || refuse_outdated_snapshot "$4"
         return
     elif ! has_hash "$template" "$3"; then
-        refuse "$template is missing, damaged or lacks its passwords: unzip the bundle again"
+        refuse "$bundle/das-setup/files/$4 is missing, damaged or lacks its passwords: unzip the bundle again"
     elif [ "$2" = - ] || [ "${4%.jar}" != "$4" ]; then
         filled_table="$filled_table$*$newline"
         append_to_bundle_buffer "$template"
@@ -48,7 +49,7 @@ fill_file() { # MODE BEFORE AFTER PATH
     fi
     content=${content%.}
     filled_table="$filled_table$1 $current_hash $(printf '%s' "$content" | hash_of_input) $4$newline"
-    { printf '%s' "$content" | wc -c && printf '%s' "$content"; } >&4
+    { printf '%s' "$content" | wc -c && printf '%s' "$content"; } >&4 || refuse_full_temporary_folder
 }
 
 fill_bundle() {

@@ -149,29 +149,63 @@ make_missing_link() { # LINK KIND
     [ "$link_state" != missing ] || make_link "$1" "$link_target"
 }
 
+refuse_full_temporary_folder() {
+    refuse "nothing was changed: ${TMPDIR:-/tmp} cannot take the files of this node. Free some space there"
+}
+
+# Copies exactly SIZE bytes, and leaves the rest of the standard input unread.
+copy_input() { # SIZE
+    [ "$1" = 0 ] || dd bs="$1" count=1 ${input_size:+iflag=fullblock} 2>/dev/null # A pipe can deliver the bytes in pieces.
+}
+
 append_to_bundle_buffer() { # FILE
-    { wc -c <"$1" && cat -- "$1"; } >&4
+    { wc -c <"$1" && cat -- "$1"; } >&4 || refuse_full_temporary_folder
+}
+
+# Sets `bundle_file` to the place of the bundle's next file, whose path in the bundle is PATH. DAS Setup sends no bundle, but
+# writes the files to the standard input: each is a line with its size, followed by its content.
+find_bundle_file() { # PATH
+    bundle_file=$bundle/$1
+    [ -n "$input_size" ] || return 0
+    bundle_file=$scratch_file
+    read -r size <&8 || refuse "nothing was changed: the files of this node have not arrived"
+    copy_input "$size" <&8 >"$bundle_file" || refuse_full_temporary_folder
 }
 
 buffer_bundle_file() { # MODE BEFORE AFTER PATH
-    find_hash "$bundle/$4"
+    find_bundle_file "$4"
+    find_hash "$bundle_file"
     case $3 in
     @*) reject_installation "$bundle/$4 still lacks its passwords, which only the Ansible playbook fills in" ;;
-    "$hash") append_to_bundle_buffer "$bundle/$4" ;;
+    "$hash") append_to_bundle_buffer "$bundle_file" ;;
     *) reject_installation "$bundle/$4 is missing or damaged: unzip the bundle again" ;;
     esac
 }
 
 # Verifies the bundle, and copies its files into a temporary file that is deleted at once but stays open as file descriptor 3. The
 # owner of the installation folder can then read them without access to the bundle. A background job can still read them after the
-# bundle is deleted. No file with passwords is left behind, even after a power failure.
+# bundle is deleted. No file with passwords is left behind, even after a lost connection or a power failure.
 open_bundle() {
-    bundle=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd -P) || exit 3
-    file_table=$bundle_files is_refused=0 pending_changes=''
+    file_table=$bundle_files is_refused=0 pending_changes='' bundle=.
+    [ -n "$input_size" ] || bundle=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd -P) || exit 3
+    { bundle_buffer=$(mktemp) && scratch_file=$(mktemp); } || refuse_full_temporary_folder
     # shellcheck disable=SC2094 # The temporary file is written first and read later.
-    bundle_buffer=$(mktemp) && exec 3<"$bundle_buffer" 4>"$bundle_buffer" && rm -f -- "$bundle_buffer" || exit 3
-    if [ "$from_snapshot" = 1 ]; then fill_bundle; else each_file buffer_bundle_file; fi || exit 3
-    exec 4>&-
+    exec 3<"$bundle_buffer" 4>"$bundle_buffer" 7<"$scratch_file" 8<&0
+    rm -f -- "$bundle_buffer" "$scratch_file"
+    scratch_file=/proc/self/fd/7
+    if [ "$from_snapshot" = 1 ]; then
+        fill_bundle || exit 3
+    elif [ -z "$input_size" ]; then
+        each_file buffer_bundle_file
+    else
+        copy_input "$input_size" >&4 || refuse_full_temporary_folder
+        [ "$(wc -c </proc/self/fd/3)" -eq "$input_size" ] || refuse "nothing was changed: the files of this node have not arrived"
+    fi
+    exec 4>&- 7<&- 8<&-
+    [ "$is_refused" = 0 ] || refuse "nothing was changed in $home"
+}
+
+verify_links_of_root() {
     [ -z "$become" ] || each_link verify_link_of_root
     [ "$is_refused" = 0 ] || refuse "nothing was changed in $home"
 }
@@ -179,9 +213,7 @@ open_bundle() {
 # Reads the next file of the bundle from file descriptor 3, where open_bundle has put them all. Stores it in the new backup, named
 # after its hash.
 receive_file() { # MODE BEFORE AFTER PATH
-    received=$new_backup/bundle/$3
-    read -r size <&3 && : >"$received" || return 1
-    [ "$size" = 0 ] || dd bs="$size" count=1 <&3 2>/dev/null >"$received"
+    read -r size <&3 && copy_input "$size" <&3 >"$new_backup/bundle/$3"
 }
 
 # If the symbolic link LINK does not exist yet, records it and its missing parent folders in the new backup, so that the
@@ -353,10 +385,11 @@ review_with_administrator() {
 run_install() {
     locate_home
     was_missing=$is_missing
+    open_bundle
     [ -z "$is_missing" ] || [ -z "$is_check_only" ] || [ -z "$is_for_deployment$pack" ] || exit 1
     if [ -n "$is_missing" ]; then unpack_home; elif [ -z "$is_check_only" ]; then require_deployment_lock; fi
     [ -z "$was_missing" ] || trap remove_unpacked_home EXIT
-    open_bundle
+    verify_links_of_root
     if [ -n "$is_check_only" ]; then
         call_as_owner list_pending
         exit

@@ -314,6 +314,7 @@ prepare_file_action() {
     case $file_action in
     install)
         open_bundle
+        verify_links_of_root
         install_preview=$(call_as_owner list_pending) || [ $? = 1 ] || { say "$install_preview" && exit 2; }
         [ -z "$planned_home" ] || prepare_move
         ;;

@@ -35,7 +35,7 @@ Exit codes: 0 done, 1 something is left to do, 2 refused and nothing was changed
 HELP
 }
 
-# Parses one of the options that only deployments with Ansible use, which resources/node/README.md describes. Sets `word_count` to
+# Parses one of the options that only DAS Setup and the playbook use, which resources/node/README.md describes. Sets `word_count` to
 # the number of arguments that it has consumed. Fails for an unknown option.
 read_deployment_option() {
     word_count=1
@@ -62,7 +62,7 @@ read_deployment_value() { # OPTION VALUE
     case $1 in
     --owner) wanted_owner=$2 ;;
     --java-home) java_home=$2 ;;
-    --java-versions) java_versions=$2 ;;
+    --files) input_size=$2 ;;
     --timeout) timeout=$2 ;;
     --free-megabytes) needed_megabytes=$2 ;;
     --time) controller_time=$2 ;;

@@ -39,7 +39,10 @@ extract_pack() { # CREATED-FOLDERS
     if [ ! -d "$backups/pack.ready" ]; then
         rm -rf -- "$backups/pack"
         (umask 077 && mkdir -p -- "$backups") && printf 'incomplete\n%s' "$1" >"$backups/unpacked" && mkdir -- "$backups/pack" &&
-            tar -x -o -f - -C "$backups/pack" <&4 && flush_to_disk && mv -- "$backups/pack" "$backups/pack.ready" || return 1
+            tar -x -o -f - -C "$backups/pack" <&4 || return 1
+        # DAS Setup sends this file last. An archive that a lost connection has cut off can look complete to tar.
+        [ -f "$backups/pack/bin/version.txt" ] || { echo "bin/version.txt is missing in it" && return 1; }
+        flush_to_disk && mv -- "$backups/pack" "$backups/pack.ready" || return 1
     fi
     for entry in "$backups/pack.ready"/* "$backups/pack.ready"/.[!.]*; do
         [ ! -e "$entry" ] && [ ! -h "$entry" ] || mv -- "$entry" "$home/" || return 1
@@ -48,11 +51,16 @@ extract_pack() { # CREATED-FOLDERS
     printf '%s\n' "$(checksum_of_pack)" "$unpacked_folders" >"$backups/unpacked" && rmdir -- "$backups/pack.ready"
 }
 
+# Prints the product pack as a tar archive. --pack names such an archive, or is - for the standard input.
+print_pack() {
+    cat -- "$pack"
+}
+
 unpack_home() {
     [ -n "$pack" ] || refuse "$folder_argument: bin/version.txt is missing: unpack the product pack there"
     create_home
     require_deployment_lock
-    if ! pack_errors=$(call_as_owner extract_pack "$created_folders" 4<"$pack" 2>&1); then
+    if ! pack_errors=$({ print_pack | call_as_owner extract_pack "$created_folders" 4<&0; } 2>&1); then
         remove_unpacked_home
         refuse "the product pack could not be unpacked in $home: $(say "$pack_errors" | sed -n 1p)"
     fi

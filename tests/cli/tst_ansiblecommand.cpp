@@ -76,18 +76,6 @@ private slots:
         QVERIFY(!QFileInfo::exists(path(u"vaulted"_s)));
     }
 
-    void deploy_without_ansible_explains_how_to_install_it()
-    {
-        const QByteArray originalPath = qgetenv("PATH");
-        qputenv("PATH", path(u"none"_s).toUtf8());
-        const CliRun runWithoutAnsible =
-            runCliCommand({u"deploy"_s, path(u"sample/sample.dasplan"_s)});
-        qputenv("PATH", originalPath);
-        QCOMPARE(runWithoutAnsible.exitCode, int(ExitUsage));
-        QVERIFY2(runWithoutAnsible.err.contains("program ansible-playbook"),
-                 runWithoutAnsible.err.constData());
-    }
-
     void invalid_ansible_command_writes_no_files()
     {
         test::samplePlanWithHomes(m_folder.path()); // The product pack of this plan does not exist.

@@ -30,9 +30,9 @@ namespace {
 /// host time out.
 const QByteArray kFakeSshScript = R"sh(#!/bin/sh
 folder=${0%/bin/ssh}
-case " $* " in *" -O"* | " -o ControlPersist ") exit 0 ;; esac # These calls run no command.
 for command; do :; done
-input=$(mktemp "$folder/input.XXXXXX") && cat >"$input" && exec <"$input"
+input=$(mktemp "$folder/input.XXXXXX")
+sed '/^exit$/ { n; /^}$/q; }' >"$input" # The shell code ends with these two lines.
 case " $* " in
 *" 192.0.2.21 "*)
     [ ! -s "$folder/lose" ] || ! grep -a -q -E -f "$folder/lose" "$input" || touch "$folder/lost"
@@ -42,19 +42,12 @@ case " $* " in
     fi
     ;;
 esac
-exec sh -c "$command"
-)sh";
-
-/// A wrapper that counts the starts of the real ansible-playbook, which comes later in PATH.
-const QByteArray kAnsibleStartCounterScript = R"sh(#!/bin/sh
-echo start >>"${0%/ansible-playbook}/ansible-starts"
-PATH=${PATH#*:} && program=$(command -v ansible-playbook) && PATH=${0%/ansible-playbook}:$PATH
-exec "$program" "$@"
+exec "$command" "$input"
 )sh";
 
 } // namespace
 
-/// Deploys two receivers with the real Ansible and node.sh, but without root and without a network.
+/// Deploys two receivers with the real node.sh, but without root and without a network.
 class TestDeployCommand : public QObject {
     Q_OBJECT
 
@@ -74,12 +67,12 @@ class TestDeployCommand : public QObject {
     {
         createFile(u"cluster.dasplan"_s, planToJson(m_plan));
         // The servers run as the user of this test, who may be root.
-        const QStringList acceptRoot =
-            command == "deploy"_L1 ? QStringList{u"--accept"_s, u"root"_s} : QStringList();
+        const QStringList deployOptions =
+            command == "deploy"_L1 ? QStringList{u"--accept"_s, u"root"_s, u"--skip-host-checks"_s}
+                                   : QStringList();
         return test::runCliCommand(QStringList{command, m_folder->filePath(u"cluster.dasplan"_s),
-                                               u"--no-databases"_s, u"--yes"_s, u"--settings"_s,
-                                               m_folder->filePath(u"settings.yml"_s)} +
-                                   acceptRoot + options);
+                                               u"--no-databases"_s, u"--yes"_s} +
+                                   deployOptions + options);
     }
 
     /// Runs `command` on the simulated `nodes` instead of the installation folders, with the host
@@ -146,7 +139,6 @@ class TestDeployCommand : public QObject {
 private slots:
     void initTestCase()
     {
-        DAS_NEEDS_PROGRAM("ansible-playbook");
         // Hide the servers' ports from other tests. Only root can do this, but the tests that look
         // for used ports need root too.
         std::ignore = m_network.enterNamespaces();
@@ -172,15 +164,12 @@ private slots:
         QVERIFY(QDir(m_folder->path()).mkdir(u"bin"_s));
         createFile(u"bin/ssh"_s, kFakeSshScript);
         QCOMPARE(::chmod(qPrintable(m_folder->filePath(u"bin/ssh"_s)), 0755), 0);
-        createFile(u"bin/ansible-playbook"_s, kAnsibleStartCounterScript);
-        QCOMPARE(::chmod(qPrintable(m_folder->filePath(u"bin/ansible-playbook"_s)), 0755), 0);
-        createFile(u"settings.yml"_s, "{das_check_hosts: false, das_manage_hosts: false, "
-                                      "das_service: false, das_free_megabytes: 1, das_timeout: 60, "
-                                      "das_java_home: " +
-                                          m_fakeJava->home().toUtf8() + "}\n");
+        m_plan.cluster.javaHome = m_fakeJava->home();
+        m_plan.ssh.managesHostsFile = false;
+        m_plan.ssh.installsService = false;
+        m_plan.ssh.timeoutSeconds = 60;
         qputenv("PATH", m_folder->filePath(u"bin:"_s).toUtf8() + m_searchPath);
         qputenv("XDG_DATA_HOME", m_folder->filePath(u"data"_s).toUtf8());
-        qputenv("ANSIBLE_SSH_RETRIES", "0");
         // Deliberately use the password "das", which is also a substring of the cluster domain and
         // of the paths.
         qputenv(kDatabasePasswordVariable, "das");
@@ -262,8 +251,7 @@ private slots:
     void mounts_that_delete_need_their_own_confirmation_data()
     {
         QTest::addColumn<QStringList>("arguments");
-        QTest::newRow("over SSH") << QStringList{u"deploy"_s, u"--yes"_s, u"--settings"_s,
-                                                 u"FOLDER/settings.yml"_s};
+        QTest::newRow("over SSH") << QStringList{u"deploy"_s, u"--yes"_s, u"--skip-host-checks"_s};
         QTest::newRow("local folders") << QStringList{u"deploy"_s, u"--yes"_s, u"--local"_s};
         const QString out = u"FOLDER/refused"_s;
         QTest::newRow("bundles") << QStringList{u"bundle"_s, u"--out"_s, out};
@@ -292,7 +280,6 @@ private slots:
         DAS_RUN_STEP(host_lost_before_installation_leaves_both_nodes_unchanged());
         DAS_RUN_STEP(first_node_keeps_running_if_the_second_host_is_lost_at_server_start());
         DAS_RUN_STEP(deployment_fails_if_a_host_disconnects_during_lock_release());
-        DAS_RUN_STEP(each_deployment_has_started_ansible_only_once());
         DAS_RUN_STEP(repeated_deploy_finishes_without_a_question_or_a_restart());
         DAS_RUN_STEP(host_lost_during_a_change_stops_no_server());
         DAS_RUN_STEP(foreign_deployment_lock_requires_the_take_over_option());
@@ -320,7 +307,7 @@ private:
     {
         // The host is lost during the status query, the host check and the installation.
         for (const char *pattern :
-             {"status'? '?--members", "check'? '?--free-megabytes", "node.sh\" install --"}) {
+             {"status'? '?--members", "check'? '?--free-megabytes", "das_as_user '?install'? "}) {
             deployWithHostOutageAt(pattern);
             QVERIFY2(!hasDatabaseUser(0, "first") && !hasDatabaseUser(1, "first"), pattern);
             QCOMPARE(m_fakeJava->runningServerCount(), 0);
@@ -329,22 +316,14 @@ private:
 
     void first_node_keeps_running_if_the_second_host_is_lost_at_server_start()
     {
-        deployWithHostOutageAt("node.sh\" start --");
+        deployWithHostOutageAt("das_as_user '?start'? ");
         QCOMPARE(m_fakeJava->startedServerFolders(), QStringList{m_plan.nodes[0].home});
     }
 
     void deployment_fails_if_a_host_disconnects_during_lock_release()
     {
-        deployWithHostOutageAt("node.sh\" unlock --");
+        deployWithHostOutageAt("das_as_user '?unlock'? ");
         QCOMPARE(m_fakeJava->runningServerCount(), 2);
-    }
-
-    void each_deployment_has_started_ansible_only_once()
-    {
-        // The earlier steps ran three deployments that needed Ansible. Each deployment
-        // must have started Ansible only once, however many steps it had.
-        QCOMPARE(readFile(m_folder->filePath(u"bin/ansible-starts"_s)).value_or(QByteArray()),
-                 QByteArray("start\n").repeated(3));
     }
 
     void repeated_deploy_finishes_without_a_question_or_a_restart()
@@ -367,7 +346,7 @@ private:
         // The host is lost while the snapshot is taken, while the lock is acquired, and during the
         // restart.
         for (const char *pattern :
-             {"digest_salt=[0-9a-f]{32}", "node.sh\" lock --", "node.sh\" restart --"}) {
+             {"digest_salt=[0-9a-f]{32}", "das_as_user '?lock'? ", "das_as_user '?restart'? "}) {
             deployWithHostOutageAt(pattern);
             QVERIFY2(hasDatabaseUser(0, "first") && hasDatabaseUser(1, "first"), pattern);
             QCOMPARE(m_fakeJava->startStopHistory().size(), 2);
@@ -506,11 +485,8 @@ private:
     void node_is_not_rolled_back_if_it_awaits_a_cluster_leader()
     {
         simulateServerStartupFault(u"leaderless-starts"_s, 1);
-        const QByteArray settings = readFile(m_folder->filePath(u"settings.yml"_s)).value();
-        createFile(u"settings.yml"_s,
-                   QByteArray(settings).replace("das_timeout: 60", "das_timeout: 30"));
+        m_plan.ssh.timeoutSeconds = 30;
         const test::CliRun failedRun = deployWithDatabaseUser(u"sixth"_s);
-        createFile(u"settings.yml"_s, settings);
         QVERIFY2(failedRun.exitCode == ExitIssuesFound &&
                      failedRun.out.contains("stop all nodes, then start them"),
                  (failedRun.out + failedRun.err).constData());

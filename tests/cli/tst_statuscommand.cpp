@@ -64,7 +64,7 @@ class TestStatusCommand : public QObject {
     {
         return std::make_unique<ClusterMonitor>(
             DeploymentInput{m_plan, {}, {}, profileById(m_plan.product)},
-            MonitorOptions{.settings = {.areNodesInstalledLocally = true}});
+            NodeAccess{.isLocal = true});
     }
 
     static LogFacts refreshAndGetLogFacts(ClusterMonitor &monitor)

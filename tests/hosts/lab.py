@@ -138,18 +138,13 @@ class Host:
 
 
 class Lab:
-    """The administrator's computer, with an SSH key and a sample plan that `program` has written.
+    """The administrator's computer, with an SSH key and a sample plan that `program` has written."""
 
-    `ansible_folder` contains ansible-playbook. If it is None, the system's Ansible is used.
-    """
-
-    def __init__(self, work, program, ansible_folder=None):
+    def __init__(self, work, program):
         self.work = work
         self.program = os.path.abspath(program)
         self.hosts = []
-        self.settings = dict(das_free_megabytes=1, das_java_home='/opt/java')  # The file for --settings.
-        search_path = [os.path.abspath(ansible_folder)] if ansible_folder else []
-        self.environment = dict(PATH=':'.join([*search_path, '/usr/bin', '/usr/sbin']), HOME=f'{work}/me', TMPDIR=f'{work}/me',
+        self.environment = dict(PATH='/usr/bin:/usr/sbin', HOME=f'{work}/me', TMPDIR=f'{work}/me',
                                 LC_ALL='C.UTF-8', DAS_SETUP_MYSQL_PASSWORD='mysql-secret', DAS_SETUP_SVN_PASSWORD='svn-secret')
         os.umask(0o022)
         for folder in ('members', 'me/.ssh', 'plan', 'etc', 'real', 'own-etc'):
@@ -219,6 +214,7 @@ class Lab:
                          for index, host in enumerate(self.hosts)]
         plan.update(pattern='custom', hosts=dict.fromkeys(plan['hosts'], SERVICES_ADDRESS),
                     spark=dict(masterCount=1, symbolicLink='/opt/link'))
+        plan['cluster']['javaHome'] = '/opt/java'
         plan['connections']['main'].update(host=SERVICES_ADDRESS, user=database_user, driverJar=str(driver))
         plan['deploymentSync'].update(url=f'http://{SERVICES_ADDRESS}/svn/das', autoCommitNode=self.hosts[0].name)
         (folder / 'lab.dasplan').write_text(json.dumps(plan, indent=1))
@@ -226,9 +222,7 @@ class Lab:
 
     def command_line(self, command, plan, *options):
         """Returns the words of a das-setup command that signs in as "admin", with the owner "wso2"."""
-        settings = self.work / 'plan/settings.yml'
-        settings.write_text(json.dumps(self.settings))
-        words = [self.program, command, str(plan), '--user', 'admin', '--owner', 'wso2', '--new-keys', '--settings', str(settings)]
+        words = [self.program, command, str(plan), '--user', 'admin', '--owner', 'wso2', '--new-keys']
         return [*words, *options] if command == 'status' else [*words, '--no-databases', *options]
 
     def run_setup(self, command, plan, *options, typed_password=None):

@@ -143,15 +143,6 @@ private slots:
         QVERIFY_ERROR(writeExport(), u"\"gate+way\" is not a valid name for SSH"_s);
     }
 
-    void files_for_running_deployment_steps_with_ansible_are_written()
-    {
-        QVERIFY_OK(writeAnsibleStepRunnerFiles(outputFolder()));
-        QCOMPARE(readAllFiles(outputFolder()).keys(),
-                 (QStringList{u"action_plugins/das_node.py"_s, u"ansible.cfg"_s,
-                              u"callback_plugins/das_progress.py"_s, u"step.yml"_s}));
-        QVERIFY(!readAllFiles(outputFolder()).values().contains(QByteArray()));
-    }
-
     void any_node_id_becomes_a_valid_host_name_data()
     {
         QTest::addColumn<QStringList>("ids");

@@ -1,39 +1,71 @@
+#include "remote/localtransport.h"
 #include "remote/processcalls.h"
-
 #include "support/testmain.h"
 
 #include <QTest>
 
-#include <cerrno>
-#include <sys/wait.h>
-#include <unistd.h>
+using namespace std::chrono_literals;
 
 namespace das::tst_processcalls {
-
-using namespace Qt::StringLiterals;
 
 class TestProcessCalls : public QObject {
     Q_OBJECT
 
 private slots:
-    void spawned_program_has_its_own_session_and_the_given_environment()
+    void program_has_its_own_session_and_the_given_environment()
     {
-        const pid_t pid = spawnInNewSession({u"sh"_s, u"-c"_s, u"exit $CODE"_s}, {u"CODE=7"_s}, {});
-        QVERIFY(pid > 0);
-        const pid_t session = ::getsid(pid);
-        int status = 0;
-        QCOMPARE(::waitpid(pid, &status, 0), pid);
-        QCOMPARE(session, pid);
-        QCOMPARE(WEXITSTATUS(status), 7);
+        ProcessCall call{
+            u"sh"_s,
+            {u"-c"_s, u"read -r _ _ _ _ _ id _ </proc/$$/stat; [ $id = $$ ] && exit $CODE"_s},
+            {},
+            60s};
+        call.environment.insert(u"CODE"_s, u"7"_s);
+        QCOMPARE(runProcessCalls({call}, {}).first().code, 7);
     }
 
-    void missing_program_is_reported_and_leaves_no_child()
+    void missing_program_is_reported()
     {
-        const pid_t pid = spawnInNewSession({u"no-such-program"_s}, {}, {});
-        const int error = errno;
-        QCOMPARE(pid, -1);
-        QCOMPARE(error, ENOENT);
-        QCOMPARE(::waitpid(-1, nullptr, WNOHANG), -1);
+        QCOMPARE(runProcessCalls({{u"no-such-program"_s}}, {}).first().reason,
+                 ProcessCallResult::Reason::NotStarted);
+    }
+
+    void program_is_ended_at_its_time_limit()
+    {
+        QCOMPARE(runProcessCalls({{u"sleep"_s, {u"600"_s}, {}, 0s}}, {}).first().reason,
+                 ProcessCallResult::Reason::TimedOut);
+    }
+
+    void sending_stops_when_the_script_has_ended()
+    {
+        const auto sendEndlessly = [](const InputStream::Receiver &receive) {
+            while (receive(QByteArray(65536, 'x'))) {
+            }
+            return Result<>();
+        };
+        const HostResult result =
+            LocalTransport()
+                .run(
+                    {{.host = {}, .script = "echo refused; exit 2", .input = {{0, sendEndlessly}}}},
+                    {})
+                .first();
+        QVERIFY(result);
+        QCOMPARE(result->exitCode, 2);
+        QCOMPARE(result->output, "refused\n");
+    }
+
+    void unreadable_input_is_reported_and_ends_the_standard_input()
+    {
+        const auto sendAndFail = [](const InputStream::Receiver &receive) -> Result<> {
+            receive("first part");
+            return fail(u"is damaged"_s);
+        };
+        const HostResult result =
+            LocalTransport()
+                .run({{.host = {}, .script = "cat", .input = {{99, sendAndFail}}}}, {})
+                .first();
+        QVERIFY(result);
+        QCOMPARE(result->output, "first part");
+        QCOMPARE(result->inputError, u"is damaged"_s);
     }
 };
 

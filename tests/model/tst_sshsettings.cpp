@@ -1,4 +1,3 @@
-#include "remote/sshaccess.h"
 #include "remote/sshconfig.h"
 #include "remote/sshrefusal.h"
 #include "support/fileio.h"
@@ -49,8 +48,7 @@ private slots:
         addRow("sudo: a password is required, sudo: may not become root", AccessDenied,
                "become root");
         addRow("sudo: sorry, you must have a tty to run sudo", NeedsTerminal, "requiretty");
-        addRow("Data could not be sent to remote host", ConnectionLost, "was lost");
-        addRow("Failed to connect to the host via ssh: odd.", Other, "odd");
+        addRow("Something odd.", Other, "odd");
     }
 
     void ssh_error_output_is_turned_into_an_explanation()
@@ -68,33 +66,6 @@ private slots:
         const QString cause = explainSshError(u"first\n\x1b"_s + QString(9000, u'x'), {}).cause;
         QVERIFY(cause.startsWith(u'x'));
         QVERIFY(cause.size() < 400);
-    }
-
-    void ansible_settings_take_precedence()
-    {
-        const QString file =
-            createFile(u"settings.yml"_s,
-                       "ansible_port: 2222\n"
-                       "ansible_ssh_private_key_file: keys/das\n"
-                       "ansible_ssh_common_args: -o 'ProxyCommand=ssh -W %h:%p \"a b\"' -F a\\ b\n"
-                       "ansible_become_password: !unsafe \"{{x\"\n"
-                       "das_user: wso2\n"
-                       "unrelated: \"{{ template }}\"\n");
-        const SshAccess expected{
-            .user = u"admin"_s,
-            .port = 2222,
-            .keyFile = m_folder.filePath(u"keys/das"_s),
-            .owner = u"wso2"_s,
-            .sudoPassword = u"{{x"_s,
-            .extraArguments = {u"-o"_s, u"ProxyCommand=ssh -W %h:%p \"a b\""_s, u"-F"_s, u"a b"_s}};
-        QVERIFY(withAnsibleSettings({.user = u"admin"_s, .port = 22}, file) == expected);
-    }
-
-    void unusable_ansible_settings_are_rejected()
-    {
-        for (const char *yaml : {"- a", "a: [", "ansible_user: '{{ me }}'", "ansible_port: ssh",
-                                 "ansible_password: !vault abc"})
-            QVERIFY2(!withAnsibleSettings({}, createFile(u"settings.yml"_s, yaml)), yaml);
     }
 
     void only_unambiguous_ssh_config_host_aliases_are_used()

@@ -87,11 +87,8 @@ struct FakeClusterFixture {
 
     TestEventResult send() const
     {
-        HostSettings settings;
-        settings.areNodesInstalledLocally = true;
-        ClusterMonitor monitor(
-            {plan, {}, {}, profileById(plan.product)},
-            {.settings = settings, .isCancelled = [this] { return isCancelled; }});
+        ClusterMonitor monitor({plan, {}, {}, profileById(plan.product)},
+                               {.isLocal = true, .isCancelled = [this] { return isCancelled; }});
         monitor.refresh();
         return sendTestEvent(monitor, options);
     }

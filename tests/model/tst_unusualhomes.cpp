@@ -606,7 +606,7 @@ private slots:
         QCOMPARE(issueTexts(*imported, Severity::Error), QStringList());
         QCOMPARE(issueTexts(*imported, Severity::Hint).filter(u"import."_s),
                  {u"import.standalone: node1 is a standalone server"_s});
-        QVERIFY_ERROR(checkAnsibleSupport(imported->plan), u"standalone"_s);
+        QVERIFY_ERROR(checkSshDeploymentSupport(imported->plan), u"standalone"_s);
         // A deployment of the imported plan leaves the server standalone.
         for (const Issue &issue : validate(imported->plan, homes.opened.profile))
             QVERIFY2(issue.severity != Severity::Error, qPrintable(issue.id));

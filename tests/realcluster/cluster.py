@@ -2,6 +2,7 @@
 import json
 import os
 import re
+import shutil
 import subprocess
 from dataclasses import dataclass
 
@@ -71,10 +72,14 @@ class Cluster:
         self.plan['connections']['main'].update(host=GATEWAY, driverJar=str(next(store.fetched_jars.glob('mysql-*'))))
         self.plan['spark']['symbolicLink'] = SPARK_LINK
         self.use_new_database_user('das', 'first & <password>')
-        self.settings = folder / 'settings.yml'
-        self.settings.write_text(json.dumps({
-            'ansible_ssh_private_key_file': str(folder / 'key'),
-            'ansible_ssh_common_args': f'-F none -o UserKnownHostsFile={folder}/known'}))
+        self._create_ssh_wrapper()
+
+    def _create_ssh_wrapper(self):
+        """Replaces the user's SSH configuration, whose path does not depend on the environment."""
+        wrapper = self.folder / 'programs/ssh'
+        wrapper.parent.mkdir()
+        wrapper.write_text(f'#!/bin/sh\nexec {shutil.which("ssh")} -F none -i {self.folder}/key -o UserKnownHostsFile={self.folder}/known "$@"\n')
+        wrapper.chmod(0o755)
 
     def use_new_database_user(self, name, password):
         self.database.execute(f"CREATE USER {name} IDENTIFIED BY '{password}'; GRANT ALL ON *.* TO {name}")
@@ -100,7 +105,7 @@ class Cluster:
     def try_das_setup(self, *arguments):
         result = subprocess.run([self.program, *map(str, arguments)], cwd=self.folder, text=True, check=False,
                                 stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-                                env={'PATH': os.environ['PATH'], 'LC_ALL': 'C.UTF-8', 'HOME': str(self.folder),
+                                env={'PATH': f'{self.folder}/programs:{os.environ["PATH"]}', 'LC_ALL': 'C.UTF-8', 'HOME': str(self.folder),
                                      'DAS_SETUP_MYSQL_PASSWORD': self.password, 'DAS_SETUP_SVN_PASSWORD': SVN_PASSWORD})
         return Outcome(result.returncode, result.stdout)
 
@@ -112,11 +117,10 @@ class Cluster:
         return outcome.output
 
     def deploy(self, *options, exit_code=0, command='deploy'):
-        return self.das_setup(command, self.save_plan(), '--user', 'root', '--owner', self.owner, '--new-keys', '--settings', self.settings,
-                              *options, exit_code=exit_code)
+        return self.das_setup(command, self.save_plan(), '--user', 'root', '--owner', self.owner, '--new-keys', *options, exit_code=exit_code)
 
     def status(self, *options):
-        outcome = self.try_das_setup('status', self.plan_file, '--json', '--user', 'root', '--owner', self.owner, '--settings', self.settings, *options)
+        outcome = self.try_das_setup('status', self.plan_file, '--json', '--user', 'root', '--owner', self.owner, *options)
         return Status(outcome.exit_code, outcome.output)
 
     def status_from_logs(self, nodes):

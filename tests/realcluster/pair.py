@@ -149,13 +149,13 @@ class DeployedPair(SmallCluster):
         self.expect_running(*PAIR)
 
     def lose_connection(self):
-        """Kills das-setup, Ansible and their SSH connections just after a server has stopped."""
+        """Kills das-setup and its SSH connections just after a server has stopped."""
         self.use_new_database_user('das3', 'third')
         start_count = sum(host.start_count() for host in self.pair)
         deployment = threading.Thread(target=self.deploy, kwargs={'exit_code': -signal.SIGKILL})
         deployment.start()
         running_node, = wait_for('a server stops', self.servers, lambda servers: len(servers) < len(PAIR))
-        run('pkill', '-KILL', '^(das-setup|ansible.*|ssh)$')  # This process namespace contains only the test's processes.
+        run('pkill', '-KILL', '^(das-setup|ssh)$')  # This process namespace contains only the test's processes.
         deployment.join()
         wait_for('the host starts the server again', lambda: sum(host.start_count() for host in self.pair) > start_count)
         self.expect_running(*PAIR)
@@ -276,8 +276,7 @@ class ImportedPair(SmallCluster):
         before = self.configurations()
         for host in self.hosts.values():
             host.run('useradd -p "*" -d /tmp visitor && echo "visitor ALL=(ALL) NOPASSWD: ALL" >/etc/sudoers.d/visitor')
-        output = self.das_setup('import', f'visitor@{self.pair[0].address}', '--yes', '--new-keys', '--settings', self.settings,
-                                '--out', self.plan_file)
+        output = self.das_setup('import', f'visitor@{self.pair[0].address}', '--yes', '--new-keys', '--out', self.plan_file)
         expect('the files of the running servers have no false difference', 'import.setting.differs' not in output, output)
         self.plan = json.loads(self.plan_file.read_text())
         password, self.password = self.password, ''

@@ -43,11 +43,10 @@ class TestClusterLifecycle : public QObject {
         for (const NodePlan &node : std::as_const(m_plan.nodes))
             m_rolesByHome.insert(node.home, node.roles);
         m_cluster.createFile(u"cluster.dasplan"_s, planToJson(m_plan));
-        m_cluster.writeAnsibleAndSshSettings();
-        return test::runCliCommand(QStringList{command, m_cluster.path(u"cluster.dasplan"_s),
-                                               u"--settings"_s, m_cluster.path(u"settings.yml"_s),
-                                               u"--no-databases"_s} +
-                                   extraArguments);
+        m_cluster.writeSshConfiguration();
+        return test::runCliCommand(
+            QStringList{command, m_cluster.path(u"cluster.dasplan"_s), u"--no-databases"_s} +
+            m_cluster.optionsFor(command) + extraArguments);
     }
 
     static void setPassword(const QByteArray &password)
@@ -100,16 +99,15 @@ class TestClusterLifecycle : public QObject {
 private slots:
     void initTestCase()
     {
-        DAS_NEEDS_PROGRAM("ansible-playbook");
         DAS_NEEDS_PROGRAM("sshd");
         if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))
             QSKIP("only root can start the SSH hosts");
         if (!m_network.enterNamespaces())
             DAS_SKIP_UNPRIVILEGED("no network of its own may be made here");
         m_network.writeHostsFile("127.0.0.1 localhost\n");
-        m_cluster.serverUser.clear();
         m_cluster.start({u"receiver1"_s, u"receiver2"_s, u"analyzer1"_s, u"indexer1"_s,
                          u"indexer2"_s, u"dashboard"_s});
+        m_cluster.useSshConfiguration();
         setPassword("first-Passw0rd");
         const test::CliRun firstRun = runCommand(u"deploy"_s);
         QVERIFY2(firstRun.exitCode == ExitDone, (firstRun.out + firstRun.err).constData());

@@ -109,8 +109,7 @@ class TestClusterPage : public QObject {
 
     Result<> startServer(const QString &node) const
     {
-        return controlServer({m_plan, {}, {}, profileById(m_plan.product)},
-                             {.settings = {.areNodesInstalledLocally = true}}, node,
+        return controlServer({m_plan, {}, {}, profileById(m_plan.product)}, {.isLocal = true}, node,
                              ServerControlCommand::Start);
     }
     int serverProcessIdForNode(const QString &node) const
@@ -379,9 +378,8 @@ private:
 
     void log_is_limited_to_its_last_lines()
     {
-        const Result<QString> log =
-            readServerLog({m_plan, {}, {}, profileById(m_plan.product)},
-                          {.settings = {.areNodesInstalledLocally = true}}, u"dashboard"_s, 1);
+        const Result<QString> log = readServerLog({m_plan, {}, {}, profileById(m_plan.product)},
+                                                  {.isLocal = true}, u"dashboard"_s, 1);
         QVERIFY(log);
         QVERIFY2(log->contains("WSO2 Carbon started"_L1) && !log->contains(u'\n'),
                  qPrintable(*log));

@@ -1,5 +1,6 @@
 #include "change/computechanges.h"
 #include "cli/cli.h"
+#include "cluster/clusterinspector.h"
 #include "deploy/deployment.h"
 #include "pack/packsource.h"
 #include "plan/planjson.h"
@@ -44,8 +45,7 @@ class TestDeployment : public QObject {
         const auto restoreTmpdir = qScopeGuard(
             [previousTmpdir = qgetenv("TMPDIR")] { qputenv("TMPDIR", previousTmpdir); });
         qputenv("TMPDIR", m_temporaryFolder.path().toUtf8());
-        return test::runCliCommand(QStringList{command, m_cluster.path(u"cluster.dasplan"_s),
-                                               u"--settings"_s, m_cluster.path(u"settings.yml"_s)} +
+        return test::runCliCommand(QStringList{command, m_cluster.path(u"cluster.dasplan"_s)} +
                                    extraArguments);
     }
 
@@ -60,7 +60,6 @@ class TestDeployment : public QObject {
 private slots:
     void initTestCase()
     {
-        DAS_NEEDS_PROGRAM("ansible-playbook");
         DAS_NEEDS_PROGRAM("sshd");
         DAS_NEEDS_PROGRAM("mariadbd");
         if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))
@@ -84,7 +83,7 @@ private slots:
         m_cluster.createFile(u"cluster.dasplan"_s, planToJson(m_cluster.plan));
         m_cluster.snapshotHomes();
         m_cluster.enablePreDeploymentChecks();
-        m_cluster.writeAnsibleAndSshSettings();
+        m_cluster.useSshConfiguration();
         qputenv(kDatabasePasswordVariable, "mysql-{{ &<\"'\\ -Passw0rd");
         qputenv(kSvnPasswordVariable, "svn-$x €{% -Passw0rd");
     }
@@ -117,10 +116,8 @@ private:
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
         QCOMPARE(m_cluster.java.runningServerCount(), 0);
         verifyNoLeakedPasswordOrTempFile(refusedRun);
-        test::SshServer &restartedServer = *std::next(m_cluster.servers.begin());
-        QVERIFY2(restartedServer.start(m_cluster.path(u"key.pub"_s)),
-                 restartedServer.output().constData());
-        m_cluster.writeAnsibleAndSshSettings();
+        m_cluster.startServer(*std::next(m_cluster.servers.begin()), u"receiver2"_s);
+        m_cluster.writeSshConfiguration();
     }
 
     /// The plan's database user does not exist yet, so the sign-in fails.
@@ -146,12 +143,11 @@ private:
         program.setProcessEnvironment(environment);
         program.setProcessChannelMode(QProcess::MergedChannels);
         program.start(QStringLiteral(DAS_SETUP_PROGRAM),
-                      {u"deploy"_s, m_cluster.path(u"cluster.dasplan"_s), u"--settings"_s,
-                       m_cluster.path(u"settings.yml"_s)});
+                      {u"deploy"_s, m_cluster.path(u"cluster.dasplan"_s)});
         QByteArray out;
         while (!out.contains("configured") && program.waitForReadyRead(60'000))
             out += program.readAll();
-        // The temporary folder of the deployment contains the passwords.
+        // The temporary folder of the deployment can contain the SSH password.
         const QDir temporaryFolder(m_temporaryFolder.path());
         QVERIFY2(!temporaryFolder.isEmpty(), out.constData());
         program.kill();
@@ -167,7 +163,7 @@ private:
                                    profileById(m_cluster.plan.product)};
         bool hasServerStartBegun = false;
         const Result<DeploymentResult> result = deploy(
-            work, {.settingsFile = m_cluster.path(u"settings.yml"_s),
+            work, {.access = sshAccessFromPlan(m_cluster.plan),
                    .reportProgress =
                        [&hasServerStartBegun](const QList<NodeProgress> &nodes) {
                            hasServerStartBegun |= nodes.first().activity.startsWith("starts"_L1);

@@ -31,8 +31,7 @@ class TestFirstCommit : public QObject {
     {
         m_cluster->createFile(u"cluster.dasplan"_s, planToJson(m_cluster->plan));
         return test::runCliCommand({u"deploy"_s, m_cluster->path(u"cluster.dasplan"_s),
-                                    u"--settings"_s, m_cluster->path(u"settings.yml"_s),
-                                    u"--no-databases"_s, u"--yes"_s});
+                                    u"--skip-host-checks"_s, u"--no-databases"_s, u"--yes"_s});
     }
 
     /// Returns the starts, stops and commits so far, such as "+receiver1 =receiver1 -receiver1".
@@ -47,7 +46,6 @@ class TestFirstCommit : public QObject {
 private slots:
     void initTestCase()
     {
-        DAS_NEEDS_PROGRAM("ansible-playbook");
         DAS_NEEDS_PROGRAM("sshd");
         DAS_NEEDS_PROGRAM("svnserve");
         DAS_NEEDS_PROGRAM("apache2");
@@ -64,7 +62,6 @@ private slots:
     void init()
     {
         m_cluster.emplace();
-        m_cluster->serverUser.clear();
         m_cluster->start(
             {u"receiver1"_s, u"receiver2"_s, u"analyzer1"_s, u"indexer1"_s, u"dashboard"_s});
         DeploymentSyncPlan &sync = m_cluster->plan.deploymentSync;
@@ -79,7 +76,7 @@ private slots:
                                   {});
         }
         test::SshCluster::chownToServerUser(m_cluster->path(u"homes"_s));
-        m_cluster->writeAnsibleAndSshSettings();
+        m_cluster->useSshConfiguration();
     }
 
     void cleanup() { m_cluster.reset(); }

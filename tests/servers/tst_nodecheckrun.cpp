@@ -30,10 +30,9 @@ class TestNodeCheckRun : public QObject {
 
     test::CliRun runNodeCheck(const QStringList &extraArguments = {}) const
     {
-        return test::runCliCommand(QStringList{u"deploy"_s, m_cluster.path(u"cluster.dasplan"_s),
-                                               u"--check"_s, u"--settings"_s,
-                                               m_cluster.path(u"settings.yml"_s)} +
-                                   extraArguments);
+        return test::runCliCommand(
+            QStringList{u"deploy"_s, m_cluster.path(u"cluster.dasplan"_s), u"--check"_s} +
+            extraArguments);
     }
 
     /// Writes settings with SSH's default behaviour, which asks before it trusts a new host key.
@@ -43,16 +42,11 @@ class TestNodeCheckRun : public QObject {
                              "UserKnownHostsFile " + m_cluster.path(u"known"_s).toUtf8() +
                                  "\nGlobalKnownHostsFile none\nHostName 127.0.0.1\nPort " +
                                  QByteArray::number(m_cluster.servers.front().port()) + '\n');
-        m_cluster.createFile(u"settings.yml"_s, m_cluster.settings() + "das_check_hosts: true\n" +
-                                                    "ansible_ssh_common_args: -F " +
-                                                    m_cluster.path(u"ssh_config"_s).toUtf8() +
-                                                    '\n');
     }
 
 private slots:
     void initTestCase()
     {
-        DAS_NEEDS_PROGRAM("ansible-playbook");
         DAS_NEEDS_PROGRAM("sshd");
         if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))
             QSKIP("only root can start the SSH hosts");
@@ -71,6 +65,7 @@ private slots:
         plan.connection().host = u"127.0.0.1"_s;
         plan.connection().port = test::findFreePort();
         m_cluster.createFile(u"cluster.dasplan"_s, planToJson(plan));
+        m_cluster.useSshConfiguration();
         writeSshSettings();
     }
 

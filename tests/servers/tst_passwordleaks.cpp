@@ -161,14 +161,11 @@ void TestPasswordLeaks::commands_that_need_no_password_leak_none()
 
 void TestPasswordLeaks::deploy_leaks_no_password()
 {
-    // Replace ansible-playbook and ssh with scripts that always fail, so that no host is contacted.
+    // Replace ssh with a script that always fails, so that no host is contacted.
     const QString fakeProgramsFolder = m_leakChecker.inputPath(u"programs"_s);
     QVERIFY(QDir().mkpath(fakeProgramsFolder));
-    for (const QString &program :
-         {fakeProgramsFolder + u"/ansible-playbook"_s, fakeProgramsFolder + u"/ssh"_s}) {
-        QVERIFY_OK(writeFile(program, "#!/bin/sh\nexit 255\n", kPublicFileMode));
-        QVERIFY(QFile::setPermissions(program, QFile::ReadOwner | QFile::ExeOwner));
-    }
+    QVERIFY_OK(writeFile(fakeProgramsFolder + u"/ssh"_s, "#!/bin/sh\nexit 255\n",
+                         kPrivateFileMode | QFile::ExeOwner));
     const TracedRun refusedRun = run({u"deploy"_s, planFile()}, File);
     QVERIFY2(refusedRun.exitCode == 1 || refusedRun.exitCode == 3, refusedRun.err.constData());
 }

@@ -102,7 +102,7 @@ private slots:
     void init()
     {
         m_cluster.snapshotHomes();
-        m_cluster.writeAnsibleAndSshSettings();
+        m_cluster.writeSshConfiguration();
         forgetHostKeys();
     }
 

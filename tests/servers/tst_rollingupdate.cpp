@@ -33,9 +33,8 @@ class TestRollingUpdate : public QObject {
     {
         m_cluster.createFile(u"cluster.dasplan"_s, planToJson(m_plan));
         const test::CliRun result =
-            test::runCliCommand(QStringList{command, m_cluster.path(u"cluster.dasplan"_s),
-                                            u"--settings"_s, m_cluster.path(u"settings.yml"_s)} +
-                                options);
+            test::runCliCommand(QStringList{command, m_cluster.path(u"cluster.dasplan"_s)} +
+                                m_cluster.optionsFor(command) + options);
         m_lastOutput = result.out + result.err;
         return result.exitCode;
     }
@@ -77,7 +76,6 @@ class TestRollingUpdate : public QObject {
 private slots:
     void initTestCase()
     {
-        DAS_NEEDS_PROGRAM("ansible-playbook");
         DAS_NEEDS_PROGRAM("sshd");
         if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))
             QSKIP("only root can start the SSH hosts");
@@ -88,7 +86,7 @@ private slots:
         m_plan.pattern = Pattern::Custom;
         m_plan.nodes[0].roles = Role::Receiver | Role::Indexer | Role::Dashboard;
         m_plan.deploymentSync.autoCommitNodeId = u"receiver1"_s;
-        m_cluster.writeAnsibleAndSshSettings();
+        m_cluster.useSshConfiguration();
         qputenv(kDatabasePasswordVariable, "mysql-Passw0rd");
         qputenv(kSvnPasswordVariable, "svn-Passw0rd");
         QVERIFY2(runCommand(u"deploy"_s) == ExitDone, m_lastOutput.constData());

@@ -1,6 +1,7 @@
 #include "remote/sshtransport.h"
 #include "support/fileio.h"
 #include "support/sshserver.h"
+#include "support/sshwrapper.h"
 #include "support/testmain.h"
 
 #include <QDeadlineTimer>
@@ -15,14 +16,13 @@ class TestSshTransport : public QObject {
 
     QTemporaryDir m_folder;
     test::SshServer m_server;
+    test::SshWrapper m_sshWrapper{{u"-Fnone"_s, u"-oIdentitiesOnly=yes"_s,
+                                   u"-oUserKnownHostsFile="_s + m_folder.filePath(u"known"_s)}};
     QList<HostKey> m_promptedHostKeys;
 
     SshAccess sshAccess() const
     {
-        return {.port = m_server.port(),
-                .keyFile = m_folder.filePath(u"my key"_s),
-                .extraArguments = {u"-Fnone"_s, u"-oIdentitiesOnly=yes"_s,
-                                   u"-oUserKnownHostsFile="_s + m_folder.filePath(u"known"_s)}};
+        return {.port = m_server.port(), .keyFile = m_folder.filePath(u"my key"_s)};
     }
 
     SignInCallbacks hostKeyPromptHandlers(bool isTrusted)
@@ -113,8 +113,6 @@ private slots:
         QVERIFY2(result.error().cause.contains(isValid ? "ssh is not installed"_L1
                                                        : "is not a valid name for SSH"_L1),
                  qPrintable(result.error().text()));
-        if (command.user.isEmpty())
-            QCOMPARE(session.connectionTo(command.host).has_value(), isValid);
     }
 
     void denied_sign_in_is_not_repeated()
@@ -142,6 +140,19 @@ private slots:
         QVERIFY2(result, qPrintable(result ? QString() : result.error().text()));
         QCOMPARE(result->output, "node.sh|a 'b||" + script + '|');
         QCOMPARE(result->errors, u"oops\n"_s);
+    }
+
+    void script_reads_its_files_from_the_standard_input()
+    {
+        SshTransport transport(sshAccess(), hostKeyPromptHandlers(true));
+        QByteArray bytes;
+        while (bytes.size() < 1'000'000)
+            bytes.append(char(bytes.size() % 251));
+        HostCommand command = remoteCommand("cat");
+        command.input = {InputStream::fromBytes(bytes), InputStream::fromBytes("end")};
+        const HostResult result = transport.run({command}, {}).first();
+        QVERIFY2(result, qPrintable(result ? QString() : result.error().text()));
+        QVERIFY(result->output == bytes + "end");
     }
 
     void commands_share_one_connection_and_keep_their_exit_codes()

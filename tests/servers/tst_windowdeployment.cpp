@@ -208,7 +208,6 @@ class TestWindowDeployment : public QObject {
 private slots:
     void initTestCase()
     {
-        DAS_NEEDS_PROGRAM("ansible-playbook");
         DAS_NEEDS_PROGRAM("sshd");
         DAS_NEEDS_PROGRAM("mariadbd");
         if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))

@@ -55,7 +55,7 @@ here=${0%/*}
 while [ $# -gt 0 ] && [ "$1" != -- ]; do shift; done
 [ $# = 3 ] || exit 0
 touch "$here/contacted"
-input=$(cat)
+input=$(sed '/^exit$/ { n; /^}$/q; }') # The shell code ends with these two lines.
 if [ -e "$here/$2.ssh-error" ]; then
     cat "$here/$2.ssh-error" >&2
     exit 255
@@ -78,7 +78,7 @@ if [ -e "$here/$2.sudo-password" ]; then
     ln -sf "$here/fake-sudo" "$here/$2.bin/sudo"
     export PATH="$here/$2.bin:$PATH" PASSWORD_FILE="$here/$2.sudo-password"
 fi
-printf '%s\n' "$input" | sed "s|^das_main das_as_[a-z_]*|das_text='$here/node $2 \"\$@\"'; &|" | sh
+printf '%s\n' "$input" | sed "s|^das_script_reader=.*|das_script_reader=cat das_text='$here/node $2 \"\$@\"'|" | sh
 )sh";
 
 constexpr char kFakeNodeSudo[] = R"sh(#!/bin/sh
@@ -88,15 +88,6 @@ read -r password
 shift 3
 exec "$@"
 )sh";
-
-constexpr char kFakeNodeAnsible[] = R"py(#!/usr/bin/env python3
-import json, os, re, subprocess
-node = os.path.join(os.path.dirname(__file__), 'node')
-for i, address in enumerate(re.findall(r'ansible_host: .*"(.*)"', open('batch/inventory.yml').read())):
-    arguments = json.load(open(f'batch/step{i}.json'))['arguments']
-    run = subprocess.run([node, address] + arguments, capture_output=True, text=True)
-    print(json.dumps(dict(host=f'step{i}', rc=run.returncode, output=run.stdout)))
-)py";
 
 QByteArray nodeIdentityLine(const ClusterPlan &plan, const QString &address, const QString &home)
 {
@@ -114,7 +105,6 @@ FakeNodes::FakeNodes() : m_originalPathVariable(qgetenv("PATH"))
     install(u"node"_s, kFakeNodeScript);
     install(u"ssh"_s, kFakeNodeSsh);
     install(u"fake-sudo"_s, kFakeNodeSudo);
-    install(u"ansible-playbook"_s, kFakeNodeAnsible);
     qputenv("PATH", m_folder.path().toUtf8() + ':' + m_originalPathVariable);
 }
 

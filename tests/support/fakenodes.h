@@ -7,8 +7,8 @@
 
 namespace das::test {
 
-/// Simulates cluster nodes, so that a test can deploy without any host. It puts fake ssh and
-/// ansible-playbook programs first in PATH, which print what node.sh would print. Nodes are
+/// Simulates cluster nodes, so that a test can deploy without any host. It puts a fake ssh
+/// program first in PATH, which prints what node.sh would print. Nodes are
 /// identified by their address. Initially, each is reachable, unconfigured and stopped.
 class FakeNodes {
 public:

@@ -29,7 +29,6 @@ const QStringList kAllowedPasswordFiles{
     u"cluster/homes/[^/]+/"_s + kConfigFilePattern + u"\\.das-setup-new"_s,
     u"(bundles|full|disk)/[^/]+\\.zip!(wso2das-3\\.0\\.0-sample/)?"_s + kConfigFilePattern,
     u"killed/(\\.das-setup-[^/]+/(new|old)/)?[^/]+\\.zip!"_s + kConfigFilePattern,
-    u"tmp/[^/]+/group_vars/all/(vault\\.yml|#\\d+)"_s, // This file exists only while Ansible runs.
 };
 
 bool isAllowedPasswordFile(const QString &path)

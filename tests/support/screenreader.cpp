@@ -89,7 +89,7 @@ bool ScreenReader::startDisplay()
         u"DISPLAY"_s,
         u':' + QString::fromLatin1(m_displayServer.readAllStandardOutput().trimmed()));
     m_environment.insert(u"QT_QPA_PLATFORM"_s, u"xcb"_s);
-    // Clear PATH, so that the wizard does not find Ansible and cannot deploy over SSH.
+    // Clear PATH, so that the wizard does not find ssh and cannot deploy over SSH.
     m_environment.insert(u"PATH"_s, QString());
     m_environment.insert(u"QT_LINUX_ACCESSIBILITY_ALWAYS_ON"_s, u"1"_s);
     return true;

@@ -13,15 +13,16 @@
 #include <QProcess>
 #include <QTcpServer>
 
-#include <sys/stat.h>
-
 namespace das::test {
 
 using namespace Qt::StringLiterals;
 
 namespace {
 
-const QByteArray kInitialHostsFile = "127.0.0.1 localhost\n";
+QByteArray initialHostsFile()
+{
+    return readFile(u"/etc/hosts"_s).value();
+}
 
 } // namespace
 
@@ -52,6 +53,11 @@ void SshCluster::start(const QStringList &nodes)
     QDir(m_folder.path()).mkpath(u"links"_s);
     createFile(u"mysql-connector-java-5.1.49.jar"_s, "A deployment requires a JDBC driver.");
     plan.connection().driverJar = path(u"mysql-connector-java-5.1.49.jar"_s);
+    plan.cluster.javaHome = java.home();
+    plan.ssh.keyFile = path(u"key"_s);
+    plan.ssh.owner = QString::fromLatin1(kServerUserName);
+    plan.ssh.installsService = false;
+    plan.ssh.timeoutSeconds = 30;
     if (!nodes.isEmpty())
         plan.nodes.removeIf([&](const NodePlan &node) { return !nodes.contains(node.id); });
     createFile(u"cluster.dasplan"_s, planToJson(plan));
@@ -60,8 +66,6 @@ void SshCluster::start(const QStringList &nodes)
     QFile::setPermissions(m_folder.path(),
                           kPublicFileMode | QFile::ExeOwner | QFile::ExeGroup | QFile::ExeOther);
     chownToServerUser(path(u"homes"_s));
-    QDir(m_folder.path()).mkdir(u"remote"_s);
-    ::chmod(qPrintable(path(u"remote"_s)), 01777);
     SshServer::makeKey(path(u"key"_s));
     for (const NodePlan &node : std::as_const(plan.nodes))
         addHost(node);
@@ -70,10 +74,14 @@ void SshCluster::start(const QStringList &nodes)
 
 void SshCluster::addHost(const NodePlan &node)
 {
-    createFile(u"hosts/"_s + node.id, kInitialHostsFile);
+    createFile(u"hosts/"_s + node.id, initialHostsFile());
     m_nodeAddresses.append(node.ip);
-    SshServer &server = servers.emplace_back();
-    if (!server.start(path(u"key.pub"_s)))
+    startServer(servers.emplace_back(), node.id);
+}
+
+void SshCluster::startServer(SshServer &server, const QString &nodeId) const
+{
+    if (!server.startWithHostsFile(path(u"key.pub"_s), path(u"hosts/"_s + nodeId)))
         qFatal("%s", server.output().constData());
 }
 
@@ -95,26 +103,20 @@ void SshCluster::enablePreDeploymentChecks()
     }
 }
 
-QByteArray SshCluster::settings() const
+QStringList SshCluster::optionsFor(const QString &command) const
 {
-    return "das_user: '" + serverUser +
-           "'\nansible_become_method: su\nansible_become_flags: -s /bin/sh"
-           "\ndas_service: false\ndas_manage_hosts: true\ndas_check_hosts: " +
-           QByteArray(m_fakeServiceListeners.empty() ? "false" : "true") +
-           "\ndas_free_megabytes: 1\ndas_timeout: "
-           "30\n"
-           "das_java_versions: ['1.7', '1.8']\ndas_java_home: " +
-           java.home().toUtf8() + "\ndas_hosts_file: " + path(u"hosts"_s).toUtf8() +
-           "/{{ inventory_hostname }}\nansible_python_interpreter: /usr/bin/python3"
-           "\nansible_ssh_private_key_file: " +
-           path(u"key"_s).toUtf8() + "\nansible_remote_tmp: " + path(u"remote"_s).toUtf8() +
-           // Keep the SSH control sockets of each test cluster in a separate folder. Otherwise,
-           // Ansible could reuse a connection to another test's SSH server.
-           "\nansible_control_path_dir: " + path(u"c%1"_s.arg(servers.front().port())).toUtf8() +
-           '\n';
+    return command == "deploy"_L1 && m_fakeServiceListeners.empty()
+               ? QStringList{u"--skip-host-checks"_s}
+               : QStringList();
 }
 
-void SshCluster::writeAnsibleAndSshSettings() const
+void SshCluster::useSshConfiguration()
+{
+    m_sshWrapper.emplace(QStringList{u"-F"_s, path(u"ssh_config"_s)});
+    writeSshConfiguration();
+}
+
+void SshCluster::writeSshConfiguration() const
 {
     QByteArray config =
         "StrictHostKeyChecking accept-new\nUserKnownHostsFile " + path(u"known"_s).toUtf8() + '\n';
@@ -123,8 +125,6 @@ void SshCluster::writeAnsibleAndSshSettings() const
         config += "Host " + address.toUtf8() + "\n  HostName 127.0.0.1\n  Port " +
                   QByteArray::number((server++)->port()) + '\n';
     createFile(u"ssh_config"_s, config);
-    createFile(u"settings.yml"_s,
-               settings() + "ansible_ssh_common_args: -F " + path(u"ssh_config"_s).toUtf8() + '\n');
 }
 
 FolderSnapshot SshCluster::snapshotHome(const NodePlan &node)
@@ -147,7 +147,7 @@ QString SshCluster::changesSinceSnapshot() const
     QString changeDescription;
     for (const NodePlan &node : plan.nodes) {
         changeDescription += firstDifference(snapshotHome(node), homeSnapshots[node.id]);
-        if (readFile(path(u"hosts/"_s + node.id)) != kInitialHostsFile)
+        if (readFile(path(u"hosts/"_s + node.id)) != initialHostsFile())
             changeDescription += u"hosts file of %1\n"_s.arg(node.id);
     }
     if (QFileInfo(plan.spark.symbolicLink).isSymLink())

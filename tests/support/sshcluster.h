@@ -2,6 +2,7 @@
 
 #include "plan/clusterplan.h"
 #include "support/sshserver.h"
+#include "support/sshwrapper.h"
 #include "support/standinjava.h"
 #include "support/treesnapshot.h"
 
@@ -10,6 +11,7 @@
 
 #include <list>
 #include <memory>
+#include <optional>
 
 class QTcpServer;
 
@@ -34,18 +36,20 @@ public:
     /// Simulates the host of `node`: starts an SSH server and creates a file that plays the role of
     /// the host's /etc/hosts.
     void addHost(const NodePlan &node);
+    /// Starts `server` as the SSH server of the host of the node `nodeId`.
+    void startServer(SshServer &server, const QString &nodeId) const;
 
     /// Enables the host checks that run before a deployment. Listens on the ports of the plan's
     /// external services, such as databases, so that the checks can connect to them. Call
     /// NetworkSandbox::enterNamespaces() first.
     void enablePreDeploymentChecks();
 
-    /// Returns the contents of settings.yml, the file of Ansible variables for the simulated hosts.
-    /// writeAnsibleAndSshSettings() later adds the options that redirect SSH to those hosts.
-    QByteArray settings() const;
-    /// Writes the Ansible settings and an SSH configuration that redirects each node's address to
-    /// the node's local SSH server.
-    void writeAnsibleAndSshSettings() const;
+    /// Writes the file ssh_config, which redirects each node's address to the node's SSH server.
+    void writeSshConfiguration() const;
+    /// Makes ssh read the file ssh_config instead of the user's configuration.
+    void useSshConfiguration();
+    /// Returns the options of `das-setup COMMAND` that the simulated hosts need.
+    QStringList optionsFor(const QString &command) const;
 
     /// Records the files in the node's installation folder for a later comparison. The logs and the
     /// PID file are left out.
@@ -56,9 +60,6 @@ public:
     QString changesSinceSnapshot() const;
 
     StandInJava java;
-    /// The Unix user that runs the simulated DAS servers. If this is empty, Ansible does not switch
-    /// users after signing in, which makes the tests three times faster.
-    QByteArray serverUser = kServerUserName;
     ClusterPlan plan;
     std::list<SshServer> servers;
     /// The installation folders as snapshotHomes() recorded them, keyed by node ID.
@@ -66,6 +67,7 @@ public:
 
 private:
     QTemporaryDir m_folder;
+    std::optional<SshWrapper> m_sshWrapper;
     /// The IP addresses of the nodes. The nth address belongs to the nth SSH server in `servers`.
     QStringList m_nodeAddresses;
     std::list<std::shared_ptr<QTcpServer>> m_fakeServiceListeners;

@@ -47,6 +47,17 @@ bool SshServer::start(const QString &publicKeyFile, const SimulatedHostSettings 
                            m_port);
 }
 
+bool SshServer::startWithHostsFile(const QString &publicKeyFile, const QString &hostsFile)
+{
+    configure(publicKeyFile);
+    return m_process.start(u"unshare"_s,
+                           QStringList{u"--mount"_s, u"sh"_s, u"-c"_s,
+                                       u"mount --bind \"$0\" /etc/hosts && exec \"$@\""_s,
+                                       hostsFile, findProgram(u"sshd"_s)} +
+                               kSshdArguments,
+                           m_port);
+}
+
 void SshServer::configure(const QString &publicKeyFile, const QByteArray &extraConfig,
                           const QByteArray &sessionEnvironment)
 {
@@ -64,7 +75,7 @@ void SshServer::configure(const QString &publicKeyFile, const QByteArray &extraC
             "PasswordAuthentication no\n"
             "PermitRootLogin prohibit-password\n"
             "Subsystem sftp internal-sftp\n"
-            // Use a private HOME, or every Ansible task would run the user's .bashrc.
+            // Use a private HOME, or every command would run the user's .bashrc.
             "SetEnv HOME=" +
             m_process.path({}).toUtf8() + ' ' + sessionEnvironment + '\n' + extraConfig);
     // When run as root, sshd needs this folder, which the system service normally creates.

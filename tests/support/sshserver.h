@@ -18,6 +18,8 @@ public:
     /// Starts sshd and authorizes the key in `publicKeyFile`. Returns false if sshd does not start.
     bool start(const QString &publicKeyFile);
     bool start(const QString &publicKeyFile, const SimulatedHostSettings &hostSettings);
+    /// Starts a server whose sessions see `hostsFile` as /etc/hosts. Requires root.
+    bool startWithHostsFile(const QString &publicKeyFile, const QString &hostsFile);
     int port() const { return m_port; }
     qint64 processId() const { return m_process.processId(); }
     QByteArray output() const { return m_process.output(); }

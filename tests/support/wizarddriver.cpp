@@ -82,7 +82,7 @@ TemporarySettings::TemporarySettings()
     QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope,
                        m_folder.filePath(u"settings"_s));
     // Preselect node bundles as the deployment method. Otherwise, the wizard would preselect SSH on
-    // computers that have Ansible installed.
+    // computers that have ssh installed.
     QSettings().setValue(u"write/target"_s, u"bundles"_s);
 }
 

@@ -534,17 +534,6 @@ private slots:
         QVERIFY2(undoResult->warning.contains(u"snapshots of the plan were not updated"_s),
                  qPrintable(undoResult->warning));
     }
-
-    void missing_ansible_shows_how_to_install_it()
-    {
-        WizardWithFakeNodes fixture;
-        fixture.waitUntilNodesAreReady();
-        qputenv("PATH", fixture.path(u"nothing"_s).toUtf8());
-        fixture.driver.click(u"rolloutTargetRadio"_s);
-        QCOMPARE(fixture.headline(), u"Ansible is not installed on this computer"_s);
-        QVERIFY(fixture.detail().contains(u"program ansible-playbook"_s));
-        QVERIFY(!fixture.driver.isNextEnabled());
-    }
 };
 
 const test::Registration<TestSshDeployTarget, QApplication> registration;

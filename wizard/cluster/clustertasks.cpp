@@ -53,7 +53,7 @@ std::shared_ptr<ClusterTask> ClusterTasks::start(const Function &function)
     m_tasks.append(task);
     DeploymentInput work = deploymentInputFromSession(m_session);
     work.secrets.clear(); // Passwords are not needed, because no task writes files to the nodes.
-    m_threadPool.start([function, task, work, options = createMonitorOptions(*task)] {
+    m_threadPool.start([function, task, work, options = createNodeAccess(*task)] {
         function(*task, work, options);
     });
     return task;
@@ -87,13 +87,13 @@ Dialogs &ClusterTasks::dialogs() const
     return m_page.dialogs();
 }
 
-MonitorOptions ClusterTasks::createMonitorOptions(ClusterTask &task)
+NodeAccess ClusterTasks::createNodeAccess(ClusterTask &task)
 {
-    MonitorOptions options{.access = DeploymentState::of(m_session).access()};
+    NodeAccess options{.access = DeploymentState::of(m_session).access()};
     if (options.access.password.isEmpty())
         options.access.password = m_sshPassword;
     options.access.sudoPassword = m_sudoPassword;
-    options.settings.areNodesInstalledLocally = areNodesLocal();
+    options.isLocal = areNodesLocal();
     options.isCancelled = [&task] { return task.isCancelled(); };
     options.signIn.trustHostKeys = [this, &task](const QList<HostKey> &keys) {
         return task.ask<bool>(

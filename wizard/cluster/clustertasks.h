@@ -61,7 +61,7 @@ class ClusterTasks : public QObject {
 
 public:
     using Function =
-        std::function<void(ClusterTask &task, const DeploymentInput &work, const MonitorOptions &)>;
+        std::function<void(ClusterTask &task, const DeploymentInput &work, const NodeAccess &)>;
 
     ClusterTasks(PlanSession &session, const PlanPage &page);
     /// Cancels all tasks and waits for their threads.
@@ -78,7 +78,7 @@ public:
     Dialogs &dialogs() const;
 
 private:
-    MonitorOptions createMonitorOptions(ClusterTask &task);
+    NodeAccess createNodeAccess(ClusterTask &task);
     void askToTrustHostKeys(const QList<HostKey> &keys,
                             const std::function<void(bool)> &answer) const;
     void askForPassword(PasswordKind kind, const QString &host,

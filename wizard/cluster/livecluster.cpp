@@ -89,11 +89,10 @@ void LiveCluster::startOrRestartServer(const QString &node, ServerControlCommand
         if (!result)
             m_tasks.dialogs().showError(tr("%1 was not started").arg(node), result.error());
     };
-    m_tasks.start(
-        [=](ClusterTask &task, const DeploymentInput &work, const MonitorOptions &options) {
-            task.postToGuiThread(
-                [finish, result = controlServer(work, options, node, command)] { finish(result); });
-        });
+    m_tasks.start([=](ClusterTask &task, const DeploymentInput &work, const NodeAccess &options) {
+        task.postToGuiThread(
+            [finish, result = controlServer(work, options, node, command)] { finish(result); });
+    });
     emit changed();
 }
 
@@ -109,8 +108,7 @@ void LiveCluster::readLog(const QString &node)
         else
             m_tasks.dialogs().showError(tr("The log of %1 cannot be read").arg(node), log.error());
     };
-    m_tasks.start([=](ClusterTask &task, const DeploymentInput &work,
-                      const MonitorOptions &options) {
+    m_tasks.start([=](ClusterTask &task, const DeploymentInput &work, const NodeAccess &options) {
         task.postToGuiThread(
             [finish, log = readServerLog(work, options, node, kShownLogLines)] { finish(log); });
     });
@@ -127,7 +125,7 @@ void LiveCluster::sendTestEvent()
         emit changed();
     };
     m_tasks.start([this, password, finish](ClusterTask &task, const DeploymentInput &work,
-                                           const MonitorOptions &options) {
+                                           const NodeAccess &options) {
         ClusterMonitor monitor(work, options);
         monitor.refresh();
         const TestEventResult result =
@@ -167,7 +165,7 @@ void LiveCluster::restartPolling()
         (m_wasStatusCheckRequested || DeploymentState::of(m_session).isRunning() ||
          m_tasks.areNodesLocal())) {
         m_pollingTask = m_tasks.start(
-            [this](ClusterTask &task, const DeploymentInput &work, const MonitorOptions &options) {
+            [this](ClusterTask &task, const DeploymentInput &work, const NodeAccess &options) {
                 ClusterMonitor monitor(work, options);
                 while (!task.isCancelled()) {
                     task.postToGuiThread(

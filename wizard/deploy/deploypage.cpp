@@ -25,6 +25,7 @@
 #include <QHideEvent>
 #include <QPointer>
 #include <QStackedWidget>
+#include <QStandardPaths>
 #include <QTabBar>
 
 using namespace std::chrono_literals;
@@ -139,7 +140,7 @@ QString DeployPage::reasonNotReady() const
 
 QString DeployPage::helpText() const
 {
-    return tr("Over SSH, Ansible on this computer configures all nodes or none, then starts them "
+    return tr("Over SSH, DAS Setup configures all nodes or none, then starts them "
               "in order. It signs in with your SSH key or password. You can stop and resume at any "
               "time.") +
            u"\n\n"_s +
@@ -221,7 +222,7 @@ DeployTarget *DeployPage::defaultDeployMethod() const
         return lastUsedMethod;
     if (hasAnyLocalFolder)
         return m_localFoldersMethod;
-    return findAnsible() ? m_sshMethod : m_bundlesMethod;
+    return QStandardPaths::findExecutable(u"ssh"_s).isEmpty() ? m_bundlesMethod : m_sshMethod;
 }
 
 void DeployPage::addDeployMethods()

@@ -96,7 +96,7 @@ SshDeployTarget::SshDeployTarget(PlanPage &page, PlanSession &session)
 SshDeployTarget::~SshDeployTarget()
 {
     DeployTarget::stop();
-    m_watcher.waitForFinished(); // Wait until Ansible has finished its current step.
+    m_watcher.waitForFinished(); // Wait until the deployment has finished its current step.
 }
 
 void SshDeployTarget::refresh()
@@ -121,8 +121,7 @@ void SshDeployTarget::refresh()
 bool SshDeployTarget::canCheckNodes() const
 {
     return !plan().nodes.isEmpty() && (!plan().source.isEmpty() || !needsProductPack(plan())) &&
-           checkAnsibleSupport(plan()) && findAnsible() &&
-           countIssues(session().issues()).errors == 0;
+           checkSshDeploymentSupport(plan()) && countIssues(session().issues()).errors == 0;
 }
 
 QString SshDeployTarget::reasonNotReady() const
@@ -131,10 +130,10 @@ QString SshDeployTarget::reasonNotReady() const
         return tr("Add nodes to the plan");
     if (plan().source.isEmpty() && needsProductPack(plan()))
         return tr("Choose a product pack");
-    if (!checkAnsibleSupport(plan()))
+    if (!checkSshDeploymentSupport(plan()))
         return isStandalone(plan()) ? tr("This plan cannot be deployed over SSH")
                                     : tr("Not available with Secure Vault");
-    return findAnsible() ? m_nodeCheck->reasonNotReady() : tr("Install Ansible on this computer");
+    return m_nodeCheck->reasonNotReady();
 }
 
 QList<Risk> SshDeployTarget::risks() const
@@ -144,11 +143,8 @@ QList<Risk> SshDeployTarget::risks() const
 
 DeployMessage SshDeployTarget::readyMessage() const
 {
-    if (const Result<> supported = checkAnsibleSupport(plan()); !supported)
+    if (const Result<> supported = checkSshDeploymentSupport(plan()); !supported)
         return {u"error"_s, tr("This plan cannot be deployed over SSH"), supported.error().text()};
-    if (const Result<QString> ansible = findAnsible(); !ansible)
-        return {u"error"_s, tr("Ansible is not installed on this computer"), ansible.error().text(),
-                tr("Chec&k again")};
     if (!canCheckNodes())
         return {{}, tr("%n nodes will be configured and started", nullptr, count())};
     return m_nodeCheck->message();
@@ -156,8 +152,6 @@ DeployMessage SshDeployTarget::readyMessage() const
 
 void SshDeployTarget::handleFixButtonClick()
 {
-    if (!findAnsible())
-        return emit changed();
     if (m_canRestore)
         return confirmRestore();
     if (m_nodeCheck->hasUnknownHostKeys()) {
