@@ -49,8 +49,8 @@ portable() {
     sh packaging/tryportable.sh
 }
 
-# Tests deployments to simulated hosts that have no Python. The step installs Ansible 2.19, the newest series that runs on Debian
-# 12, because all other tests cover only Debian's older Ansible.
+# Tests deployments to simulated hosts. The step runs the exported playbook with Ansible 2.19, the newest series that runs on
+# Debian 12, because all other tests cover only Debian's older Ansible.
 hosts() {
     version=2.19.15
     venv=build/ansible-$version

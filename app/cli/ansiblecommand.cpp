@@ -34,7 +34,7 @@ Command ansibleCommand()
 {
     return {
         u"ansible"_s,
-        Text::tr("Creates Ansible playbooks that deploy the bundles"),
+        Text::tr("Creates an Ansible playbook that installs and starts the nodes"),
         Text::tr(
             "README.md in the folder lists what to enter and what to run. No password is needed."),
         {u"das-setup ansible orders.dasplan --out rollout"_s},

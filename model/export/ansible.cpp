@@ -9,7 +9,6 @@
 #include "plan/databases.h"
 #include "plan/sshvalues.h"
 #include "support/fileio.h"
-#include "support/sha256.h"
 #include "support/text.h"
 
 #include <QDirIterator>
@@ -29,9 +28,9 @@ const QString kAnsibleResourceFolder = u":/das/ansible/"_s;
 const QString kAnsibleSettingsFile = u"settings.yml"_s;
 const QByteArray kAnsibleNoteForRunbook =
     "\n"
-    "**With Ansible**, the playbooks carry out sections 3, 5 and 7 for you. See `../README.md`. "
-    "The bundles are `../bundles/HOST.zip`. They contain no passwords: Ansible adds them when it "
-    "sends a bundle.\n";
+    "**With Ansible**, the playbook carries out sections 3, 5 and 7 for you. See `../README.md`. "
+    "The bundles are `../bundles/HOST.zip`. They contain no passwords: the playbook adds them "
+    "on the hosts.\n";
 
 QByteArray readAnsibleResource(const QString &name)
 {
@@ -55,48 +54,22 @@ QStringList playbookFiles()
 }
 
 // The text that stands in for a password in an exported bundle; %1 is the password's name. During
-// the deployment, resources/ansible/action_plugins/das_node.py inserts the real password.
+// the deployment, resources/node/passwords.sh inserts the real password.
 const QString kPasswordPlaceholderTemplate = kPasswordPlaceholderPrefix + u"%1:\"@"_s;
-constexpr QByteArrayView kPlaceholderPrefix = "@das-setup:";
-
-QByteArray fileHashPlaceholder(const QString &path)
-{
-    return u"@das-setup:sha256:%1@"_s.arg(path).toUtf8();
-}
 
 /// Returns a placeholder for each password of the plan, so that exported files contain no real
 /// passwords.
 ///
 /// Each placeholder contains a quotation mark, which reveals how a file escapes text: in XML, for
-/// example, it may become &quot;. Ansible then escapes the real password in the same way.
+/// example, it may become &quot;. node.sh then escapes the real password in the same way.
+/// Ansible's own templates are not used, because they read every file as UTF-8 and change its line
+/// endings.
 Secrets passwordPlaceholders(const ClusterPlan &plan)
 {
     Secrets placeholders;
     for (const QString &name : missingRequiredPasswordNames(plan, {}) + optionalSecretNames(plan))
         placeholders.insert(name, kPasswordPlaceholderTemplate.arg(name));
     return placeholders;
-}
-
-/// Returns the files of a node bundle without real passwords. `changes` must have been computed
-/// with passwordPlaceholders(). The checksums of files with passwords become placeholders too.
-/// Ansible fills in all placeholders before node.sh installs the bundle.
-///
-/// Ansible's own templates are not used, because they read every file as UTF-8 and change its line
-/// endings.
-QList<BundleFile> bundleWithPlaceholders(NodeBundles &bundles, const NodePlan &node,
-                                         const NodeChanges &changes)
-{
-    QList<BundleFile> files = bundles.filesForNode(node, changes);
-    for (const FileChange &change : changes.files) {
-        if (!change.after.contains(kPlaceholderPrefix))
-            continue;
-        const QByteArray hash = sha256HexDigest(change.after).toLatin1();
-        for (BundleFile &file : files) {
-            if (file.path.startsWith(u"das-setup/"_s)) // Only these files list hashes.
-                file.bytes.replace(hash, fileHashPlaceholder(change.path));
-        }
-    }
-    return files;
 }
 
 class AnsibleExport {
@@ -106,7 +79,7 @@ public:
         : m_profile(*work.profile),
           m_plan(work.plan),
           m_stagedOutput(folder, work, foreignExportPolicy),
-          m_bundles(m_profile, m_plan)
+          m_bundles(m_profile, m_plan, BundlePasswords::Placeholders)
     {
         stagePlaybooksAndVariables();
     }
@@ -174,6 +147,8 @@ private:
         initAnsibleResources();
         for (const QString &name : playbookFiles())
             add(name, readAnsibleResource(name));
+        // An export of version 2.0 had this playbook, which cannot work with the current bundles.
+        m_stagedOutput.markFilesAsOutdated({}, u"rollback.yml"_s);
         add(u"inventory.yml"_s, ansibleInventory(m_plan));
         const QString groupVarsFolder = u"group_vars/all/"_s;
         add(groupVarsFolder + u"plan.yml"_s, ansibleGroupVars(m_profile, m_plan));
@@ -195,7 +170,7 @@ private:
 
     Result<> stageNode(const NodePlan &node, const QString &host, const NodeChanges &changes)
     {
-        QList<BundleFile> files = bundleWithPlaceholders(m_bundles, node, changes);
+        QList<BundleFile> files = m_bundles.filesForNode(node, changes);
         Result<InMemoryZip> zip = createZipInMemory(files, m_previousNodeZip);
         if (!zip)
             return tl::unexpected(zip.error());

@@ -244,8 +244,8 @@ QByteArray ansibleGroupVars(const ProductProfile &profile, const ClusterPlan &pl
     addStringVariable(yaml, "das_product", profile.title);
     addStringVariable(yaml, "das_cluster", plan.cluster.domain);
     addStringVariable(yaml, "das_owner", plan.ssh.owner);
-    addStringListVariable(yaml, "das_old_java",
-                          profile.traits.needsJava8 ? QStringList{u"1.7"_s} : QStringList());
+    yaml << YAML::Key << "das_service" << YAML::Value << plan.ssh.installsService;
+    yaml << YAML::Key << "das_manage_hosts" << YAML::Value << plan.ssh.managesHostsFile;
     addJinjaVariable(yaml, "das_mysql_password", u"vault_mysql_password"_s);
     if (syncsArtifactsWithSvn)
         addJinjaVariable(yaml, "das_svn_password", u"vault_svn_password"_s);

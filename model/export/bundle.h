@@ -34,7 +34,8 @@ struct BundleFile {
 /// Data that several nodes share is computed once.
 class NodeBundles {
 public:
-    NodeBundles(const ProductProfile &profile, const ClusterPlan &plan);
+    NodeBundles(const ProductProfile &profile, const ClusterPlan &plan,
+                BundlePasswords passwords = BundlePasswords::Included);
 
     /// Returns the files of the bundle for `node`.
     ///

@@ -145,11 +145,12 @@ QList<BundleFile> bundleFilesToInstall(const NodeChanges &changes)
     return files;
 }
 
-NodeBundles::NodeBundles(const ProductProfile &profile, const ClusterPlan &plan)
+NodeBundles::NodeBundles(const ProductProfile &profile, const ClusterPlan &plan,
+                         BundlePasswords passwords)
     : m_profile(profile),
       m_plan(plan),
       m_hostsFileLines(hostsFileLines(plan)),
-      m_scripts(profile, plan)
+      m_scripts(profile, plan, passwords)
 {
 }
 

@@ -213,9 +213,11 @@ QString clusterShellVariables(const ProductProfile &profile, const ClusterPlan &
 
 } // namespace
 
-NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan)
+NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan,
+                         BundlePasswords passwords)
     : m_profile(profile),
       m_plan(plan),
+      m_passwords(passwords),
       m_ports(plan, &profile),
       m_serviceEndpoints(externalServiceEndpoints(profile, plan)),
       m_clusterShellVariables(productShellVariables(profile) +
@@ -237,6 +239,7 @@ QByteArray NodeScripts::scriptFor(const NodePlan &node, const NodeChanges &chang
             snapshotShellVariables({m_profile}, {}) + secretMaskingShellVariables();
     const QString text =
         commonScriptHeader(node, changes) + m_snapshotVariables +
+        shellFlagAssignment("has_placeholders"_L1, m_passwords == BundlePasswords::Placeholders) +
         shellFlagAssignment("from_snapshot"_L1, changes.unchangedFiles.has_value()) +
         shellAssignment(
             "bundle_files"_L1,
@@ -244,6 +247,8 @@ QByteArray NodeScripts::scriptFor(const NodePlan &node, const NodeChanges &chang
                               sums)) +
         generateShellForEachFunction("each_with_passwords"_L1, "PATH LINES SHA256"_L1,
                                      fileHashesIgnoringPasswords(changes.files)) +
+        (m_passwords == BundlePasswords::Placeholders ? concatenateShellFiles(u"passwords"_s)
+                                                      : QString()) +
         code;
     return text.toUtf8();
 }

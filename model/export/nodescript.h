@@ -18,11 +18,18 @@ namespace das {
 /// The path of the script in a bundle, and of its copy in an installation folder.
 inline const QString kNodeScriptPath = u"das-setup/node.sh"_s;
 
+/// Selects whether the files that node.sh installs contain their passwords.
+enum class BundlePasswords : quint8 {
+    Included,
+    Placeholders, ///< The script reads the passwords from its standard input, and inserts them.
+};
+
 /// Generates node.sh for the nodes of one plan. What the nodes have in common is computed once. The
 /// object refers to the profile and the plan, which must outlive it.
 class NodeScripts {
 public:
-    NodeScripts(const ProductProfile &profile, const ClusterPlan &plan);
+    NodeScripts(const ProductProfile &profile, const ClusterPlan &plan,
+                BundlePasswords passwords = BundlePasswords::Included);
 
     /// Returns the script that installs `changes` on `node`. If `changes` has no files, the script
     /// can still run all other commands.
@@ -41,6 +48,7 @@ private:
 
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
+    BundlePasswords m_passwords;
     PortAllocator m_ports;
     QList<NetworkEndpoint> m_serviceEndpoints;
     QList<NodePlan> m_firstNodesInStartOrder; ///< The first few nodes in the start order.

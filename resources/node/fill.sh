@@ -25,34 +25,30 @@ matches_snapshot() { # BEFORE PATH
 # deleted temporary file, so no password is left on the disk.
 fill_file() { # MODE BEFORE AFTER PATH
     find_bundle_file "das-setup/files/$4"
-    template=$bundle_file
     if [ "$2" != - ] && ! as_owner test -r "$home/$4"; then
         refuse "$home/$4 is missing or cannot be read"
-    elif [ "$2" = "$3" ] && [ ! -s "$template" ]; then # The plan only needs the file to be unchanged.
+    elif [ "$2" = "$3" ] && [ ! -s "$bundle_file" ]; then # The plan only needs the file to be unchanged.
         matches_snapshot "$2" "$4" || refuse_outdated_snapshot "$4"
         return
-    elif ! has_hash "$template" "$3"; then
-        refuse "$bundle/das-setup/files/$4 is missing, damaged or lacks its passwords: unzip the bundle again"
-    elif [ "$2" = - ] || [ "${4%.jar}" != "$4" ]; then
+    elif ! has_hash "$bundle_file" "$3"; then
+        refuse "$bundle/das-setup/files/$4 is missing or damaged: unzip the bundle again"
+    fi
+    [ "$has_placeholders" = 0 ] || insert_passwords "$4"
+    if [ "$2" = - ] || [ "${4%.jar}" != "$4" ]; then
         filled_table="$filled_table$*$newline"
-        append_to_bundle_buffer "$template"
+        append_to_bundle_buffer "$bundle_file"
         return
     elif [ "${4%.jks}" != "$4" ]; then
         matches_snapshot "$2" "$4" || [ "$current_hash" = "$3" ] || refuse_outdated_snapshot "$4"
         filled_table="$filled_table$1 $current_hash $3 $4$newline"
-        append_to_bundle_buffer "$template"
+        append_to_bundle_buffer "$bundle_file"
         return
     elif matches_snapshot "$2" "$4"; then
-        content=$(with_secrets fill "$4" "$template" && echo .) || refuse "$home/$4: its passwords cannot be filled in"
+        content=$(with_secrets fill "$4" "$bundle_file" && echo .) || refuse "$home/$4: its passwords cannot be filled in"
     else
-        content=$(with_secrets again "$4" "$template" && echo .) || refuse_outdated_snapshot "$4"
+        content=$(with_secrets again "$4" "$bundle_file" && echo .) || refuse_outdated_snapshot "$4"
     fi
     content=${content%.}
     filled_table="$filled_table$1 $current_hash $(printf '%s' "$content" | hash_of_input) $4$newline"
     { printf '%s' "$content" | wc -c && printf '%s' "$content"; } >&4 || refuse_full_temporary_folder
-}
-
-fill_bundle() {
-    filled_table=
-    each_file fill_file && file_table=$filled_table
 }

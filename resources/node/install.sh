@@ -174,19 +174,18 @@ find_bundle_file() { # PATH
 
 buffer_bundle_file() { # MODE BEFORE AFTER PATH
     find_bundle_file "$4"
-    find_hash "$bundle_file"
-    case $3 in
-    @*) reject_installation "$bundle/$4 still lacks its passwords, which only the Ansible playbook fills in" ;;
-    "$hash") append_to_bundle_buffer "$bundle_file" ;;
-    *) reject_installation "$bundle/$4 is missing or damaged: unzip the bundle again" ;;
-    esac
+    has_hash "$bundle_file" "$3" || refuse "$bundle/$4 is missing or damaged: unzip the bundle again. Nothing was changed in $home"
+    [ "$has_placeholders" = 0 ] || insert_passwords "$4"
+    filled_table="$filled_table$1 $2 $hash $4$newline"
+    append_to_bundle_buffer "$bundle_file"
 }
 
 # Verifies the bundle, and copies its files into a temporary file that is deleted at once but stays open as file descriptor 3. The
 # owner of the installation folder can then read them without access to the bundle. A background job can still read them after the
 # bundle is deleted. No file with passwords is left behind, even after a lost connection or a power failure.
 open_bundle() {
-    file_table=$bundle_files is_refused=0 pending_changes='' bundle=.
+    file_table=$bundle_files filled_table='' bundle=.
+    [ "$has_placeholders" = 0 ] || read_passwords
     [ -n "$input_size" ] || bundle=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd -P) || exit 3
     { bundle_buffer=$(mktemp) && scratch_file=$(mktemp); } || refuse_full_temporary_folder
     # shellcheck disable=SC2094 # The temporary file is written first and read later.
@@ -194,18 +193,20 @@ open_bundle() {
     rm -f -- "$bundle_buffer" "$scratch_file"
     scratch_file=/proc/self/fd/7
     if [ "$from_snapshot" = 1 ]; then
-        fill_bundle || exit 3
+        each_file fill_file || exit 3
+        file_table=$filled_table
     elif [ -z "$input_size" ]; then
         each_file buffer_bundle_file
+        file_table=$filled_table
     else
         copy_input "$input_size" >&4 || refuse_full_temporary_folder
         [ "$(wc -c </proc/self/fd/3)" -eq "$input_size" ] || refuse "nothing was changed: the files of this node have not arrived"
     fi
     exec 4>&- 7<&- 8<&-
-    [ "$is_refused" = 0 ] || refuse "nothing was changed in $home"
 }
 
 verify_links_of_root() {
+    is_refused=0 pending_changes=''
     [ -z "$become" ] || each_link verify_link_of_root
     [ "$is_refused" = 0 ] || refuse "nothing was changed in $home"
 }

@@ -339,7 +339,7 @@ run_job() { # STEP...
 # Before a manual first start, waits up to ten minutes for the cluster's first node. If two servers initialize an empty user database
 # at the same time, the user manager of one fails. A deployment needs no wait, because it starts the nodes in order.
 wait_for_first_node() {
-    if [ -n "$run_id" ] || [ -z "$earlier_members" ] || as_owner test -e "$log_file" || is_earlier_member_up; then
+    if [ -n "$run_id$is_for_deployment" ] || [ -z "$earlier_members" ] || as_owner test -e "$log_file" || is_earlier_member_up; then
         return 0
     fi
     note "$node starts for the first time. It waits up to ten minutes for the first node of the cluster."

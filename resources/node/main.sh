@@ -49,6 +49,7 @@ read_deployment_option() {
     --finished) is_finished=1 ;;
     --no-restart) needs_restart=no ;;
     --members) shows_members=1 ;;
+    --passwords) reads_passwords=1 ;;
     --for-deployment) is_for_deployment=1 ;;
     *)
         [ $# -ge 2 ] || return 1

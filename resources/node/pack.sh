@@ -51,9 +51,16 @@ extract_pack() { # CREATED-FOLDERS
     printf '%s\n' "$(checksum_of_pack)" "$unpacked_folders" >"$backups/unpacked" && rmdir -- "$backups/pack.ready"
 }
 
-# Prints the product pack as a tar archive. --pack names such an archive, or is - for the standard input.
+# Prints the product pack as a tar archive. --pack names a tar archive, - for the standard input, or the folder into which the
+# playbook has unzipped the pack.
 print_pack() {
-    cat -- "$pack"
+    if [ ! -d "$pack" ]; then
+        cat -- "$pack"
+    elif [ -d "$pack/bin" ]; then
+        (cd -- "$pack" && tar -c -f - .)
+    else
+        (cd -- "$pack"/*/ && tar -c -f - .)
+    fi
 }
 
 unpack_home() {

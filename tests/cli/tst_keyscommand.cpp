@@ -509,20 +509,18 @@ private slots:
         useKeystore(u"own.jks"_s);
         QVERIFY_EXIT(run(u"ansible --out "_s + path(u"out"_s)), ExitDone);
         QVERIFY(fileContent(path(u"out/group_vars/all/vault.yml"_s)).contains("keystore.password"));
-        const auto fillInPassword = [this](const QByteArray &password) {
+        QVERIFY_EXIT(
+            runShell(path(u"out"_s), {u"-c"_s, u"python3 -m zipfile -e bundles/node1.zip ."_s}), 0);
+        const auto installWithPassword = [this](const QByteArray &password) {
             const QString script =
-                u"import sys, zipfile, das_node\n"
-                "bundle = zipfile.ZipFile('../bundles/node1.zip')\n"
-                "files = {name: bundle.read(name) for name in bundle.namelist()}\n"
-                "das_node.fill_bundle(files, {'mysql.password': 'database', 'keystore.password': "
-                "sys.argv[1]})\n"
-                "print(files['repository/conf/tomcat/catalina-server.xml'])"_s;
-            return runShell(path(u"out/action_plugins"_s),
-                            {u"-c"_s, u"/usr/bin/python3 -B -c \"$0\" \"$1\""_s, script,
-                             QString::fromUtf8(password)});
+                u"printf 'mysql.password=database\\nkeystore.password=%s\\n' \"$0\" | "
+                "sh das-setup/node.sh install --passwords --no-host-check \"$1\""_s;
+            return runShell(path(u"out"_s), {u"-c"_s, script, QString::fromUtf8(password), home()});
         };
-        QVERIFY(fillInPassword(kPassword).out.contains("keystorePass=\"" + kPassword + '"'));
-        QVERIFY(fillInPassword("Wrong-Secret").err.contains("does not open the keystore"));
+        QVERIFY(installWithPassword("Wrong-Secret").err.contains("does not open the keystore"));
+        QVERIFY_EXIT(installWithPassword(kPassword), 0);
+        QVERIFY(fileContent(home() + u"/repository/conf/tomcat/catalina-server.xml"_s)
+                    .contains("keystorePass=\"" + kPassword + '"'));
     }
 
     void plan_without_a_keystore_does_not_bring_back_the_default_key()

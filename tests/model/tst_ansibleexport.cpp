@@ -101,7 +101,7 @@ private slots:
         QStringList reportedPaths = written->paths;
         reportedPaths.sort();
         QCOMPARE(reportedPaths, expected);
-        QVERIFY(reportedPaths.contains(outputFolder() + u"/action_plugins/das_node.py"_s));
+        QVERIFY(reportedPaths.contains(outputFolder() + u"/tasks/install.yml"_s));
     }
 
     void inventory_has_role_groups_in_start_order()

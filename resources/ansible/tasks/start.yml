@@ -1,15 +1,40 @@
 ---
-- name: Start the server
-  das_node:
-    bundle: "{{ das_bundle }}"
-    arguments: "{{ ['start', '--job', das_attempt ~ '-start'] + das_service_option + das_run_options }}"
-  when: das_needs_start
+# Ansible finishes each task on all hosts before it begins the next, so these tasks are the start order. For a server that is
+# already running, "node.sh start" only waits until it has started.
 
-# A server logs only the members that join after it. In a resumed run, this node may therefore have logged the witness instead.
-- name: Wait for the node
-  ansible.builtin.import_tasks: join.yml
-  vars:
-    das_witness: "{{ das_start_witness }}"
-  when:
-    - das_needs_start and inventory_hostname != das_witness
-    - not (das_is_running and 'member=' ~ hostvars[das_witness].das_address in das_lines)
+# Some versions finish a start only when a second node is there. With Subversion, the first start of this node also waits until
+# it has committed the artifacts that the others check out.
+- name: Start the first node, and wait for its cluster port
+  ansible.builtin.command:
+    argv: "{{ das_script + ['start', '--until', 'cluster'] + das_options }}"
+    chdir: /
+  changed_when: true
+  when: "'das_first' in group_names"
+
+- name: Start the receivers
+  ansible.builtin.command:
+    argv: "{{ das_script + ['start'] + das_options }}"
+    chdir: /
+  changed_when: true
+  when: "'das_receiver' in group_names"
+
+- name: Start the analyzers
+  ansible.builtin.command:
+    argv: "{{ das_script + ['start'] + das_options }}"
+    chdir: /
+  changed_when: true
+  when: "'das_analyzer' in group_names"
+
+- name: Start the indexers
+  ansible.builtin.command:
+    argv: "{{ das_script + ['start'] + das_options }}"
+    chdir: /
+  changed_when: true
+  when: "'das_indexer' in group_names"
+
+- name: Start the dashboards
+  ansible.builtin.command:
+    argv: "{{ das_script + ['start'] + das_options }}"
+    chdir: /
+  changed_when: true
+  when: "'das_dashboard' in group_names"
