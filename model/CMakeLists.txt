@@ -207,7 +207,11 @@ set(sources
     deploy/risk.cpp
     deploy/runidentity.cpp
     deploy/schedule.cpp
+    deploy/schedulebuilder.cpp
+    deploy/undoschedule.cpp
     deploy/batches.cpp
+    deploy/changephases.cpp
+    deploy/reviewphases.cpp
 )
 
 # Each folder becomes a library das_<folder> that links the libraries of the folders listed before it.

@@ -1,0 +1,183 @@
+#include "deploy/phases.h"
+
+#include "pack/packarchive.h"
+#include "support/fileio.h"
+#include "support/text.h"
+#include "verify/clusterverdict.h"
+#include "verify/knownerrors.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Returns true if the server of `node` should be running after an undo.
+bool shouldRunAfterUndo(const DeploymentRun &run, const QString &node)
+{
+    const NodeState *before = run.clusterStateWhenScheduled.find(node);
+    bool shouldRun = before != nullptr && before->isRunning();
+    for (const StepBatch &batch : run.schedule.batches) {
+        for (const NodeStep &step : batch) {
+            if (step.node == node && !std::holds_alternative<LockNode>(step.action))
+                shouldRun = !std::holds_alternative<RemoveNode>(step.action);
+        }
+    }
+    return shouldRun;
+}
+
+} // namespace
+
+Result<> checkRunningNodesFormOneCluster(DeploymentRun &run)
+{
+    if (!run.schedule.resumesDeployment || run.schedule.stopsServers)
+        return {};
+    QStringList running = run.nodeIds();
+    running.removeIf([&run](const QString &node) {
+        const NodeState &state = *run.state.find(node);
+        return !state.isRunning() || !state.logContainsServerStart;
+    });
+    const QSet<QString> members = nodesInClusterWith(running.value(0), run.work.plan, run.state);
+    for (const QString &node : std::as_const(running)) {
+        if (!members.contains(node))
+            run.fail(node, notInClusterFailure(running.first()));
+    }
+    return {};
+}
+
+Result<> createDatabases(DeploymentRun &run)
+{
+    if (!run.options.prepareDatabases || run.schedule.batches.isEmpty())
+        return {};
+    const QString node = run.schedule.batches.first().first().node;
+    run.showActivity({node}, Text::tr("creating databases and tables"));
+    const Result<QString> summary =
+        run.options.prepareDatabases([&run] { return run.stopRequest() != StopRequest::None; });
+    if (summary)
+        run.progressForNode(node).message = *summary;
+    else
+        run.fail(node, {summary.error().text()});
+    return {};
+}
+
+Result<> changeNodes(DeploymentRun &run)
+{
+    const auto needsPack = [&run](const NodeState &node) {
+        return node.needsProductUnpacked && run.pending.contains(node.node);
+    };
+    if (std::ranges::any_of(run.state.nodes, needsPack)) {
+        const Result<InputStream> pack = packAsTarArchive(run.work.source);
+        if (!pack)
+            return tl::unexpected(pack.error());
+        run.pack = *pack;
+    }
+    runBatches(run);
+    return {};
+}
+
+Result<> diagnoseCluster(DeploymentRun &run)
+{
+    const auto inspectAndDiagnose = [&run] {
+        if (!run.schedule.batches.isEmpty())
+            run.inspect(run.nodeIds());
+        run.result.diagnosis = diagnose(*run.work.profile, run.work.plan, run.state);
+    };
+    inspectAndDiagnose();
+    const auto hasIndexerLeftCluster = [](const NodeDiagnosis &node) {
+        return node.hasIssue(kDroppedIndexerIssueId);
+    };
+    if (run.schedule.batches.isEmpty() ||
+        std::ranges::none_of(run.result.diagnosis.nodes, hasIndexerLeftCluster))
+        return {};
+    rejoinDroppedIndexers(run, run.nodeIds());
+    inspectAndDiagnose();
+    return {};
+}
+
+Result<> checkClusterAfterDeployment(DeploymentRun &run)
+{
+    for (const NodeDiagnosis &node : std::as_const(run.result.diagnosis.nodes)) {
+        for (const Issue &issue : node.issues) {
+            if (issue.id == kDroppedIndexerIssueId || issue.id == kUnownedShardsIssueId)
+                run.fail(node.node, {issue.message, issue.fix.label});
+        }
+    }
+    const QString first = run.nodeIds().value(0);
+    const QSet<QString> members = nodesInClusterWith(first, run.work.plan, run.state);
+    for (const QString &node : run.nodeIds()) {
+        const NodeState &state = *run.state.find(node);
+        NodeProgress &progress = run.progressForNode(node);
+        if (state.failure)
+            continue;
+        if (!state.isRunning()) {
+            run.fail(node, {Text::tr("Its server is not running")});
+        } else if (progress.step == DeploymentStep::Joined ||
+                   (members.contains(node) && (members.size() > 1 || run.nodeIds().size() == 1))) {
+            progress.step = DeploymentStep::Joined;
+        } else {
+            progress.step = DeploymentStep::Started;
+            progress.message = Text::tr("runs, but the logs do not show whether it has joined");
+        }
+    }
+    return {};
+}
+
+Result<> recordDeploymentAndUnlockNodes(DeploymentRun &run)
+{
+    run.hasReleasedLocks = true;
+    unlockNodes(run, true);
+    return {};
+}
+
+Result<> updateSnapshotFiles(DeploymentRun &run)
+{
+    QStringList nodes = run.nodeIds();
+    nodes.removeIf([&run](const QString &node) {
+        return run.schedule.batches.isEmpty() || !isSnapshotFile(run.inspector.node(node).snapshot);
+    });
+    // An undo may have moved nodes back to their previous installation folders. Inspect them again,
+    // so that the configuration is copied from the right folder.
+    if (run.isUndo())
+        std::ignore = run.inspector.inspect(nodes);
+    const QList<NodeOutput> outputs = run.inspector.takeSnapshots(nodes, {});
+    for (qsizetype i = 0; i < nodes.size(); ++i) {
+        const std::optional<NodeFailure> &failure = outputs[i].failure;
+        const Result<> saved = failure ? fail(failure->cause, nodes[i])
+                                       : writeFile(run.inspector.node(nodes[i]).snapshot,
+                                                   outputs[i].output, kPrivateFileMode);
+        if (!saved)
+            run.result.warning = Text::tr("The snapshots of the plan were not updated (%1). Import "
+                                          "the cluster again to update them.")
+                                     .arg(saved.error().text());
+    }
+    return {};
+}
+
+Result<> diagnoseRestoredServers(DeploymentRun &run)
+{
+    QStringList nodes = run.nodeIds();
+    nodes.removeIf([&run](const QString &node) { return !shouldRunAfterUndo(run, node); });
+    for (const NodeState &state : run.inspector.inspect(nodes))
+        run.state.update(state);
+    const auto mayDependOnPlan = [](const Issue &issue) {
+        return !issue.id.startsWith("start."_L1) && !issue.id.startsWith("node."_L1) &&
+               std::ranges::find(knownErrors(), issue.id, &KnownError::id) == knownErrors().end();
+    };
+    run.result.diagnosis = diagnose(*run.work.profile, run.work.plan, run.state);
+    run.result.diagnosis.nodes.removeIf(
+        [&nodes](const NodeDiagnosis &node) { return !nodes.contains(node.node); });
+    for (NodeDiagnosis &node : run.result.diagnosis.nodes)
+        node.issues.removeIf(mayDependOnPlan);
+    return {};
+}
+
+Result<> judgeDiagnosis(DeploymentRun &run)
+{
+    for (const NodeDiagnosis &node : std::as_const(run.result.diagnosis.nodes)) {
+        if (!node.isWorking() && !run.options.skippedNodes.contains(node.node))
+            run.result.outcome = DeploymentResult::Outcome::NotWorking;
+    }
+    return {};
+}
+
+} // namespace das

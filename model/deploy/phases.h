@@ -1,0 +1,61 @@
+#pragma once
+
+/// \file
+/// Declares the phases from which deployment.cpp composes each kind of run. A phase reports a
+/// problem on a node with DeploymentRun::fail(), and fails itself for a problem on this computer.
+/// In both cases, the remaining phases are skipped.
+
+#include "deploy/deploymentrun.h"
+
+namespace das {
+
+// The phases of reviewphases.cpp.
+
+/// Reads the state of the nodes of the plan.
+Result<> inspectNodes(DeploymentRun &run);
+/// Reads the state of the nodes that the history lists, but that the plan no longer has.
+Result<> inspectFormerNodes(DeploymentRun &run);
+/// Marks each node as failed whose history cannot be read.
+Result<> requireIntactHistory(DeploymentRun &run);
+Result<> scheduleUndoOfLastDeployment(DeploymentRun &run);
+/// Compares the nodes with the plan, and schedules the deployment.
+Result<> scheduleChanges(DeploymentRun &run);
+/// Checks that each host can carry out its scheduled actions, and changes nothing.
+Result<> checkHosts(DeploymentRun &run);
+/// If a receiver will restart, asks the user whether a firewall rule may block its event ports
+/// during the restart. Blocking them reduces event loss. If the user agrees, checks that the
+/// receivers' hosts support the rule.
+Result<> offerToCloseEventPorts(DeploymentRun &run);
+/// Shows the scheduled actions, and asks the user for each confirmation that they need.
+Result<> reviewChanges(DeploymentRun &run);
+
+// The phases of changephases.cpp.
+
+/// When a deployment is resumed, checks that all running nodes are members of the same cluster. The
+/// earlier attempt may have failed because a server formed a cluster of its own. The check is
+/// skipped if this deployment stops or restarts servers.
+Result<> checkRunningNodesFormOneCluster(DeploymentRun &run);
+/// Creates the databases. This also verifies the database passwords, so that a wrong password is
+/// detected before any server is stopped.
+Result<> createDatabases(DeploymentRun &run);
+/// Carries out the schedule.
+Result<> changeNodes(DeploymentRun &run);
+/// Diagnoses the cluster after a deployment. If the deployment has changed anything, it also
+/// restarts the indexers that have dropped out of their cluster group.
+Result<> diagnoseCluster(DeploymentRun &run);
+/// Performs the final check of a deployment. Marks a node as joined if the server logs show that it
+/// is a cluster member. Marks it as failed if its server is stopped or its search index shards are
+/// unavailable.
+Result<> checkClusterAfterDeployment(DeploymentRun &run);
+/// Appends the end of the deployment to the history of each node, and releases its lock.
+Result<> recordDeploymentAndUnlockNodes(DeploymentRun &run);
+/// Updates the plan's snapshot files (local copies of the nodes' configuration), which are out of
+/// date after a deployment. A failure is only a warning.
+Result<> updateSnapshotFiles(DeploymentRun &run);
+/// Diagnoses the servers that should be running after an undo. The plan still describes the
+/// deployment that was undone, so only the issues that do not compare a node with it are kept.
+Result<> diagnoseRestoredServers(DeploymentRun &run);
+/// Derives the outcome from the final diagnosis. Nodes that the user has skipped do not count.
+Result<> judgeDiagnosis(DeploymentRun &run);
+
+} // namespace das

@@ -1,0 +1,401 @@
+#include "deploy/phases.h"
+
+#include "deploy/deploymentrecords.h"
+#include "pack/missingdrivers.h"
+#include "support/text.h"
+
+#include <QFileInfo>
+#include <QUuid>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+constexpr qint64 kFreeMegabytesForServer = 1024;
+constexpr qint64 kBytesPerMegabyte = qint64(1024) * 1024;
+
+/// Inspects all nodes. If a deployment record or another node's history lists an earlier
+/// installation folder for a node, the node is also searched for in that folder.
+void inspectCurrentAndPreviousFolders(DeploymentRun &run)
+{
+    const auto registerPreviousFolder = [&run](const KnownNode &known) {
+        const NodePlan *node = run.work.plan.node(known.id);
+        const bool hasOtherInstallationFolder =
+            node != nullptr && node->ip == known.address && node->home != known.home;
+        if (hasOtherInstallationFolder)
+            run.inspector.setPreviousInstallationFolder(known.id, known.home);
+        return hasOtherInstallationFolder;
+    };
+    QList<DeploymentRecord> pastDeployments = deploymentRecords(run.work.plan);
+    std::ranges::reverse(pastDeployments);
+    for (const DeploymentRecord &record : std::as_const(pastDeployments)) {
+        for (const NodePlan &node : record.plan.nodes)
+            registerPreviousFolder({node.id, node.ip, node.home});
+    }
+    run.inspect(run.nodeIds());
+    QStringList nodesNotFound;
+    for (const KnownNode &known : nodesMissingFromPlan(run.work.plan, run.state)) {
+        if (run.state.find(known.id) != nullptr && registerPreviousFolder(known))
+            nodesNotFound.append(known.id);
+    }
+    if (!nodesNotFound.isEmpty() && run.canContinue())
+        run.inspect(nodesNotFound);
+}
+
+/// Fetches a copy of the configuration files from each of `nodes`, and stores it in `run.state`.
+Result<> takeSnapshots(DeploymentRun &run, const QStringList &nodes, bool withSecrets = false)
+{
+    const QByteArray salt = QUuid::createUuid().toByteArray(QUuid::Id128);
+    const QList<NodeOutput> outputs = run.inspector.takeSnapshots(nodes, salt, withSecrets);
+    for (qsizetype i = 0; i < nodes.size(); ++i) {
+        if (const std::optional<NodeFailure> &failure = outputs[i].failure) {
+            run.fail(nodes[i], *failure);
+            continue;
+        }
+        const Result<QList<Snapshot>> snapshots = readSnapshots(outputs[i].output, nodes[i]);
+        if (!snapshots || snapshots->isEmpty())
+            return fail(Text::tr("not all nodes returned a snapshot"), nodes[i]);
+        NodeState state = *run.state.find(nodes[i]);
+        state.snapshot = withKnownPasswordsUnmasked(snapshots->first(), salt, run.work.secrets);
+        run.state.update(state);
+    }
+    return {};
+}
+
+/// Returns the existing nodes from which new nodes copy their passwords and keystores. Fails if the
+/// user has excluded such an existing node from this deployment.
+Result<QStringList> findNodesToCopySecretsFrom(const DeploymentRun &run, const ClusterPlan &sources)
+{
+    QStringList nodesToCopyFrom;
+    for (const NodePlan &node : sources.nodes) {
+        if (!node.snapshot.isEmpty() || node.templateNodeId.isEmpty() ||
+            run.options.skippedNodes.contains(node.id))
+            continue;
+        if (run.options.skippedNodes.contains(node.templateNodeId))
+            return fail(Text::tr("%1 cannot be skipped: a new node takes its settings")
+                            .arg(node.templateNodeId));
+        if (!run.work.isPreview && !nodesToCopyFrom.contains(node.templateNodeId))
+            nodesToCopyFrom.append(node.templateNodeId);
+    }
+    return nodesToCopyFrom;
+}
+
+Result<DeploymentInput> chooseSourceFilesForNodes(DeploymentRun &run)
+{
+    const auto inputWithSourceFiles = [&run] {
+        return run.canContinue() ? withSourceFilesForNodes(run.work, run.state, run.folder.path())
+                                 : run.work;
+    };
+    return nodesNeedingSnapshots(run.work, run.state)
+        .and_then([&run](const QStringList &nodes) { return takeSnapshots(run, nodes); })
+        .and_then(inputWithSourceFiles)
+        .and_then([&](const DeploymentInput &sources) {
+            return findNodesToCopySecretsFrom(run, sources.plan)
+                .and_then([&](const QStringList &nodes) {
+                    return nodes.isEmpty() || !run.canContinue()
+                               ? Result<DeploymentInput>(sources)
+                               : takeSnapshots(run, nodes, true).and_then(inputWithSourceFiles);
+                });
+        });
+}
+
+/// Marks `node` as failed if its server could not start after the deployment, because the product
+/// zip or the JDBC driver is missing.
+void checkPrerequisites(DeploymentRun &run, const NodePlan &node,
+                        const QStringList &productPackJarNames)
+{
+    const NodeState &state = *run.state.find(node.id);
+    if (state.needsProductUnpacked && !QFileInfo(run.work.source).isFile())
+        return run.fail(node.id, {Text::tr("%1 does not contain the product").arg(node.home),
+                                  Text::tr("Unpack the product pack there, or choose its zip")});
+    if (state.isRunning() || !node.templateNodeId.isEmpty())
+        return;
+    const QStringList missingDrivers =
+        missingDriverNames(run.work.plan, state.isInstalled ? state.jarNames : productPackJarNames);
+    if (!missingDrivers.isEmpty())
+        run.fail(node.id,
+                 {Text::tr("Its JDBC driver is missing: %1").arg(missingDrivers.join(u", "_s)),
+                  Text::tr("Add the driver's jar to the plan, or download it with --fetch-jars")});
+}
+
+QStringList jarNamesInPack(const DeploymentInput &work)
+{
+    const Result<std::unique_ptr<PackSource>> pack = openPack(work.source);
+    return pack ? (*pack)->fileNames(work.profile->driverFolder) +
+                      (*pack)->fileNames(work.profile->osgiBundleFolder)
+                : QStringList();
+}
+
+NodeCommandLine hostCheckCommand(const DeploymentRun &run, const QString &node)
+{
+    const NodeState &state = *run.state.find(node);
+    qint64 requiredFreeMegabytes = kFreeMegabytesForServer;
+    // The unpacked product needs more space than its zip, but less than twice as much.
+    if (state.needsProductUnpacked)
+        requiredFreeMegabytes += 2 * QFileInfo(run.work.source).size() / kBytesPerMegabyte;
+    QStringList arguments{u"check"_s, u"--free-megabytes"_s,
+                          QString::number(requiredFreeMegabytes)};
+    // Skip the check of the host's prerequisites if the user has turned it off. A deployment also
+    // skips it for a server that is already running. A check-only run does not.
+    if (run.options.skipsHostChecks || (state.isRunning() && !run.isCheckOnly()))
+        arguments.append(u"--no-host-check"_s);
+    return {node, arguments};
+}
+
+/// Returns the commands that check each affected host before anything is changed. For an undo, they
+/// check whether a user has edited the files to be restored.
+QList<NodeCommandLine> hostCheckCommands(const DeploymentRun &run)
+{
+    QList<NodeCommandLine> checks;
+    for (const StepBatch &batch : run.schedule.batches) {
+        for (const auto &[node, action] : batch) {
+            const QString restoreTo = backupNameToRestoreTo(action);
+            if (!restoreTo.isEmpty())
+                checks.append({node, {u"undo"_s, u"--check"_s, u"--to"_s, restoreTo}});
+            else if (std::holds_alternative<InstallFiles>(action) ||
+                     std::holds_alternative<RestartServer>(action))
+                checks.append(hostCheckCommand(run, node));
+        }
+    }
+    if (run.isCheckOnly()) {
+        for (const QString &node : run.nodeIds())
+            checks.append(hostCheckCommand(run, node));
+    }
+    return checks;
+}
+
+void showCheckResults(NodeProgress &progress, const QList<KeyValueLine> &lines)
+{
+    QStringList facts;
+    for (const auto &[key, value] : lines) {
+        if (key == "failed"_L1)
+            progress.details.append(key.leftJustified(9) + value);
+        else if (key == "system"_L1)
+            facts.append(value);
+        else if (key == "java"_L1)
+            facts.append(u"Java "_s + value);
+        else if (key == "free_megabytes"_L1)
+            facts.append(Text::tr("%1 GB free").arg(value.toLongLong() / 1024));
+    }
+    progress.message = facts.join(u", "_s);
+}
+
+/// Runs the host checks, and passes this computer's time to each so that it can detect a wrong
+/// clock. The checks run in small batches, each with a fresh timestamp. A single timestamp would be
+/// outdated by the time the last checks start.
+QList<NodeOutput> runHostChecksWithTimestamp(DeploymentRun &run,
+                                             const QList<NodeCommandLine> &checks)
+{
+    constexpr qsizetype kMaxParallelHostChecks = 20;
+    QList<NodeOutput> outputs;
+    for (qsizetype i = 0; i < checks.size(); i += kMaxParallelHostChecks) {
+        QList<NodeCommandLine> batch = checks.mid(i, kMaxParallelHostChecks);
+        for (NodeCommandLine &check : batch)
+            check.arguments += {u"--time"_s, QString::number(QDateTime::currentSecsSinceEpoch())};
+        outputs += run.inspector.run(batch);
+    }
+    return outputs;
+}
+
+/// If another deployment has locked one of the nodes, returns who started that deployment, for
+/// display. Otherwise returns an empty string. Stale locks of finished deployments from this
+/// computer are ignored.
+QString findConflictingLockHolder(const DeploymentRun &run)
+{
+    for (const QString &node : run.nodeIds()) {
+        const std::optional<DeploymentLock> &lock = run.state.find(node)->lock;
+        if (lock && !RunIdentity::isFinishedLocalRun(lock->runId))
+            return lock->holder.isEmpty() ? lock->runId : lock->holder;
+    }
+    return {};
+}
+
+/// Returns the IDs of the receiver nodes that are scheduled for an `Action`, such as RestartServer.
+template <typename Action>
+QStringList receiversWithAction(const DeploymentRun &run)
+{
+    QStringList receivers;
+    for (const StepBatch &batch : run.schedule.batches) {
+        for (const auto &[node, action] : batch) {
+            if (std::holds_alternative<Action>(action) &&
+                run.inspector.node(node).roles.testFlag(Role::Receiver))
+                receivers.append(node);
+        }
+    }
+    return receivers;
+}
+
+/// Returns a warning about the events that may be lost while the deployment stops servers
+/// (facts: event processing, lost events).
+QString eventLossWarning(const DeploymentRun &run)
+{
+    if (!run.schedule.stopsServers)
+        return {};
+    QStringList warningSentences;
+    if (run.closesEventPorts)
+        warningSentences.append(
+            Text::tr("A temporary firewall rule keeps Thrift and binary clients away from "
+                     "each restarting receiver. Events can still be lost if a client's "
+                     "queue fills up, or if they arrive in another way."));
+    else if (!receiversWithAction<RestartServer>(run).isEmpty())
+        warningSentences.append(
+            Text::tr("While a receiver restarts, the events of up to a minute can be lost "
+                     "without an error. Closing the event ports prevents most of that."));
+    else if (!receiversWithAction<StopServer>(run).isEmpty())
+        warningSentences.append(
+            Text::tr("Events can be lost until the receivers run again. Stop the clients "
+                     "first if every event counts."));
+    warningSentences.append(
+        Text::tr("Searches can miss events for a while, and a running Spark script can "
+                 "fail."));
+    return warningSentences.join(u' ');
+}
+
+/// Returns true if the run has no risks, or if the user accepts them. Only a deployment has any: an
+/// undo returns to an earlier state.
+bool areRisksAccepted(const DeploymentRun &run)
+{
+    const QList<Risk> risks = risksOfPlan(run.work.plan) + run.result.hostRisks;
+    return run.options.kind != DeploymentKind::Deploy || run.schedule.batches.isEmpty() ||
+           risks.isEmpty() || (run.options.acceptRisks && run.options.acceptRisks(risks));
+}
+
+} // namespace
+
+Result<> inspectNodes(DeploymentRun &run)
+{
+    run.showActivity(run.nodeIds(), Text::tr("Checking..."));
+    inspectCurrentAndPreviousFolders(run);
+    return {};
+}
+
+Result<> inspectFormerNodes(DeploymentRun &run)
+{
+    run.formerNodes = nodesMissingFromPlan(run.work.plan, run.state);
+    QStringList names;
+    for (const KnownNode &node : std::as_const(run.formerNodes)) {
+        run.inspector.addFormerNode(node);
+        names.append(node.displayName());
+    }
+    for (const NodeState &state : run.inspector.inspect(names))
+        run.state.update(state);
+    return {};
+}
+
+Result<> requireIntactHistory(DeploymentRun &run)
+{
+    for (const NodeState &state : std::as_const(run.state.nodes)) {
+        if (state.history.isDamaged)
+            run.fail(state.node,
+                     {Text::tr("Its deployment history in das-setup-backup is damaged, so it is "
+                               "unknown what to undo"),
+                      Text::tr("Run \"node.sh undo\" on each node, or deploy the previous plan")});
+    }
+    return {};
+}
+
+Result<> scheduleUndoOfLastDeployment(DeploymentRun &run)
+{
+    run.schedule = scheduleUndo(run.work.plan, run.state, bool(run.options.prepareDatabases));
+    return {};
+}
+
+Result<> scheduleChanges(DeploymentRun &run)
+{
+    const bool areDatabasePasswordsTested = bool(run.options.prepareDatabases);
+    const Result<DeploymentInput> sources = chooseSourceFilesForNodes(run);
+    if (!sources || !run.canContinue())
+        return sources.map([](const DeploymentInput &) {});
+    return pendingChanges(*sources, run.state)
+        .and_then([&](const QList<PendingChanges> &allPending) {
+            for (const PendingChanges &pending : allPending)
+                run.pending.insert(pending.bundle.nodeId, pending);
+            return schedule(run.work.plan, run.state,
+                            {allPending, run.formerNodes, areDatabasePasswordsTested});
+        })
+        .map([&run](const Schedule &scheduled) { run.schedule = scheduled; });
+}
+
+Result<> checkHosts(DeploymentRun &run)
+{
+    constexpr int kExitCodeHasChanges = 1;
+    const QList<NodeCommandLine> checks = hostCheckCommands(run);
+    if (checks.isEmpty())
+        return {};
+    const QStringList productPackJarNames = jarNamesInPack(run.work);
+    const QList<NodeOutput> outputs = runHostChecksWithTimestamp(run, checks);
+    for (qsizetype i = 0; i < checks.size(); ++i) {
+        const QString &node = checks[i].node;
+        const bool isUndoCheck = checks[i].arguments.first() == "undo"_L1;
+        const std::optional<NodeFailure> &failure = outputs[i].failure;
+        const QList<KeyValueLine> lines = parseKeyValueOutput(outputs[i].output);
+        run.progressForNode(node).warnings = valuesForKey(lines, "warning"_L1);
+        if (!valuesForKey(lines, "runs_as_root"_L1).isEmpty())
+            run.result.hostRisks = {Risk::RootServer};
+        if (!isUndoCheck && (failure || run.isCheckOnly()))
+            showCheckResults(run.progressForNode(node), lines);
+        if (failure && (!isUndoCheck || outputs[i].exitCode != kExitCodeHasChanges))
+            run.fail(node, *failure);
+        else if (!isUndoCheck)
+            checkPrerequisites(run, run.inspector.node(node), productPackJarNames);
+    }
+    return {};
+}
+
+Result<> offerToCloseEventPorts(DeploymentRun &run)
+{
+    const std::function<bool()> &confirm = run.options.confirmClosingEventPorts;
+    run.closesEventPorts =
+        !receiversWithAction<RestartServer>(run).isEmpty() && confirm && confirm();
+    if (!run.closesEventPorts)
+        return {};
+    QList<NodeCommandLine> checks;
+    for (const NodePlan &node : run.work.plan.nodesWith(Role::Receiver)) {
+        if (run.state.find(node.id) != nullptr)
+            checks.append({node.id, {u"standby"_s, u"--check"_s}});
+    }
+    const QList<NodeOutput> outputs = run.inspector.run(checks);
+    for (qsizetype i = 0; i < checks.size(); ++i) {
+        if (const std::optional<NodeFailure> &failure = outputs[i].failure)
+            run.fail(checks[i].node, *failure);
+    }
+    return {};
+}
+
+Result<> reviewChanges(DeploymentRun &run)
+{
+    applyPlannedActions(run.result.nodes, run.schedule.plannedActionMessages);
+    run.clusterStateWhenScheduled = run.state;
+    run.showActivity({}, {});
+    if (run.options.kind == DeploymentKind::DryRun) {
+        run.result.warning = eventLossWarning(run);
+        return {};
+    }
+    const DeploymentOptions &options = run.options;
+    if (const QString holder = findConflictingLockHolder(run);
+        (!holder.isEmpty() && !(options.confirmTakeOver && options.confirmTakeOver(holder))) ||
+        !areRisksAccepted(run)) {
+        run.result.outcome = DeploymentResult::Outcome::Declined;
+        return {};
+    }
+    DeploymentReview review{run.result.nodes, 0, run.schedule.stopsServers};
+    review.eventLossWarning = eventLossWarning(run);
+    for (const PendingChanges &pending : std::as_const(run.pending)) {
+        for (const PendingFileChange &file : pending.files)
+            review.files[pending.bundle.nodeId].append(file.path);
+        if (pending.move)
+            review.nodesMovingToNewFolder.append(pending.bundle.nodeId);
+    }
+    for (const StepBatch &batch : std::as_const(run.schedule.batches))
+        review.removedNodeCount += int(std::ranges::count_if(
+            batch, [&run](const NodeStep &step) { return !run.work.plan.node(step.node); }));
+    if (!run.schedule.batches.isEmpty() && options.confirmChanges &&
+        !options.confirmChanges(review))
+        run.result.outcome = DeploymentResult::Outcome::Declined;
+    run.isConfirmed = run.canContinue();
+    return {};
+}
+
+} // namespace das

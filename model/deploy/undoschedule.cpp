@@ -1,0 +1,147 @@
+#include "deploy/schedulebuilder.h"
+#include "support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Returns, for each node, the backups that the next undo restores, oldest first. These are
+/// normally the backups made by the last deployment. If an administrator has installed a bundle by
+/// hand since then, the result has only the newest backup of each such node.
+QHash<QString, QList<AppliedBackup>> backupsToRestore(const ClusterState &state)
+{
+    const QString deployment = lastAppliedDeployment(state);
+    QHash<QString, QList<AppliedBackup>> deploymentBackups;
+    QHash<QString, QList<AppliedBackup>> manualBackupsByNode;
+    for (const NodeState &node : state.nodes) {
+        const QList<AppliedBackup> &backups = node.history.backups;
+        if (backups.isEmpty() || backups.last().belongsToOtherCluster)
+            continue;
+        const auto first = std::ranges::find(backups, deployment, &AppliedBackup::deployment);
+        const bool hasBackupOfLastDeployment = !deployment.isEmpty() && first != backups.end();
+        if (backups.last().deployment.isEmpty() &&
+            (hasBackupOfLastDeployment || backups.last().name > deployment))
+            manualBackupsByNode.insert(node.node, {backups.last()});
+        else if (hasBackupOfLastDeployment)
+            deploymentBackups.insert(node.node, {first, backups.end()});
+    }
+    return manualBackupsByNode.isEmpty() ? deploymentBackups : manualBackupsByNode;
+}
+
+void describeRemovedNodes(ScheduleBuilder &builder, const ClusterState &state)
+{
+    const QString deployment = lastAppliedDeployment(state);
+    QStringList names;
+    for (const NodeState &node : state.nodes) {
+        for (const KnownNode &removed : node.history.removedNodes.value(deployment))
+            names.append(removed.displayName());
+    }
+    names.removeDuplicates();
+    for (const QString &name : deployment.isEmpty() ? QStringList() : names)
+        builder.describeUntouchedServer(
+            name, Text::tr("was removed by the last deployment and stays stopped: deploy a plan "
+                           "that contains it to add it again"));
+}
+
+/// The nodes of the plan, sorted by what an undo does to them. Each list is in start order.
+struct NodesByUndoAction {
+    QHash<QString, QString> restoreTo;
+    QStringList nodesToStop = {};
+    /// The indexer nodes that were added by the deployment being undone. Before they stop, they
+    /// must hand their part of the search index back to the other indexers.
+    QStringList indexersToStop = {};
+    QStringList nodesToRestart = {};
+    QStringList nodesToRestoreWithoutRestart =
+        {}; ///< These nodes get their previous files, and keep running.
+    bool restoresDatabasePassword = false;
+    QMap<QString, QString> previousHomes = {}; ///< The folders to which moved nodes return.
+};
+
+NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState &state)
+{
+    const QHash<QString, QList<AppliedBackup>> backupsToRestoreByNode = backupsToRestore(state);
+    NodesByUndoAction nodes;
+    for (const QString &node : builder.nodesInStartOrder()) {
+        const QList<AppliedBackup> backups = backupsToRestoreByNode.value(node);
+        if (backups.isEmpty()) {
+            builder.describeUntouchedServer(node, Text::tr("does not change"));
+            continue;
+        }
+        const NodeState &nodeState = builder.nodeStateByName(node);
+        const QList<AppliedBackup> &allBackups = nodeState.history.backups;
+        nodes.restoreTo[node] = allBackups.size() > backups.size()
+                                    ? allBackups[allBackups.size() - backups.size() - 1].name
+                                    : u"-"_s;
+        if (const auto moved =
+                std::ranges::find_if_not(backups, &QString::isEmpty, &AppliedBackup::previousHome);
+            moved != backups.end())
+            nodes.previousHomes[node] = moved->previousHome;
+        if (backups.first().previousServerProcessId.isEmpty()) {
+            nodes.nodesToStop.append(node);
+            if (nodes.restoreTo[node] == "-"_L1 && !nodes.previousHomes.contains(node) &&
+                builder.indexOwners().mustReleaseShards(node))
+                nodes.indexersToStop.append(node);
+        } else if (!nodeState.isRunning() ||
+                   std::ranges::any_of(backups, &AppliedBackup::needsRestart)) {
+            nodes.nodesToRestart.append(node);
+            nodes.restoresDatabasePassword =
+                nodes.restoresDatabasePassword || nodeState.history.lastDeploymentChangedPassword;
+        } else {
+            nodes.nodesToRestoreWithoutRestart.append(node);
+            builder.describeUntouchedServer(node,
+                                            Text::tr("keeps running with its previous files"));
+        }
+    }
+    if (nodes.nodesToStop.size() == builder.nodesInStartOrder().size())
+        nodes.indexersToStop.clear();
+    return nodes;
+}
+
+} // namespace
+
+Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool mayRestartTogether)
+{
+    ScheduleBuilder builder(plan, state);
+    const NodesByUndoAction nodes = groupNodesForUndo(builder, state);
+    describeRemovedNodes(builder, state);
+    const auto restoreFiles = [&nodes](const QString &node) {
+        return RestoreFiles{nodes.restoreTo[node]};
+    };
+    const bool restartsAllServersAtOnce = mayRestartTogether && nodes.restoresDatabasePassword;
+    if (restartsAllServersAtOnce) {
+        builder.describeNextStep(
+            nodes.nodesToRestart,
+            Text::tr("restarts together with all others; the database must accept the "
+                     "previous password"));
+        builder.stop(nodes.nodesToRestart);
+        builder.addBatch(nodes.nodesToRestart, restoreFiles);
+    }
+    for (const QString &node :
+         restartsAllServersAtOnce ? QStringList() : builder.restartOrder(nodes.nodesToRestart))
+        builder.restart(node, Text::tr("restarts with its previous files"), nodes.restoreTo[node]);
+    builder.addBatch(nodes.nodesToRestoreWithoutRestart, restoreFiles);
+    builder.describeNextStep(nodes.nodesToStop,
+                             Text::tr("stops, and its previous files are restored"));
+    builder.addBatch(nodes.nodesToStop, [&](const QString &node) {
+        return RemoveNode{.restoreTo = nodes.restoreTo[node],
+                          .handsOverIndexShards =
+                              !restartsAllServersAtOnce && nodes.indexersToStop.contains(node)};
+    });
+    if (restartsAllServersAtOnce)
+        builder.start(nodes.nodesToRestart);
+    for (const auto &[node, home] : nodes.previousHomes.asKeyValueRange())
+        builder.replaceActionDescription(
+            node, Text::tr("returns to %1 with its previous settings and its current index and "
+                           "applications; enter that folder in the plan afterwards")
+                      .arg(home));
+    Schedule result = builder.takeSchedule();
+    for (const QString &id : nodes.nodesToStop) {
+        if (nodes.restoreTo[id] == "-"_L1 && !nodes.previousHomes.contains(id))
+            result.removedNodes.append({id, plan.node(id)->ip, plan.node(id)->home});
+    }
+    return result;
+}
+
+} // namespace das
