@@ -160,23 +160,38 @@ bool confirmFolderMoves(const DeploymentReview &review, CommandContext &context)
     return false;
 }
 
+/// Returns the question with which the user confirms `review`, or an empty string if none is
+/// needed.
+QString confirmationQuestion(const DeploymentReview &review, DeploymentKind kind)
+{
+    if (kind == DeploymentKind::Undo)
+        return Text::tr(
+            "Restore the files as they were before the last deployment? Servers that it "
+            "started stop; all others restart.");
+    QStringList questions;
+    if (review.removedNodeCount > 0)
+        questions.append(
+            Text::tr("%n nodes are not in the plan. Stop their servers and restore the "
+                     "original files?",
+                     nullptr, review.removedNodeCount));
+    if (review.stopsAllServers)
+        questions.append(Text::tr(
+            "This change needs all servers stopped. Stop them all, and start them again?"));
+    return questions.join(u' ');
+}
+
 bool confirmChanges(const DeploymentReview &review, DeploymentKind kind, CommandContext &context)
 {
-    const bool isUndo = kind == DeploymentKind::Undo;
     if (!review.eventLossWarning.isEmpty())
         context.printMessage(review.eventLossWarning);
-    if (context.hasFlag(u"--yes"_s) || (!isUndo && review.removedNodeCount == 0))
+    const QString question = confirmationQuestion(review, kind);
+    if (context.hasFlag(u"--yes"_s) || question.isEmpty())
         return true;
     for (const NodeProgress &node : review.nodes) {
-        if (node.step == DeploymentStep::Waiting && !node.plannedAction.isEmpty())
+        if (!node.plannedAction.isEmpty())
             context.printMessage(formatProgressLine(node));
     }
-    if (context.askYesNo(
-            isUndo ? Text::tr("Restore the files as they were before the last deployment? Servers "
-                              "that it started stop; all others restart.")
-                   : Text::tr("%n nodes are not in the plan. Stop their servers and restore the "
-                              "original files?",
-                              nullptr, review.removedNodeCount)))
+    if (context.askYesNo(question))
         return true;
     context.reportError(ExitUsage, {Text::tr("nothing was changed; use --yes to confirm")});
     return false;

@@ -116,7 +116,10 @@ void addBackup(const BackupFromStatusOutput &reported, const NodeIdentity &ident
     backup.startCommand = recordValue(record, "start"_L1);
     backup.previousServerProcessId = recordValue(record, "server"_L1);
     backup.previousHome = recordValue(record, "from"_L1);
-    backup.needsRestart = recordValue(record, "restart"_L1) != "no"_L1;
+    if (const QString restart = recordValue(record, "restart"_L1); restart == "no"_L1)
+        backup.restartNeed = RestartNeed::None;
+    else if (restart == "all"_L1)
+        backup.restartNeed = RestartNeed::AllServersTogether;
     const bool hasNodeIdentityField = !recordValue(record, "own"_L1).isEmpty();
     backup.belongsToOtherCluster =
         hasNodeIdentityField && !parseNodeIdentity(record).isSameNodeAs(identity) &&

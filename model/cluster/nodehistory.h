@@ -44,6 +44,13 @@ struct NodeIdentity {
     bool operator==(const NodeIdentity &) const = default;
 };
 
+/// Tells which running servers must restart so that a node's new files take effect.
+enum class RestartNeed : quint8 {
+    None,
+    ThisServer,
+    AllServersTogether, ///< Servers with the old and the new files cannot form one cluster.
+};
+
 /// Describes a deployment that is still in effect on a node, and the backup of the files that it
 /// replaced.
 struct AppliedBackup {
@@ -56,9 +63,8 @@ struct AppliedBackup {
     /// The ID of the server process that was running before the deployment changed the files. Empty
     /// if the server was stopped at that time.
     QString previousServerProcessId = {};
-    /// True if a server that was running during the deployment needs a restart to use the new
-    /// files.
-    bool needsRestart = true;
+    /// The restart that a server needs if it was running during the deployment.
+    RestartNeed restartNeed = RestartNeed::ThisServer;
     bool isInterrupted = false;
     /// True if a deployment of another cluster made this backup, and the installation folder was
     /// later copied.
@@ -66,6 +72,8 @@ struct AppliedBackup {
     /// The node's previous installation folder if the deployment moved the node, or else empty.
     QString previousHome = {};
 
+    bool needsRestart() const { return restartNeed != RestartNeed::None; }
+    bool splitsCluster() const { return restartNeed == RestartNeed::AllServersTogether; }
     bool operator==(const AppliedBackup &) const = default;
 };
 

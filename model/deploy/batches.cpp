@@ -27,8 +27,9 @@ struct NodeActionDetailsVisitor {
     NodeActionDetails operator()(const InstallFiles &action) const
     {
         QStringList arguments{u"install"_s};
-        if (!action.needsRestart)
-            arguments.append(u"--no-restart"_s);
+        if (action.restartNeed != RestartNeed::ThisServer)
+            arguments +=
+                {u"--restart"_s, action.restartNeed == RestartNeed::None ? u"no"_s : u"all"_s};
         return {arguments, Text::tr("its files change"), DeploymentStep::Configured, true};
     }
     NodeActionDetails operator()(const StartServer &action) const

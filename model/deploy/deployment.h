@@ -40,6 +40,7 @@ struct DeploymentReview {
     QString eventLossWarning = {};
     /// The nodes that move to another installation folder.
     QStringList nodesMovingToNewFolder = {};
+    bool stopsAllServers = false; ///< True if the whole cluster is down for a while.
 };
 
 /// Creates the databases from this computer, and returns a summary for the user. It must return

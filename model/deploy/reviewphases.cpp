@@ -382,6 +382,7 @@ Result<> reviewChanges(DeploymentRun &run)
     }
     DeploymentReview review{run.result.nodes, 0, run.schedule.stopsServers};
     review.eventLossWarning = eventLossWarning(run);
+    review.stopsAllServers = run.schedule.stopsAllServers;
     for (const PendingChanges &pending : std::as_const(run.pending)) {
         for (const PendingFileChange &file : pending.files)
             review.files[pending.bundle.nodeId].append(file.path);

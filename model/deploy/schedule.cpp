@@ -32,7 +32,16 @@ void assignDeploymentId(Schedule &schedule, const ClusterState &state)
 bool isRestartOverdue(const NodeState &state)
 {
     return std::ranges::any_of(state.history.backups, [&state](const AppliedBackup &backup) {
-        return backup.needsRestart && backup.previousServerProcessId == state.server;
+        return backup.needsRestart() && backup.previousServerProcessId == state.server;
+    });
+}
+
+/// Returns true if the node's server still runs with settings that an unfinished deployment has
+/// replaced, and cannot form a cluster with servers that use the new ones.
+bool runsWithReplacedMembership(const NodeState &state)
+{
+    return std::ranges::any_of(state.history.backups, [&state](const AppliedBackup &backup) {
+        return backup.splitsCluster() && backup.previousServerProcessId == state.server;
     });
 }
 
@@ -76,10 +85,11 @@ struct NodesByAction {
     QStringList nodesToUpdateWithoutRestart =
         {}; ///< These nodes get files or host settings, and keep running.
     bool replacesPassword = false;
+    bool splitsCluster = false; ///< True if a restarted server could not join the running ones.
 };
 
-Result<NodesByAction> groupNodesByAction(ScheduleBuilder &builder,
-                                         const QList<PendingChanges> &pendingChangesPerNode)
+NodesByAction groupNodesByAction(ScheduleBuilder &builder,
+                                 const QList<PendingChanges> &pendingChangesPerNode)
 {
     NodesByAction nodes;
     for (const PendingChanges &pending : pendingChangesPerNode)
@@ -89,10 +99,10 @@ Result<NodesByAction> groupNodesByAction(ScheduleBuilder &builder,
         const PendingChanges &pending = nodes.pending[node];
         if (!state.isRunning()) {
             nodes.nodesToStart.append(node);
-        } else if (pending.hasEffect(EditEffect::SplitsCluster)) {
-            return fail(Text::tr("%1 would leave the cluster, because its domain or membership "
-                                 "settings change. Stop all servers, then deploy again")
-                            .arg(node));
+        } else if (pending.hasEffect(EditEffect::SplitsCluster) ||
+                   runsWithReplacedMembership(state)) {
+            nodes.nodesToRestart.append(node);
+            nodes.splitsCluster = true;
         } else if (pending.hasEffect(EditEffect::NeedsRestart) || pending.changesStartCommand ||
                    pending.move || isRestartOverdue(state)) {
             nodes.nodesToRestart.append(node);
@@ -112,7 +122,11 @@ void scheduleInstallation(ScheduleBuilder &builder, const QStringList &targets,
                           const NodesByAction &nodes)
 {
     builder.addBatch(targets, [&nodes](const QString &node) {
-        return InstallFiles{!nodes.nodesToUpdateWithoutRestart.contains(node)};
+        if (nodes.splitsCluster)
+            return InstallFiles{RestartNeed::AllServersTogether};
+        return InstallFiles{nodes.nodesToUpdateWithoutRestart.contains(node)
+                                ? RestartNeed::None
+                                : RestartNeed::ThisServer};
     });
 }
 
@@ -121,12 +135,15 @@ void scheduleFullRestart(ScheduleBuilder &builder, const NodesByAction &nodes,
 {
     QStringList running = builder.nodesInStartOrder();
     running.removeIf([&nodes](const QString &node) { return nodes.nodesToStart.contains(node); });
-    builder.describeNextStep(running,
-                             Text::tr("restarts together with all others, because the database "
-                                      "password changes"));
+    builder.describeNextStep(
+        running, nodes.splitsCluster
+                     ? Text::tr("restarts together with all others, because the cluster domain or "
+                                "the membership settings change")
+                     : Text::tr("restarts together with all others, because the database "
+                                "password changes"));
     scheduleInstallation(builder, builder.nodesInStartOrder(), nodes);
     // Do not start the removed nodes again to hand over their part of the search index. They still
-    // have the old database password, so they could not connect.
+    // have the old settings, so they could not connect.
     builder.remove(nodesToRemove, Text::tr("is no longer in the plan"), false);
     builder.stop(running);
     builder.describeNextStep(nodes.nodesToStart, Text::tr("starts"));
@@ -207,7 +224,7 @@ void describeNodesThatKeepRunning(ScheduleBuilder &builder, const NodesByAction 
 }
 
 /// Adds a message for each stopped node that gets a new installation folder. Fails if a running
-/// node needs a new folder and the database password changes too, because the two changes must be
+/// node needs a new folder and all servers must restart together, because the two changes must be
 /// deployed separately.
 Result<> describePlannedFolderMoves(ScheduleBuilder &builder, const NodesByAction &nodes,
                                     bool restartsAllServersAtOnce)
@@ -217,8 +234,8 @@ Result<> describePlannedFolderMoves(ScheduleBuilder &builder, const NodesByActio
         if (move && nodes.nodesToStart.contains(node))
             builder.replaceActionDescription(node, move->description());
         else if (move && restartsAllServersAtOnce)
-            return fail(Text::tr("%1 cannot move to %2 while the database password changes. Deploy "
-                                 "the new password first, with the previous installation folders")
+            return fail(Text::tr("%1 cannot move to %2 while all servers restart together. Deploy "
+                                 "the other changes first, with the previous installation folders")
                             .arg(node, move->to));
     }
     return {};
@@ -295,22 +312,22 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
                           const ScheduleInput &input)
 {
     ScheduleBuilder builder(plan, state);
-    const Result<NodesByAction> nodes = groupNodesByAction(builder, input.pending);
-    if (!nodes)
-        return tl::unexpected(nodes.error());
+    const NodesByAction nodes = groupNodesByAction(builder, input.pending);
+    const bool restartsAllServersAtOnce =
+        nodes.splitsCluster || (input.areDatabasePasswordsTested && nodes.replacesPassword);
     const QList<KnownNode> nodesToRemove = findNodesToRemove(builder, input.formerNodes, state);
     if (const Result<> assigned =
-            builder.indexOwners().assignIndexNodeIds(nodes->nodesToStart, nodesToRemove);
+            builder.indexOwners().assignIndexNodeIds(nodes.nodesToStart, nodesToRemove);
         !assigned)
         return tl::unexpected(assigned.error());
-    if (input.areDatabasePasswordsTested && nodes->replacesPassword) {
-        scheduleFullRestart(builder, *nodes, nodesToRemove);
+    if (restartsAllServersAtOnce) {
+        scheduleFullRestart(builder, nodes, nodesToRemove);
     } else {
-        describeNodesThatKeepRunning(builder, *nodes);
-        scheduleRollingChange(builder, *nodes, nodesToRemove, plan);
+        describeNodesThatKeepRunning(builder, nodes);
+        scheduleRollingChange(builder, nodes, nodesToRemove, plan);
     }
-    if (const Result<> announced = describePlannedFolderMoves(
-            builder, *nodes, input.areDatabasePasswordsTested && nodes->replacesPassword);
+    if (const Result<> announced =
+            describePlannedFolderMoves(builder, nodes, restartsAllServersAtOnce);
         !announced)
         return tl::unexpected(announced.error());
     Schedule scheduleWithDeploymentId;
@@ -321,6 +338,7 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
     describeAdminPasswordChange(result, input.pending);
     result.deployment = scheduleWithDeploymentId.deployment;
     result.resumesDeployment = scheduleWithDeploymentId.resumesDeployment;
+    result.stopsAllServers = restartsAllServersAtOnce;
     result.removedNodes = input.formerNodes;
     return result;
 }

@@ -14,7 +14,7 @@ namespace das {
 struct LockNode {};
 /// Installs the pending files, and unpacks the product pack first if necessary.
 struct InstallFiles {
-    bool needsRestart = true; ///< False if a running server does not need to read the new files.
+    RestartNeed restartNeed = RestartNeed::ThisServer;
 };
 struct StartServer {
     /// True for the first server of a stopped cluster. The deployment then waits only until its
@@ -95,6 +95,7 @@ struct Schedule {
     QString deployment = {};            ///< The ID of the deployment. Empty for an undo.
     bool resumesDeployment = false; ///< True if the schedule continues an unfinished deployment.
     bool stopsServers = false;      ///< True if a running server stops, even for a restart.
+    bool stopsAllServers = false;   ///< True if the whole cluster is down for a while.
 };
 
 /// The input of schedule(), besides the plan and the cluster's state.
@@ -119,11 +120,12 @@ struct ScheduleInput {
 /// restarts before all others, and they wait for its commit (facts: subversion, first commit).
 ///
 /// If a database password changes, all servers restart together, because servers with the old
-/// password would block the others (facts: databases, a changed password).
+/// password would block the others (facts: databases, a changed password). The same applies to the
+/// cluster domain and the membership settings, because a restarted server could not join the
+/// others.
 ///
 /// Fails in these cases:
-/// - The cluster domain or the membership settings of a running node change.
-/// - A running node gets a new installation folder while a database password changes.
+/// - A running node gets a new installation folder while all servers restart together.
 /// - A previously removed node is added again, but another node now uses its search index ID.
 Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
                           const ScheduleInput &input);

@@ -56,6 +56,7 @@ struct NodesByUndoAction {
     QStringList nodesToRestoreWithoutRestart =
         {}; ///< These nodes get their previous files, and keep running.
     bool restoresDatabasePassword = false;
+    bool splitsCluster = false; ///< True if a restarted server could not join the running ones.
     QMap<QString, QString> previousHomes = {}; ///< The folders to which moved nodes return.
 };
 
@@ -86,6 +87,7 @@ NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState
         } else if (!nodeState.isRunning() ||
                    std::ranges::any_of(backups, &AppliedBackup::needsRestart)) {
             nodes.nodesToRestart.append(node);
+            nodes.splitsCluster |= std::ranges::any_of(backups, &AppliedBackup::splitsCluster);
             nodes.restoresDatabasePassword =
                 nodes.restoresDatabasePassword || nodeState.history.lastDeploymentChangedPassword;
         } else {
@@ -109,12 +111,16 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
     const auto restoreFiles = [&nodes](const QString &node) {
         return RestoreFiles{nodes.restoreTo[node]};
     };
-    const bool restartsAllServersAtOnce = mayRestartTogether && nodes.restoresDatabasePassword;
+    const bool restartsAllServersAtOnce =
+        nodes.splitsCluster || (mayRestartTogether && nodes.restoresDatabasePassword);
     if (restartsAllServersAtOnce) {
         builder.describeNextStep(
             nodes.nodesToRestart,
-            Text::tr("restarts together with all others; the database must accept the "
-                     "previous password"));
+            nodes.splitsCluster
+                ? Text::tr("restarts together with all others, because the cluster domain or the "
+                           "membership settings change")
+                : Text::tr("restarts together with all others; the database must accept the "
+                           "previous password"));
         builder.stop(nodes.nodesToRestart);
         builder.addBatch(nodes.nodesToRestart, restoreFiles);
     }
@@ -137,6 +143,7 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
                            "applications; enter that folder in the plan afterwards")
                       .arg(home));
     Schedule result = builder.takeSchedule();
+    result.stopsAllServers = restartsAllServersAtOnce;
     for (const QString &id : nodes.nodesToStop) {
         if (nodes.restoreTo[id] == "-"_L1 && !nodes.previousHomes.contains(id))
             result.removedNodes.append({id, plan.node(id)->ip, plan.node(id)->home});

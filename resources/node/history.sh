@@ -12,7 +12,7 @@
 #     run=RUN          the run that created the backup
 #     start=COMMAND    the command that starts the server with these files
 #     server=PROCESS   the server that was running with the previous files, if any
-#     restart=yes|no   whether that server must restart to use these files
+#     restart=WHICH    yes or no: whether that server must restart to use these files; all: together with all others
 #     from=FOLDER      the installation folder from which the node has moved here, if this is the backup of a move
 
 # Sets `record_value` to the value of KEY in the deployment record of a backup, or to an empty string.

@@ -47,7 +47,6 @@ read_deployment_option() {
     --release-shards) releases_shards=1 ;;
     --acquire) acquires_lock=1 ;;
     --finished) is_finished=1 ;;
-    --no-restart) needs_restart=no ;;
     --members) shows_members=1 ;;
     --passwords) reads_passwords=1 ;;
     --for-deployment) is_for_deployment=1 ;;
@@ -70,6 +69,7 @@ read_deployment_value() { # OPTION VALUE
     --hosts-file) hosts_file=$2 ;;
     --pack) pack=$2 ;;
     --from) earlier_home=${2%/} ;;
+    --restart) needs_restart=$2 ;;
     --run) run_id=$2 ;;
     --job) job_id=$2 ;;
     --by) run_by=$2 ;;

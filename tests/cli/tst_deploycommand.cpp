@@ -300,7 +300,37 @@ private slots:
         DAS_RUN_STEP(node_is_not_rolled_back_if_it_awaits_a_cluster_leader());
     }
 
+    void new_domain_stops_all_servers_before_one_starts_again()
+    {
+        DAS_RUN_STEP(cluster_is_deployed());
+        m_plan.cluster.domain = u"another.domain"_s;
+        createFile(u"cluster.dasplan"_s, planToJson(m_plan));
+        const test::CliRun refusedRun =
+            test::runCliCommand({u"deploy"_s, m_folder->filePath(u"cluster.dasplan"_s),
+                                 u"--no-databases"_s, u"--accept"_s, u"root"_s});
+        QVERIFY2(refusedRun.exitCode == ExitUsage &&
+                     refusedRun.err.contains("together with all others"),
+                 (refusedRun.out + refusedRun.err).constData());
+        QCOMPARE(startAndStopSigns(), u"++"_s);
+        // The second attempt finds the new files in place, and must still stop all servers.
+        DAS_RUN_STEP(deployWithHostOutageAt("das_as_user '?stop'? "));
+        const test::CliRun resumedRun = run(u"deploy"_s);
+        QVERIFY2(resumedRun.exitCode == ExitDone, (resumedRun.out + resumedRun.err).constData());
+        QCOMPARE(startAndStopSigns(), u"++--++"_s);
+        QCOMPARE(run(u"undo"_s).exitCode, int(ExitDone));
+        QCOMPARE(startAndStopSigns(), u"++--++--++"_s);
+    }
+
 private:
+    /// Returns a plus sign for each start of a server so far, and a minus sign for each stop.
+    QString startAndStopSigns() const
+    {
+        QString signs;
+        for (const QString &entry : m_fakeJava->startStopHistory())
+            signs += entry.front();
+        return signs;
+    }
+
     // The steps of the scenarios, in order.
 
     void host_lost_before_installation_leaves_both_nodes_unchanged()

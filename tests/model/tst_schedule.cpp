@@ -259,10 +259,11 @@ private slots:
                  u"install r1 r2 i1, stop r1 r2 i1, start r1, start r1 r2, start i1"_s);
     }
 
-    void change_that_splits_a_running_cluster_is_refused()
+    void change_that_splits_a_running_cluster_stops_all_servers()
     {
         changeFileOnAllNodes({u"axis2.xml"_s, EditEffect::SplitsCluster});
-        QVERIFY(!schedule(m_plan, m_state, m_input));
+        QCOMPARE(describeBatches(currentSchedule()),
+                 u"install r1 r2 i1, stop r1 r2 i1, start r1, start r1 r2, start i1"_s);
     }
 
     void resumed_deployment_restarts_a_server_that_still_runs_with_old_files()

@@ -490,6 +490,9 @@ DeployMessage SshDeployTarget::pendingConfirmationMessage() const
                "computer expected. If you continue, running servers restart as the table shows."),
             {},
             tr("Show f&iles")};
+    if (m_pendingConfirmations.review->stopsAllServers)
+        return {u"warning"_s, tr("All servers will stop, and then start again"),
+                tr("The cluster is down until they have started. The table shows the reason.")};
     return {u"hint"_s,
             tr("%n nodes will change, one after another", nullptr, rollingUpdateNodeCount()),
             tr("The table shows the order. Each node joins before the next one stops.")};
