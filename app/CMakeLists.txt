@@ -20,7 +20,9 @@ add_library(das_cli STATIC
     cli/productscommand.cpp
     cli/restorecommand.cpp
     cli/deploycommand.cpp
+    cli/rundeployment.cpp
     cli/samplecommand.cpp
+    cli/servercommands.cpp
     cli/sandboxcommand.cpp
     cli/secretsource.cpp
     cli/statusevent.cpp

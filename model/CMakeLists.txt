@@ -189,7 +189,6 @@ set(sources
     cluster/testeventstep.cpp
     cluster/testeventrecorder.cpp
     cluster/hostchecks.cpp
-    cluster/nodecontrol.cpp
     cluster/nodehistory.cpp
     cluster/remotelog.cpp
     cluster/serverconnection.cpp
@@ -208,6 +207,8 @@ set(sources
     deploy/runidentity.cpp
     deploy/schedule.cpp
     deploy/schedulebuilder.cpp
+    deploy/serverphases.cpp
+    deploy/serverschedule.cpp
     deploy/undoschedule.cpp
     deploy/batches.cpp
     deploy/changephases.cpp

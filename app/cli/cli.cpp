@@ -135,7 +135,8 @@ QList<Command> commands()
             keysCommand(),    explainCommand(), testCommand(),      diffCommand(),
             deployCommand(),  undoCommand(),    bundleCommand(),    ansibleCommand(),
             diagramCommand(), reportCommand(),  databasesCommand(), statusCommand(),
-            importCommand(),  snapshotCommand()};
+            startCommand(),   stopCommand(),    restartCommand(),   importCommand(),
+            snapshotCommand()};
 }
 
 CommandOption planOption()

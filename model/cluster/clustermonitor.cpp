@@ -1,12 +1,20 @@
 #include "cluster/clustermonitor.h"
 
-#include "cluster/nodecontrol.h"
-
 #include <QFileInfo>
+#include <QNetworkInterface>
 
 #include <algorithm>
 
 namespace das {
+
+bool areAllNodeAddressesLocal(const ClusterPlan &plan)
+{
+    const QList<QHostAddress> localAddresses = QNetworkInterface::allAddresses();
+    return std::ranges::all_of(plan.nodes, [&localAddresses](const NodePlan &node) {
+        const QHostAddress address(node.ip);
+        return address.isLoopback() || localAddresses.contains(address);
+    });
+}
 
 bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access)
 {
@@ -37,6 +45,22 @@ ClusterDiagnosis ClusterMonitor::refresh()
         nodes.append(node.id);
     m_state.nodes = m_inspector.observe(nodes);
     return diagnose(*m_work.profile, m_work.plan, m_state);
+}
+
+Result<QString> readServerLog(const DeploymentInput &work, const NodeAccess &options,
+                              const QString &node, int maxLines)
+{
+    constexpr qsizetype kMaxLineLength = 2000;
+    const NodeOutput result = ClusterInspector(work, options).run({{node, {u"log"_s}}}).first();
+    if (result.failure)
+        return fail(result.failure->remedy.isEmpty()
+                        ? result.failure->cause
+                        : result.failure->cause + u". "_s + result.failure->remedy);
+    const QByteArrayList lines = result.output.trimmed().split('\n');
+    QStringList lastLines;
+    for (const QByteArray &line : lines.last(std::min<qsizetype>(maxLines, lines.size())))
+        lastLines.append(QString::fromUtf8(line.left(kMaxLineLength)));
+    return lastLines.join(u'\n');
 }
 
 } // namespace das

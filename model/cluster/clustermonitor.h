@@ -5,6 +5,9 @@
 
 namespace das {
 
+/// Returns true if the address of each node belongs to this computer.
+bool areAllNodeAddressesLocal(const ClusterPlan &plan);
+
 /// Returns true if the nodes can be inspected without SSH. This requires that `access` contains no
 /// SSH settings, and that each node has its own installation folder on this computer.
 bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access);
@@ -33,5 +36,10 @@ private:
     ClusterInspector m_inspector;
     ClusterState m_state;
 };
+
+/// Returns the last `maxLines` lines that the server of `node` has logged in its last run. Very
+/// long lines are shortened. Fails if the node cannot be reached or has no installation folder.
+Result<QString> readServerLog(const DeploymentInput &work, const NodeAccess &options,
+                              const QString &node, int maxLines);
 
 } // namespace das

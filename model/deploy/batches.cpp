@@ -53,6 +53,8 @@ struct NodeActionDetailsVisitor {
     }
     NodeActionDetails operator()(const RestartServer &action) const
     {
+        if (action.keepsFiles)
+            return {{u"restart"_s}, Text::tr("restarts"), DeploymentStep::Started, false, true};
         if (action.restoreTo.isEmpty())
             return {{u"restart"_s, u"--install"_s},
                     Text::tr("restarts with changed files"),
@@ -227,7 +229,8 @@ void appendServerStateToRemedy(DeploymentRun &run, const QString &node, const No
         appendSentence(remedy, Text::tr("Its server is not running"));
     else if (now.server == before.server)
         appendSentence(remedy, Text::tr("Its server is still running"));
-    else if (before.isRunning() && now.history.lastBackupName() == before.history.lastBackupName())
+    else if (!run.isControllingServers() && before.isRunning() &&
+             now.history.lastBackupName() == before.history.lastBackupName())
         appendSentence(remedy, Text::tr("It is running again with its previous files"));
 }
 
@@ -244,7 +247,9 @@ void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput
             appendServerStateToRemedy(run, step.node, output);
         return;
     }
-    if (details.progressAfterAction > progress.step) {
+    if (run.options.kind == DeploymentKind::Stop && std::holds_alternative<StopServer>(step.action))
+        progress.step = DeploymentStep::Stopped;
+    if (details.progressAfterAction > progress.step && !progress.hasFailed) {
         progress.step = details.progressAfterAction;
         progress.message.clear();
     }
@@ -317,7 +322,9 @@ bool areFailoverNodesRunning(DeploymentRun &run, const NodeStep &step)
                      {Text::tr("It was not restarted, because %1 is not running and has to take "
                                "over in the meantime")
                           .arg(takeoverNode),
-                      Text::tr("Run the same command again to start that node first")});
+                      run.isControllingServers()
+                          ? Text::tr("Start that node first")
+                          : Text::tr("Run the same command again to start that node first")});
     }
     return run.canContinue();
 }
@@ -380,7 +387,7 @@ void checkNodesJoinedCluster(DeploymentRun &run, const StepBatch &batch)
         else if (wasJoinCheckCompleted)
             progress.step = std::max(progress.step, DeploymentStep::Joined);
     }
-    if (unjoinedNodes.isEmpty() || run.isUndo() ||
+    if (unjoinedNodes.isEmpty() || run.options.kind != DeploymentKind::Deploy ||
         !std::holds_alternative<RestartServer>(batch.first().action))
         return;
     const QString &node = batch.first().node;

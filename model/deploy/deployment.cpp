@@ -4,6 +4,8 @@
 #include "deploy/phases.h"
 #include "support/text.h"
 
+#include <algorithm>
+
 namespace das {
 
 namespace {
@@ -62,6 +64,16 @@ QList<Phase> undoPhases()
             {kCheckingCluster, judgeDiagnosis}};
 }
 
+QList<Phase> serverPhases()
+{
+    return {{kInspecting, inspectServers},
+            {kReviewing, scheduleServers},
+            {kCheckingHosts, offerToCloseEventPorts},
+            {kReviewing, reviewChanges},
+            {kConfiguring, changeNodes},
+            {kCheckingCluster, judgeServers}};
+}
+
 QList<Phase> phasesOf(const DeploymentOptions &options)
 {
     switch (options.kind) {
@@ -71,6 +83,10 @@ QList<Phase> phasesOf(const DeploymentOptions &options)
         return dryRunPhases();
     case DeploymentKind::Undo:
         return undoPhases();
+    case DeploymentKind::Start:
+    case DeploymentKind::Stop:
+    case DeploymentKind::Restart:
+        return serverPhases();
     case DeploymentKind::Deploy:
         break;
     }
@@ -92,6 +108,15 @@ Result<> runPhases(DeploymentRun &run)
 
 } // namespace
 
+QString DeploymentResult::firstFailureText() const
+{
+    const auto node = std::ranges::find_if(nodes, &NodeProgress::hasFailed);
+    if (node == nodes.end())
+        return {};
+    const QString text = Text::tr("%1: %2").arg(node->node, node->message);
+    return node->remedy.isEmpty() ? text : text + u". "_s + node->remedy;
+}
+
 Result<DeploymentResult> deploy(const DeploymentInput &work, const DeploymentOptions &options)
 {
     DeploymentRun run(work, options);
@@ -104,6 +129,10 @@ Result<DeploymentResult> deploy(const DeploymentInput &work, const DeploymentOpt
     if (run.isConfirmed && !options.isLocal &&
         (options.kind == DeploymentKind::Deploy || run.isUndo()))
         recordDeployment(work.plan, options.kind, run.result.nodes);
+    if (!options.selectedNode.isEmpty()) // The other nodes were only locked and observed.
+        run.result.nodes.removeIf([&options](const NodeProgress &node) {
+            return node.node != options.selectedNode && !node.hasFailed && node.message.isEmpty();
+        });
     run.showActivity({}, {});
     return finished.map([&run] { return run.result; });
 }

@@ -1,8 +1,8 @@
 #pragma once
 
 /// \file
-/// Deploys a plan over SSH, or undoes the last deployment. The command line and the window both
-/// call deploy(). deployment.cpp lists its phases.
+/// Deploys a plan, undoes the last deployment, and starts and stops servers. The command line and
+/// the window both call deploy(). deployment.cpp lists the phases of each kind of run.
 
 #include "cluster/diagnosis.h"
 #include "deploy/nodeprogress.h"
@@ -19,6 +19,9 @@ enum class DeploymentKind : quint8 {
     DryRun, ///< Finds out what Deploy would do on each node. It changes nothing.
     Deploy,
     Undo,
+    Start,
+    Stop,
+    Restart, ///< Restarts the servers one at a time, and changes no files.
 };
 
 enum class StopRequest : quint8 {
@@ -55,6 +58,8 @@ struct DeploymentOptions {
     bool skipsHostChecks = false; ///< True to deploy even to hosts that fail their check.
     /// The IDs of the nodes that the user has excluded from this deployment.
     QStringList skippedNodes = {};
+    /// The only node to start, stop or restart. If it is empty, all nodes are meant.
+    QString selectedNode = {};
     /// Creates the databases. If the function is empty, the databases are not touched.
     DatabasePreparation prepareDatabases = {};
 
@@ -101,11 +106,15 @@ struct DeploymentResult {
     /// The diagnosis at the end of a deployment. It has no nodes if the run has ended earlier.
     /// After an undo, it has only the nodes that should be running.
     ClusterDiagnosis diagnosis = {};
+
+    /// Returns the name of the first node that has failed, the cause and the advice, or an empty
+    /// string if none has failed.
+    QString firstFailureText() const;
 };
 
 /// Deploys the plan to the nodes. Depending on `options.kind`, it can instead check the nodes,
-/// perform a dry run or undo the last deployment. To resume a failed or stopped deployment, call it
-/// again.
+/// perform a dry run, undo the last deployment, or start and stop servers. To resume a failed or
+/// stopped deployment, call it again.
 ///
 /// Problems with a node are reported in the result. The function itself fails for problems on this
 /// computer, such as an unreadable product pack.

@@ -16,7 +16,7 @@ QStringList DeploymentRun::nodeIds() const
 {
     QStringList ids;
     for (const NodePlan &node : work.plan.nodes) {
-        if (!options.skippedNodes.contains(node.id))
+        if (!skippedNodes.contains(node.id))
             ids.append(node.id);
     }
     return ids;
@@ -82,7 +82,9 @@ NodeAccess DeploymentRun::nodeAccess()
     const auto isCancelled = [this] {
         return stopRequest() >= (lockedNodes.isEmpty() ? StopRequest::AfterStep : StopRequest::Now);
     };
-    return {options.access, options.isLocal, HostScope::Host, signInCallbacks(), isCancelled};
+    return {options.access, options.isLocal,
+            isControllingServers() ? HostScope::Servers : HostScope::Host, signInCallbacks(),
+            isCancelled};
 }
 
 SignInCallbacks DeploymentRun::signInCallbacks()

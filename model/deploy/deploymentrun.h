@@ -19,6 +19,7 @@ struct DeploymentRun {
     RunFolder folder; ///< The place for the snapshots that are taken during the run.
     ClusterInspector inspector;
     RunIdentity identity;
+    QStringList skippedNodes = options.skippedNodes; ///< The nodes that take no part in the run.
 
     /// The state of the nodes at the time when the deployment's steps were planned.
     ClusterState clusterStateWhenScheduled;
@@ -38,6 +39,11 @@ struct DeploymentRun {
 
     bool isUndo() const { return options.kind == DeploymentKind::Undo; }
     bool isCheckOnly() const { return options.kind == DeploymentKind::Check; }
+    bool isControllingServers() const
+    {
+        return options.kind == DeploymentKind::Start || options.kind == DeploymentKind::Stop ||
+               options.kind == DeploymentKind::Restart;
+    }
     /// Returns the IDs of the plan's nodes that are not skipped.
     QStringList nodeIds() const;
     /// Returns true if no node has failed, and the user has neither declined nor stopped the run.

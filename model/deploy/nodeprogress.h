@@ -18,7 +18,8 @@ enum class DeploymentStep : quint8 {
     Started,
     Joined,
     Restored,
-    Removed
+    Removed,
+    Stopped, ///< The server has stopped because the user asked for that.
 };
 
 /// The progress of one node during a deployment. All texts are translated.

@@ -58,4 +58,13 @@ Result<> diagnoseRestoredServers(DeploymentRun &run);
 /// Derives the outcome from the final diagnosis. Nodes that the user has skipped do not count.
 Result<> judgeDiagnosis(DeploymentRun &run);
 
+// The phases of serverphases.cpp, which start, stop and restart servers.
+
+/// Reads the state of all nodes, and leaves those out of the run that cannot be used.
+Result<> inspectServers(DeploymentRun &run);
+Result<> scheduleServers(DeploymentRun &run);
+/// Derives the outcome from the nodes' progress. If the whole cluster should be running now, its
+/// diagnosis counts too.
+Result<> judgeServers(DeploymentRun &run);
+
 } // namespace das

@@ -27,6 +27,8 @@ QString completedStepText(DeploymentStep step)
         return Text::tr("Restored");
     case DeploymentStep::Removed:
         return Text::tr("Removed");
+    case DeploymentStep::Stopped:
+        return Text::tr("Stopped");
     }
     return Text::tr("Waiting");
 }

@@ -34,6 +34,7 @@ struct RestartServer {
     /// - The name of a backup undoes all changes made after that backup.
     /// - "-" undoes all changes.
     QString restoreTo = {};
+    bool keepsFiles = false; ///< True to restart with the current files, and to change none.
 };
 /// An action that restarts an indexer node that has dropped out of the cluster's group of indexers.
 /// No files change. The action is never scheduled in advance; the deployment runs it when it
@@ -133,5 +134,19 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
 /// Returns the steps that undo the last deployment. A server that ran before that deployment runs
 /// again with its previous files, and a server that it added stops.
 Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool mayRestartTogether);
+
+/// Returns the steps that start those of `nodes` that are stopped, in the start order. If a single
+/// server of a stopped cluster starts, the step ends as soon as others can join it.
+Schedule scheduleStart(const ClusterPlan &plan, const ClusterState &state,
+                       const QStringList &nodes);
+
+/// Returns the steps that stop those of `nodes` that run, in the reverse of the start order.
+Schedule scheduleStop(const ClusterPlan &plan, const ClusterState &state, const QStringList &nodes);
+
+/// Returns the steps that start those of `nodes` that are stopped, and then restart the others one
+/// at a time. Fails if the plan has other nodes for a role of a restarting node, but none of them
+/// runs.
+Result<Schedule> scheduleRestart(const ClusterPlan &plan, const ClusterState &state,
+                                 const QStringList &nodes);
 
 } // namespace das

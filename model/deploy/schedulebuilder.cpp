@@ -108,10 +108,9 @@ void ScheduleBuilder::stop(const QStringList &nodes)
     m_schedule.stopsServers = true;
 }
 
-void ScheduleBuilder::restart(const QString &node, const QString &reason, const QString &restoreTo)
+void ScheduleBuilder::restart(const QString &node, const QString &reason, RestartServer action)
 {
     waitForFirstCommit({node});
-    QStringList nodesTakingOverRoles;
     bool isOnlyNodeWithRole = false;
     for (const Role role : rolesAsList(m_plan.node(node)->roles)) {
         const auto nodeWithSameRole =
@@ -120,13 +119,13 @@ void ScheduleBuilder::restart(const QString &node, const QString &reason, const 
             });
         if (nodeWithSameRole == m_runningNodes.end())
             isOnlyNodeWithRole = true;
-        else if (!nodesTakingOverRoles.contains(*nodeWithSameRole))
-            nodesTakingOverRoles.append(*nodeWithSameRole);
+        else if (!action.failoverNodeIds.contains(*nodeWithSameRole))
+            action.failoverNodeIds.append(*nodeWithSameRole);
     }
     describeNextStep({node}, isOnlyNodeWithRole
                                  ? Text::tr("%1; no other node takes over meanwhile").arg(reason)
                                  : reason);
-    m_schedule.batches.append({{node, RestartServer{nodesTakingOverRoles, restoreTo}}});
+    m_schedule.batches.append({{node, action}});
     m_schedule.stopsServers = true;
 }
 

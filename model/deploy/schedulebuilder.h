@@ -15,6 +15,7 @@ public:
     const QStringList &nodesInStartOrder() const { return m_nodesInStartOrder; }
     const NodeState &nodeStateByName(const QString &node) const { return *m_state.find(node); }
     bool isAnyServerRunning() const { return !m_runningNodes.isEmpty(); }
+    bool isRunning(const QString &node) const { return m_runningNodes.contains(node); }
     IndexOwners &indexOwners() { return m_indexOwners; }
     /// Returns the node whose first commit to Subversion is not scheduled yet, or an empty string.
     const QString &pendingCommitter() const { return m_pendingCommitter; }
@@ -33,9 +34,12 @@ public:
 
     void start(const QStringList &nodes);
 
+    /// Starts `node`, but waits only until other servers can join it.
+    void startAheadOfOthers(const QString &node, bool makesFirstCommit);
+
     void stop(const QStringList &nodes);
 
-    void restart(const QString &node, const QString &reason, const QString &restoreTo = {});
+    void restart(const QString &node, const QString &reason, RestartServer action = {});
 
     /// Adds the steps that remove `nodes` from the cluster. Some nodes must first be started once
     /// more to hand over their part of the search index. These are removed one at a time.
@@ -50,8 +54,6 @@ public:
     Schedule takeSchedule(bool shouldLockIfEmpty = false);
 
 private:
-    void startAheadOfOthers(const QString &node, bool makesFirstCommit);
-
     /// Keeps `nodes` from starting before the first commit to Subversion has ended. Every start of
     /// the committing node waits for that commit, even if its server is already running. Returns
     /// true if such a start had to be added as a step of its own.

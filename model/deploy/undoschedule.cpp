@@ -126,7 +126,8 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
     }
     for (const QString &node :
          restartsAllServersAtOnce ? QStringList() : builder.restartOrder(nodes.nodesToRestart))
-        builder.restart(node, Text::tr("restarts with its previous files"), nodes.restoreTo[node]);
+        builder.restart(node, Text::tr("restarts with its previous files"),
+                        {.restoreTo = nodes.restoreTo[node]});
     builder.addBatch(nodes.nodesToRestoreWithoutRestart, restoreFiles);
     builder.describeNextStep(nodes.nodesToStop,
                              Text::tr("stops, and its previous files are restored"));

@@ -60,7 +60,7 @@ verify_deployment_lock() {
         rm -f -- "$run_lock/$run_id"
         refuse "another deployment has not finished ($(cat -- "$run_lock"/* 2>/dev/null)): wait until it ends, or take it over"
     fi
-    append_history "$cluster_nodes"
+    [ -z "$deployment" ] || append_history "$cluster_nodes"
 }
 
 # Takes the lock that allows only one deployment at a time to change this node. It uses mkdir or mv, which are atomic, so only one

@@ -99,10 +99,9 @@ ensure_service() {
     uses_service=1
 }
 
-# Makes a manual start of the server go through systemd if the server's unit is installed. Deployments are not affected, because
-# they request systemd explicitly with --service.
+# Makes a start of the server go through systemd if the server's unit is installed.
 use_existing_service() {
-    [ ! -e "$unit" ] || [ -n "$run_id" ] || wants_service=1
+    [ ! -e "$unit" ] || wants_service=1
 }
 
 require_java_for_unit() {

@@ -321,7 +321,77 @@ private slots:
         QCOMPARE(startAndStopSigns(), u"++--++--++"_s);
     }
 
+    void servers_are_stopped_started_and_restarted()
+    {
+        DAS_RUN_STEP(cluster_is_deployed());
+        DAS_RUN_STEP(stop_needs_a_confirmation());
+        DAS_RUN_STEP(restart_goes_one_node_at_a_time());
+        DAS_RUN_STEP(node_is_not_restarted_while_its_partner_is_stopped());
+        DAS_RUN_STEP(start_respects_the_lock_of_another_deployment());
+        DAS_RUN_STEP(lost_host_does_not_keep_the_other_server_from_stopping_and_starting());
+    }
+
 private:
+    test::CliRun control(const QString &command, const QStringList &options = {}) const
+    {
+        return test::runCliCommand(QStringList{command, m_folder->filePath(u"cluster.dasplan"_s)} +
+                                   options);
+    }
+
+    void stop_needs_a_confirmation()
+    {
+        for (const QString &command : {u"stop"_s, u"restart"_s})
+            QCOMPARE(control(command).exitCode, int(ExitUsage));
+        QCOMPARE(control(u"start"_s).exitCode, int(ExitDone));
+        QCOMPARE(startAndStopSigns(), u"++"_s);
+    }
+
+    void restart_goes_one_node_at_a_time()
+    {
+        const test::CliRun result = control(u"restart"_s, {u"--yes"_s});
+        QVERIFY2(result.exitCode == ExitDone && result.out.contains("Both nodes are running"),
+                 (result.out + result.err).constData());
+        QCOMPARE(startAndStopSigns(), u"++-+-+"_s);
+    }
+
+    void node_is_not_restarted_while_its_partner_is_stopped()
+    {
+        const test::CliRun stopRun = control(u"stop"_s, {u"--node"_s, u"receiver2"_s, u"--yes"_s});
+        QVERIFY2(stopRun.exitCode == ExitDone && stopRun.out == "stopped     receiver2\n",
+                 (stopRun.out + stopRun.err).constData());
+        const test::CliRun refusedRun =
+            control(u"restart"_s, {u"--node"_s, u"receiver1"_s, u"--yes"_s});
+        QVERIFY2(refusedRun.exitCode == ExitUsage &&
+                     refusedRun.err.contains("receiver2 has to take over"),
+                 (refusedRun.out + refusedRun.err).constData());
+        QCOMPARE(startAndStopSigns(), u"++-+-+-"_s);
+    }
+
+    void start_respects_the_lock_of_another_deployment()
+    {
+        const QString lock = m_plan.nodes[0].home + u"/das-setup-backup/deployment-lock"_s;
+        QVERIFY(QDir().mkpath(lock));
+        QVERIFY_OK(writeFile(lock + u"/other"_s, "ann@laptop\n", kPublicFileMode));
+        const test::CliRun refusedRun = control(u"start"_s);
+        QVERIFY2(refusedRun.exitCode == ExitUsage && refusedRun.err.contains("ann@laptop"),
+                 (refusedRun.out + refusedRun.err).constData());
+        QCOMPARE(control(u"start"_s, {u"--take-over"_s}).exitCode, int(ExitDone));
+        QCOMPARE(m_fakeJava->runningServerCount(), 2);
+        QVERIFY(!QFileInfo::exists(lock));
+    }
+
+    void lost_host_does_not_keep_the_other_server_from_stopping_and_starting()
+    {
+        createFile(u"lost"_s, {});
+        const test::CliRun stopRun = control(u"stop"_s, {u"--yes"_s});
+        QVERIFY2(stopRun.exitCode == ExitIssuesFound &&
+                     stopRun.out.contains("failed      receiver2  "),
+                 (stopRun.out + stopRun.err).constData());
+        QCOMPARE(m_fakeJava->runningServerCount(), 1);
+        QCOMPARE(control(u"start"_s, {u"--node"_s, u"receiver1"_s}).exitCode, int(ExitDone));
+        QCOMPARE(m_fakeJava->runningServerCount(), 2);
+    }
+
     /// Returns a plus sign for each start of a server so far, and a minus sign for each stop.
     QString startAndStopSigns() const
     {

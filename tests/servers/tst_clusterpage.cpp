@@ -1,4 +1,5 @@
-#include "cluster/nodecontrol.h"
+#include "cluster/clustermonitor.h"
+#include "deploy/deployment.h"
 #include "deploy/deploymentrecords.h"
 #include "diagram/diagramview.h"
 #include "look/desktoplook.h"
@@ -107,10 +108,14 @@ class TestClusterPage : public QObject {
     test::StandInJava m_java;
     ClusterPlan m_plan;
 
-    Result<> startServer(const QString &node) const
+    Result<> controlServer(DeploymentKind kind, const QString &node) const
     {
-        return controlServer({m_plan, {}, {}, profileById(m_plan.product)}, {.isLocal = true}, node,
-                             ServerControlCommand::Start);
+        return deploy({m_plan, {}, {}, profileById(m_plan.product)},
+                      {.kind = kind, .isLocal = true, .selectedNode = node})
+            .and_then([](const DeploymentResult &result) {
+                return result.firstFailureText().isEmpty() ? Result<>()
+                                                           : fail(result.firstFailureText());
+            });
     }
     int serverProcessIdForNode(const QString &node) const
     {
@@ -279,12 +284,12 @@ private slots:
                  isPasswordRight ? ColourRole::Passed : ColourRole::Link);
     }
 
-    void node_is_not_started_during_a_deployment()
+    void node_is_not_restarted_during_a_deployment()
     {
         const QString lock = m_plan.nodes[0].home + u"/das-setup-backup/deployment-lock"_s;
         QVERIFY(QDir().mkpath(lock));
         QVERIFY(writeFile(lock + u"/0123456789abcdef"_s, "alice@laptop\n", kPrivateFileMode));
-        const Result<> startResult = startServer(m_plan.nodes[0].id);
+        const Result<> startResult = controlServer(DeploymentKind::Restart, m_plan.nodes[0].id);
         QVERIFY(QDir(lock).removeRecursively());
         QVERIFY(!startResult);
         QVERIFY2(startResult.error().message.contains("alice@laptop"_L1),
@@ -306,7 +311,7 @@ private:
     void running_cluster_is_green_only_while_it_is_watched()
     {
         for (const NodePlan &node : std::as_const(m_plan.nodes)) {
-            const Result<> startResult = startServer(node.id);
+            const Result<> startResult = controlServer(DeploymentKind::Start, node.id);
             QVERIFY2(startResult, qPrintable(startResult.error().text()));
         }
         // In a real cluster, only one analyzer leads Spark, but every fake server logs that it

@@ -227,10 +227,10 @@ void ClusterPage::updateDiagram()
     TopologyState state = topologyStateForDiagnosis(
         plan(), m_cluster->diagnosis(), event ? event->result.eventSteps : QList<TestEventStep>());
     const QStringList boxIds = nodeBoxIds(plan());
-    const QHash<QString, ServerControlCommand> &commands = m_cluster->runningCommands();
+    const QHash<QString, DeploymentKind> &commands = m_cluster->runningCommands();
     for (qsizetype i = 0; i < boxIds.size(); ++i) {
         if (const auto command = commands.find(plan().nodes[i].id); command != commands.end())
-            state.elements[boxIds[i]] = {StatusMark::Busy, *command == ServerControlCommand::Start
+            state.elements[boxIds[i]] = {StatusMark::Busy, *command == DeploymentKind::Start
                                                                ? tr("Starting")
                                                                : tr("Restarting")};
     }
@@ -261,7 +261,7 @@ void ClusterPage::showSelectedNodeDetails()
         plan().nodes.value(nodeBoxIds(plan()).indexOf(m_diagramView->selectedCard().id)).id);
 }
 
-void ClusterPage::confirmAndRunNodeCommand(const QString &node, ServerControlCommand command)
+void ClusterPage::confirmAndRunNodeCommand(const QString &node, DeploymentKind command)
 {
     const auto runIfConfirmed = [this, node, command](bool isConfirmed) {
         if (!isConfirmed)
@@ -270,7 +270,7 @@ void ClusterPage::confirmAndRunNodeCommand(const QString &node, ServerControlCom
         m_diagramView->setFocus();
         m_cluster->startOrRestartServer(node, command);
     };
-    if (command == ServerControlCommand::Start)
+    if (command == DeploymentKind::Start)
         return runIfConfirmed(true);
     dialogs().confirm(tr("Restart %1?").arg(node),
                       tr("The server stops, and does no work until it has started again. This can "

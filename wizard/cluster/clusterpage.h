@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cluster/nodecontrol.h"
+#include "deploy/deployment.h"
 #include "page/planpage.h"
 
 class QLabel;
@@ -39,7 +39,7 @@ private:
     void updateDiagram();
     void selectNewlyFailedNode();
     void showSelectedNodeDetails();
-    void confirmAndRunNodeCommand(const QString &node, ServerControlCommand command);
+    void confirmAndRunNodeCommand(const QString &node, DeploymentKind command);
     void showLog(const QString &node, const QString &text);
 
     LiveCluster *m_cluster;

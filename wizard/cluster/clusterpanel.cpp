@@ -144,13 +144,12 @@ void ClusterPanel::showNode(const QString &node)
                                    diagramStateForDiagnosis(diagnosis).status));
     m_issuesView->setRows(nodeDiagnosisRows(diagnosis));
     m_startButtonCommand = m_cluster.runningCommands().value(
-        node, hasNodeResponded && diagnosis.state != ServerState::Stopped
-                  ? ServerControlCommand::Restart
-                  : ServerControlCommand::Start);
+        node, hasNodeResponded && diagnosis.state != ServerState::Stopped ? DeploymentKind::Restart
+                                                                          : DeploymentKind::Start);
     m_startOrRestartButton->setText(
-        m_startButtonCommand == ServerControlCommand::Start ? tr("&Start") : tr("Re&start..."));
-    m_startOrRestartButton->setEnabled(hasNodeResponded &&
-                                       !m_cluster.runningCommands().contains(node));
+        m_startButtonCommand == DeploymentKind::Start ? tr("&Start") : tr("Re&start..."));
+    // A running command holds the lock of all nodes, so no second one can begin.
+    m_startOrRestartButton->setEnabled(hasNodeResponded && m_cluster.runningCommands().isEmpty());
     // The button stays enabled while the log is read, so that it keeps the focus.
     m_showLogButton->setText(m_cluster.isReadingLog() ? tr("Reading log...") : tr("Show &log"));
     m_showLogButton->setEnabled(hasNodeResponded);

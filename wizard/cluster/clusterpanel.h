@@ -22,7 +22,7 @@ public:
     void showNode(const QString &node);
 
 signals:
-    void nodeCommandRequested(const QString &node, das::ServerControlCommand command);
+    void nodeCommandRequested(const QString &node, das::DeploymentKind command);
     void goToFieldRequested(const QString &planKey);
 
 private:
@@ -33,7 +33,7 @@ private:
     PlanSession &m_session;
     LiveCluster &m_cluster;
     QString m_shownNodeId;
-    ServerControlCommand m_startButtonCommand = ServerControlCommand::Start;
+    DeploymentKind m_startButtonCommand = DeploymentKind::Start;
     ElidedLabel *m_titleLabel;
     QPushButton *m_showLogButton;
     QPushButton *m_startOrRestartButton;

@@ -1,6 +1,5 @@
 #include "cluster/clustertasks.h"
 
-#include "cluster/nodecontrol.h"
 #include "page/planpage.h"
 #include "review/changesjob.h"
 #include "session/deploymentstate.h"
@@ -85,6 +84,17 @@ bool ClusterTasks::areNodesLocal() const
 Dialogs &ClusterTasks::dialogs() const
 {
     return m_page.dialogs();
+}
+
+std::function<bool(const QString &)> ClusterTasks::takeOverQuestion(ClusterTask &task) const
+{
+    return [this, &task](const QString &holder) {
+        return task.ask<bool>([this, holder](const auto &answer) {
+            dialogs().confirm(tr("Another deployment has not finished: %1").arg(holder),
+                              tr("Continue only if nobody else is deploying to these nodes now."),
+                              tr("&Continue anyway"), tr("Cancel"), answer);
+        });
+    };
 }
 
 NodeAccess ClusterTasks::createNodeAccess(ClusterTask &task)

@@ -80,18 +80,29 @@ QDateTime LiveCluster::observedAt() const
     return oldestObservationTime.toLocalTime();
 }
 
-void LiveCluster::startOrRestartServer(const QString &node, ServerControlCommand command)
+void LiveCluster::startOrRestartServer(const QString &node, DeploymentKind command)
 {
     m_runningCommandByNode.insert(node, command);
-    const auto finish = [this, node](const Result<> &result) {
+    const auto finish = [this, node](const Result<DeploymentResult> &result) {
         m_runningCommandByNode.remove(node);
         restartPolling(); // Poll again, because the command may have changed the node's state.
-        if (!result)
-            m_tasks.dialogs().showError(tr("%1 was not started").arg(node), result.error());
+        const Error error = result ? Error{result->firstFailureText()} : result.error();
+        if (!error.message.isEmpty())
+            m_tasks.dialogs().showError(tr("%1 was not started").arg(node), error);
     };
-    m_tasks.start([=](ClusterTask &task, const DeploymentInput &work, const NodeAccess &options) {
-        task.postToGuiThread(
-            [finish, result = controlServer(work, options, node, command)] { finish(result); });
+    m_tasks.start([this, node, command, finish](ClusterTask &task, const DeploymentInput &work,
+                                                const NodeAccess &access) {
+        const Result<DeploymentResult> result =
+            deploy(work, {.kind = command,
+                          .access = access.access,
+                          .isLocal = access.isLocal,
+                          .selectedNode = node,
+                          .signIn = access.signIn,
+                          .confirmTakeOver = m_tasks.takeOverQuestion(task),
+                          .stopRequest = [&task] {
+                              return task.isCancelled() ? StopRequest::Now : StopRequest::None;
+                          }});
+        task.postToGuiThread([finish, result] { finish(result); });
     });
     emit changed();
 }

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "cluster/clustertasks.h"
-#include "cluster/nodecontrol.h"
 #include "cluster/testevent.h"
+#include "deploy/deployment.h"
 
 #include <QTimer>
 
@@ -45,12 +45,9 @@ public:
     QDateTime observedAt() const;
 
     /// Starts or restarts a server. A failure is shown in a dialog.
-    void startOrRestartServer(const QString &node, ServerControlCommand command);
+    void startOrRestartServer(const QString &node, DeploymentKind command);
     /// Returns the commands that are in progress, by node.
-    const QHash<QString, ServerControlCommand> &runningCommands() const
-    {
-        return m_runningCommandByNode;
-    }
+    const QHash<QString, DeploymentKind> &runningCommands() const { return m_runningCommandByNode; }
     /// Reads the end of a node's log, and emits logTailReceived(). A failure is shown in a dialog.
     void readLog(const QString &node);
     bool isReadingLog() const { return m_isReadingLog; }
@@ -81,7 +78,7 @@ private:
     ClusterDiagnosis m_currentDiagnosis;
     ClusterDiagnosis m_lastKnownDiagnosis;
     QTimer m_diagnosisExpiryTimer;
-    QHash<QString, ServerControlCommand> m_runningCommandByNode;
+    QHash<QString, DeploymentKind> m_runningCommandByNode;
     bool m_isReadingLog = false;
     std::optional<TestEventState> m_latestEventTest;
     /// This member is declared last so that it is destroyed first. Its worker threads must end

@@ -1,0 +1,306 @@
+#include "cli/rundeployment.h"
+
+#include "cli/acceptrisks.h"
+#include "cli/interruption.h"
+#include "cli/signin.h"
+#include "cli/statusreport.h"
+#include "export/clientsteps.h"
+#include "support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+constexpr int kStateColumnWidth = 12;
+
+/// Returns true for a node that was removed from the plan and that this deployment leaves alone,
+/// for example because its host cannot be reached.
+bool isRemovedNodeSkipped(const NodeProgress &node)
+{
+    return node.step == DeploymentStep::Waiting && node.group == 0 && !node.plannedAction.isEmpty();
+}
+
+/// Returns the keyword for a node's deployment progress, such as "waiting", "started" or "failed".
+/// The keyword is not translated.
+QString progressKeyword(const NodeProgress &node)
+{
+    static const QStringList words{u"waiting"_s,  u"reached"_s, u"configured"_s,
+                                   u"starting"_s, u"started"_s, u"joined"_s,
+                                   u"restored"_s, u"removed"_s, u"stopped"_s};
+    if (node.hasFailed)
+        return u"failed"_s;
+    return isRemovedNodeSkipped(node) ? u"skipped"_s : words[qsizetype(node.step)];
+}
+
+QString formatProgressLine(const NodeProgress &node)
+{
+    QString line = progressKeyword(node).leftJustified(kStateColumnWidth) + node.node;
+    const bool showsPlannedAction =
+        node.message.isEmpty() && (node.step <= DeploymentStep::Reached || node.group == 0);
+    if (const QString &text = showsPlannedAction ? node.plannedAction : node.message;
+        !text.isEmpty())
+        line += u"  "_s + text;
+    return node.remedy.isEmpty() ? line : line + u". "_s + node.remedy;
+}
+
+/// Prints the progress of the nodes to standard error while a deployment runs.
+class ProgressPrinter {
+public:
+    explicit ProgressPrinter(const CommandContext &context) : m_context(context) {}
+
+    void operator()(const QList<NodeProgress> &nodes)
+    {
+        for (const NodeProgress &node : nodes) {
+            printWarnings(node);
+            printState(node);
+        }
+    }
+
+private:
+    struct ProgressLine {
+        QString text;
+        bool isPrinted = false;
+    };
+
+    /// Prints the warnings of the host check once, unless they are part of the result.
+    void printWarnings(const NodeProgress &node)
+    {
+        if (node.warnings.isEmpty() || m_context.hasFlag(u"--check"_s) ||
+            m_warnedNodes.contains(node.node))
+            return;
+        m_warnedNodes.insert(node.node);
+        for (const QString &warning : node.warnings)
+            m_context.printMessage(u"warning"_s.leftJustified(kStateColumnWidth) + node.node +
+                                   u"  "_s + warning);
+    }
+
+    /// Prints a state of the node as soon as the node moves on from it. The last state is therefore
+    /// not printed here, but only as the result.
+    void printState(const NodeProgress &node)
+    {
+        if (node.step == DeploymentStep::Waiting)
+            return;
+        ProgressLine &line = m_lineByNode[node.node];
+        const auto print = [&] {
+            if (!line.text.isEmpty() && !std::exchange(line.isPrinted, true))
+                m_context.printMessage(line.text);
+        };
+        if (const QString text = formatProgressLine(node); text != line.text) {
+            print();
+            line = {text};
+        }
+        if (node.isBusy() && !node.hasFailed)
+            print();
+    }
+
+    const CommandContext &m_context;
+    QHash<QString, ProgressLine> m_lineByNode;
+    QSet<QString> m_warnedNodes;
+};
+
+std::function<StopRequest()> createStopRequestCallback(const Interruption &interruption,
+                                                       const CommandContext &context)
+{
+    return [&interruption, &context, isAnnounced = std::make_shared<std::atomic_bool>()] {
+        if (!interruption.isStopRequested())
+            return StopRequest::None;
+        if (!isAnnounced->exchange(true))
+            context.printMessage(Text::tr("Stopping after the current step. Running servers keep "
+                                          "running. Press Ctrl-C again to stop at once"));
+        return interruption.wasSecondSignalReceived() ? StopRequest::Now : StopRequest::AfterStep;
+    };
+}
+
+bool confirmTakeOver(const QString &holder, CommandContext &context)
+{
+    if (context.hasFlag(u"--take-over"_s) ||
+        context.askYesNo(
+            Text::tr("Another deployment has not finished (%1). Continue anyway?").arg(holder)))
+        return true;
+    context.reportError(ExitUsage,
+                        {Text::tr("nothing was changed, because another deployment has not "
+                                  "finished (%1). If it is no longer running, use --take-over")
+                             .arg(holder)});
+    return false;
+}
+
+bool confirmClosingEventPorts(DeploymentKind kind, const CommandContext &context)
+{
+    if (context.hasFlag(u"--close-event-ports"_s))
+        return true;
+    if (kind != DeploymentKind::DryRun && !context.hasFlag(u"--yes"_s) &&
+        context.askYesNo(Text::tr("A restarting receiver loses events. Close its event ports with "
+                                  "a temporary firewall rule until it stores events again?")))
+        return true;
+    context.printMessage(Text::tr(
+        "The event ports stay open during restarts. To close them, use --close-event-ports."));
+    return false;
+}
+
+/// Asks the user to confirm that nodes move to new installation folders. Returns false if the user
+/// declines. With --yes or without a terminal, it returns true without asking.
+bool confirmFolderMoves(const DeploymentReview &review, CommandContext &context)
+{
+    if (review.nodesMovingToNewFolder.isEmpty() || context.hasFlag(u"--yes"_s) ||
+        !context.isInteractive() ||
+        context.askYesNo(Text::tr("Move these nodes to their new installation folders: %1?")
+                             .arg(review.nodesMovingToNewFolder.join(u", "_s))))
+        return true;
+    context.reportError(ExitUsage, {Text::tr("nothing was changed; use --yes to confirm")});
+    return false;
+}
+
+/// Returns the question with which the user confirms `review`, or an empty string if none is
+/// needed.
+QString confirmationQuestion(const DeploymentReview &review, DeploymentKind kind)
+{
+    if (kind == DeploymentKind::Undo)
+        return Text::tr(
+            "Restore the files as they were before the last deployment? Servers that it "
+            "started stop; all others restart.");
+    if (kind == DeploymentKind::Stop)
+        return Text::tr("Stop these servers?");
+    if (kind == DeploymentKind::Restart && review.stopsServers)
+        return Text::tr("Restart these servers, one after another?");
+    QStringList questions;
+    if (review.removedNodeCount > 0)
+        questions.append(
+            Text::tr("%n nodes are not in the plan. Stop their servers and restore the "
+                     "original files?",
+                     nullptr, review.removedNodeCount));
+    if (review.stopsAllServers)
+        questions.append(Text::tr(
+            "This change needs all servers stopped. Stop them all, and start them again?"));
+    return questions.join(u' ');
+}
+
+bool confirmChanges(const DeploymentReview &review, DeploymentKind kind, CommandContext &context)
+{
+    if (!review.eventLossWarning.isEmpty())
+        context.printMessage(review.eventLossWarning);
+    const QString question = confirmationQuestion(review, kind);
+    if (context.hasFlag(u"--yes"_s) || question.isEmpty())
+        return true;
+    for (const NodeProgress &node : review.nodes) {
+        if (!node.plannedAction.isEmpty())
+            context.printMessage(formatProgressLine(node));
+    }
+    if (context.askYesNo(question))
+        return true;
+    context.reportError(ExitUsage, {Text::tr("nothing was changed; use --yes to confirm")});
+    return false;
+}
+
+/// Prints the nodes that have issues, and a summary of the cluster's state.
+void printDiagnosis(const ClusterDiagnosis &diagnosis, const CommandContext &context)
+{
+    context.print({});
+    for (const NodeDiagnosis &node : diagnosis.nodes) {
+        for (const QString &line :
+             node.issues.isEmpty() ? QStringList() : formatNodeStatus(node, diagnosis.nodes.size()))
+            context.print(line);
+    }
+    context.print(diagnosis.summary());
+}
+
+/// Prints the URLs of the management console and the dashboards, and suggests the test event.
+void printNextSteps(const DeploymentInput &work, const CommandContext &context)
+{
+    context.print(Text::tr("Management console: %1").arg(consoleUrl(*work.profile, work.plan)));
+    if (const QString url = dashboardUrl(*work.profile, work.plan); !url.isEmpty())
+        context.print(Text::tr("Dashboards: %1").arg(url));
+    context.print(
+        Text::tr("To check that events arrive, run the command \"status\" with --event."));
+}
+
+void printResult(const DeploymentResult &result, DeploymentKind kind, const DeploymentInput &work,
+                 CommandContext &context)
+{
+    // Print nothing if an error has already been reported, for example because the user declined to
+    // confirm the deployment.
+    if (context.exitCode != ExitDone)
+        return;
+    if (!result.warning.isEmpty())
+        context.printMessage(result.warning);
+    for (const NodeProgress &node : result.nodes) {
+        context.print(formatProgressLine(node));
+        if (!context.hasFlag(u"--check"_s))
+            continue;
+        const QString indent(kStateColumnWidth, u' ');
+        for (const QString &line : node.details)
+            context.print(indent + line);
+        for (const QString &warning : node.warnings)
+            context.print(indent + u"warning  "_s + warning);
+    }
+    if (result.outcome != DeploymentResult::Outcome::Done)
+        context.exitCode = ExitIssuesFound;
+    if (result.outcome == DeploymentResult::Outcome::NotWorking) {
+        printDiagnosis(result.diagnosis, context);
+        if (kind == DeploymentKind::Deploy || kind == DeploymentKind::Undo)
+            context.print(Text::tr("All changes were made, but the cluster is not working."));
+    } else if (result.outcome == DeploymentResult::Outcome::Done && kind != DeploymentKind::Undo &&
+               !result.diagnosis.nodes.isEmpty()) {
+        printDiagnosis(result.diagnosis, context);
+        if (kind == DeploymentKind::Deploy)
+            printNextSteps(work, context);
+    }
+}
+
+} // namespace
+
+CommandOption takeOverOption()
+{
+    return {u"--take-over"_s, OptionKind::Flag,
+            Text::tr("Takes over the nodes from another deployment that has not finished")};
+}
+
+CommandOption closeEventPortsOption()
+{
+    return {u"--close-event-ports"_s, OptionKind::Flag,
+            Text::tr("Keeps clients away from each restarting receiver with a temporary firewall "
+                     "rule. This needs root on the hosts")};
+}
+
+void runDeployment(const DeploymentInput &work, DeploymentOptions options, CommandContext &context)
+{
+    const Result<SshAccess> access =
+        options.isLocal ? SshAccess() : sshAccessFromPlan(work.plan, context);
+    if (!access)
+        return context.reportError(ExitUsage, access.error());
+    const Interruption interruption;
+    options.access = *access;
+    options.signIn = terminalSignInCallbacks(context);
+    options.confirmTakeOver = [&](const QString &holder) {
+        return confirmTakeOver(holder, context);
+    };
+    options.confirmClosingEventPorts = [&] {
+        return confirmClosingEventPorts(options.kind, context);
+    };
+    options.acceptRisks = [&](const QList<Risk> &risks) { return acceptRisks(risks, context); };
+    options.confirmChanges = [&](const DeploymentReview &review) {
+        return confirmFolderMoves(review, context) && confirmChanges(review, options.kind, context);
+    };
+    options.reportProgress = ProgressPrinter(context);
+    options.stopRequest = createStopRequestCallback(interruption, context);
+    const Result<DeploymentResult> result = deploy(work, options);
+    if (!result)
+        return context.reportError(result.error());
+    printResult(*result, options.kind, work, context);
+}
+
+bool rejectOptions(const QStringList &options, const QString &conflictingOption,
+                   CommandContext &context)
+{
+    for (const QString &option : options) {
+        if (!context.text(option).isEmpty()) {
+            context.reportError(
+                ExitUsage, {Text::tr("%1 cannot be used with %2").arg(option, conflictingOption)});
+            return true;
+        }
+    }
+    return false;
+}
+
+} // namespace das

@@ -1,0 +1,88 @@
+#include "cli/commands.h"
+
+#include "cli/rundeployment.h"
+#include "cli/signin.h"
+#include "cluster/clustermonitor.h"
+#include "export/ansible.h"
+#include "support/text.h"
+
+namespace das {
+
+namespace {
+
+void controlServers(DeploymentKind kind, CommandContext &context)
+{
+    const std::optional<DeploymentInput> work = loadValidPlan(context);
+    if (!work)
+        return;
+    const QString node = context.text(u"--node"_s);
+    if (!node.isEmpty() && work->plan.node(node) == nullptr)
+        return context.reportError(
+            ExitUsage, {Text::tr("node \"%1\" is not in the plan").arg(node), work->planFile});
+    const Result<SshAccess> access = sshAccessFromPlan(work->plan, context);
+    if (!access)
+        return context.reportError(ExitUsage, access.error());
+    // A folder on this computer can be a copy for another host, and such a copy must not be
+    // started.
+    const bool isLocal = (isStandalone(work->plan) || areAllNodeAddressesLocal(work->plan)) &&
+                         areNodesOnThisComputer(work->plan, *access);
+    if (!isLocal && isStandalone(work->plan))
+        return context.reportError(ExitUsage, checkSshDeploymentSupport(work->plan).error());
+    runDeployment(*work, {.kind = kind, .isLocal = isLocal, .selectedNode = node}, context);
+}
+
+QList<CommandOption> serverCommandOptions(const QList<CommandOption> &ownOptions)
+{
+    const QList<CommandOption> options{
+        planOption(),
+        {u"--node"_s, OptionKind::Text, Text::tr("Only this node"), u"ID"_s, Completion::node()},
+        takeOverOption()};
+    return options + ownOptions + signInOptions();
+}
+
+CommandOption skipConfirmationOption()
+{
+    return {u"--yes"_s, OptionKind::Flag, Text::tr("Does not ask for confirmation")};
+}
+
+} // namespace
+
+Command startCommand()
+{
+    return {
+        u"start"_s,
+        Text::tr("Starts the stopped servers in the start order"),
+        Text::tr(
+            "It changes no files. A host that cannot be reached does not keep the other servers "
+            "from starting. Exit code 1: a node failed, or the cluster is not working afterwards."),
+        {u"das-setup start orders.dasplan --user admin"_s,
+         u"das-setup start orders.dasplan --user admin --node receiver2"_s},
+        serverCommandOptions({}),
+        [](CommandContext &context) { controlServers(DeploymentKind::Start, context); }};
+}
+
+Command stopCommand()
+{
+    return {
+        u"stop"_s,
+        Text::tr("Stops the servers in the reverse of the start order"),
+        Text::tr("It asks first. Without a terminal, it needs --yes. Exit code 1: a node failed."),
+        {u"das-setup stop orders.dasplan --user admin"_s},
+        serverCommandOptions({skipConfirmationOption()}),
+        [](CommandContext &context) { controlServers(DeploymentKind::Stop, context); }};
+}
+
+Command restartCommand()
+{
+    return {u"restart"_s,
+            Text::tr("Restarts the servers one after another"),
+            Text::tr("It asks first, and changes no files. A server restarts only while the nodes "
+                     "that share its roles are running. Exit code 1: a node failed, or the cluster "
+                     "is not working afterwards."),
+            {u"das-setup restart orders.dasplan --user admin"_s,
+             u"das-setup restart orders.dasplan --user admin --node indexer1 --yes"_s},
+            serverCommandOptions({skipConfirmationOption(), closeEventPortsOption()}),
+            [](CommandContext &context) { controlServers(DeploymentKind::Restart, context); }};
+}
+
+} // namespace das

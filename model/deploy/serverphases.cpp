@@ -1,0 +1,66 @@
+#include "deploy/phases.h"
+
+#include "support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Returns the nodes whose servers the user wants to start, stop or restart.
+QStringList selectedNodes(const DeploymentRun &run)
+{
+    return run.options.selectedNode.isEmpty() ? run.nodeIds()
+                                              : QStringList(run.options.selectedNode);
+}
+
+} // namespace
+
+Result<> inspectServers(DeploymentRun &run)
+{
+    const QStringList selected = selectedNodes(run);
+    run.showActivity(selected, Text::tr("Checking..."));
+    for (const NodeState &state : run.inspector.inspect(run.nodeIds())) {
+        NodeProgress &progress = run.progressForNode(state.node);
+        if (!state.failure && state.isInstalled) {
+            run.state.update(state);
+            if (selected.contains(state.node))
+                progress.step = DeploymentStep::Reached;
+            continue;
+        }
+        // A host that is down must not keep the user from starting or stopping the other servers.
+        run.skippedNodes.append(state.node);
+        if (selected.contains(state.node))
+            progress.fail(
+                state.failure.value_or(NodeFailure{Text::tr("%1 does not contain the product")
+                                                       .arg(run.inspector.node(state.node).home),
+                                                   Text::tr("Deploy the plan first")}));
+    }
+    return {};
+}
+
+Result<> scheduleServers(DeploymentRun &run)
+{
+    const QStringList nodes = selectedNodes(run);
+    if (run.options.kind == DeploymentKind::Restart)
+        return scheduleRestart(run.work.plan, run.state, nodes)
+            .map([&run](const Schedule &scheduled) { run.schedule = scheduled; });
+    run.schedule = run.options.kind == DeploymentKind::Start
+                       ? scheduleStart(run.work.plan, run.state, nodes)
+                       : scheduleStop(run.work.plan, run.state, nodes);
+    return {};
+}
+
+Result<> judgeServers(DeploymentRun &run)
+{
+    if (std::ranges::any_of(run.result.nodes, &NodeProgress::hasFailed)) {
+        run.result.outcome = DeploymentResult::Outcome::Failed;
+        return {};
+    }
+    if (run.options.kind == DeploymentKind::Stop || !run.options.selectedNode.isEmpty())
+        return {};
+    return diagnoseCluster(run).and_then([&run] { return judgeDiagnosis(run); });
+}
+
+} // namespace das

@@ -1,0 +1,99 @@
+#include "deploy/schedulebuilder.h"
+#include "profile/startline.h"
+#include "support/text.h"
+
+#include <algorithm>
+#include <ranges>
+
+namespace das {
+
+namespace {
+
+/// Returns those of `nodes` whose server runs, or is stopped, in the start order.
+QStringList nodesInState(const ScheduleBuilder &builder, const QStringList &nodes, bool isRunning)
+{
+    QStringList selected = builder.nodesInStartOrder();
+    selected.removeIf([&](const QString &node) {
+        return !nodes.contains(node) || builder.isRunning(node) != isRunning;
+    });
+    return selected;
+}
+
+void startStoppedServers(ScheduleBuilder &builder, const QStringList &nodes)
+{
+    const QStringList stopped = nodesInState(builder, nodes, false);
+    builder.describeNextStep(stopped, Text::tr("starts"));
+    // The first server may be unable to finish its start before another one joins.
+    if (stopped.size() == 1 && !builder.isAnyServerRunning() &&
+        builder.nodesInStartOrder().size() > 1)
+        builder.startAheadOfOthers(stopped.first(), false);
+    else
+        builder.start(stopped);
+}
+
+/// Returns a node that should take over a role of `node`, if no node with that role is running.
+/// Otherwise returns an empty string.
+QString stoppedPartnerOf(const NodePlan &node, const ClusterPlan &plan,
+                         const ScheduleBuilder &builder)
+{
+    for (const Role role : rolesAsList(node.roles)) {
+        QList<NodePlan> partners = plan.nodesWith(role);
+        partners.removeAll(node);
+        const auto isRunning = [&builder](const NodePlan &partner) {
+            return builder.isRunning(partner.id);
+        };
+        if (!partners.isEmpty() && std::ranges::none_of(partners, isRunning))
+            return partners.first().id;
+    }
+    return {};
+}
+
+} // namespace
+
+Schedule scheduleStart(const ClusterPlan &plan, const ClusterState &state, const QStringList &nodes)
+{
+    ScheduleBuilder builder(plan, state);
+    for (const QString &node : nodesInState(builder, nodes, true))
+        builder.describeUntouchedServer(node, Text::tr("is already running"));
+    startStoppedServers(builder, nodes);
+    return builder.takeSchedule();
+}
+
+Schedule scheduleStop(const ClusterPlan &plan, const ClusterState &state, const QStringList &nodes)
+{
+    ScheduleBuilder builder(plan, state);
+    for (const QString &node : nodesInState(builder, nodes, false))
+        builder.describeUntouchedServer(node, Text::tr("is already stopped"));
+    QList<QList<NodePlan>> groups = startOrder(plan);
+    std::ranges::reverse(groups);
+    for (const QList<NodePlan> &group : std::as_const(groups)) {
+        QStringList running = nodesInState(builder, nodes, true);
+        running.removeIf([&group](const QString &node) {
+            return std::ranges::find(group, node, &NodePlan::id) == group.end();
+        });
+        builder.describeNextStep(running, Text::tr("stops"));
+        if (!running.isEmpty())
+            builder.stop(running);
+    }
+    return builder.takeSchedule();
+}
+
+Result<Schedule> scheduleRestart(const ClusterPlan &plan, const ClusterState &state,
+                                 const QStringList &nodes)
+{
+    ScheduleBuilder builder(plan, state);
+    const QStringList running = nodesInState(builder, nodes, true);
+    startStoppedServers(builder, nodes);
+    for (const QString &node : builder.restartOrder(running)) {
+        if (const QString partner = stoppedPartnerOf(*plan.node(node), plan, builder);
+            !partner.isEmpty())
+            return fail(Text::tr("%1 was not restarted, because %2 has to take over in the "
+                                 "meantime and is not known to be running. Start that node first, "
+                                 "or use `das-setup stop` and `das-setup start`")
+                            .arg(node, partner));
+        builder.restart(node, Text::tr("restarts"), {.keepsFiles = true});
+    }
+    return builder.takeSchedule();
+}
+
+} // namespace das
