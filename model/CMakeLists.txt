@@ -91,7 +91,6 @@ set(sources
     apply/writesets.cpp
     apply/writtenfiles.cpp
     work/deploymentinput.cpp
-    work/jobrun.cpp
     work/keptsnapshots.cpp
     work/keypair.cpp
     work/nodepasswords.cpp

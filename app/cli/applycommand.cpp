@@ -86,18 +86,14 @@ Result<QList<LocalFolderChanges>> computeFolderChanges(const QList<NodeSource> &
                                                        const CommandContext &context)
 {
     QList<LocalFolderChanges> homes;
-    const auto createNodeTask = [&]() -> NodeTask {
-        return [&](int index, const NodeChanges &node,
-                   const CancelCheck & /*isCancelled*/) -> Result<JobCompletionCallback> {
-            return [&homes, &context, notes = node.notes,
-                    home = toLocalFolderChanges(sources[index], node, work)] {
-                for (const QString &note : notes)
-                    context.printMessage(home.changes.nodeId + u": "_s + note);
-                homes.append(home);
-            };
-        };
+    const auto addHome = [&](int index, const NodeChanges &node,
+                             const CancelCheck & /*isCancelled*/) {
+        for (const QString &note : node.notes)
+            context.printMessage(node.nodeId + u": "_s + note);
+        homes.append(toLocalFolderChanges(sources[index], node, work));
+        return Result<>();
     };
-    return forEachNode(work, sources, createNodeTask).map([&homes] { return homes; });
+    return forEachNode(work, sources, addHome).map([&homes] { return homes; });
 }
 
 /// Returns true if no server runs in the installation folders, or if the user agrees to deploy

@@ -145,22 +145,18 @@ void runDiff(CommandContext &context)
     if (!loadPlanSecrets(*work, allNodesHavePasswords(nodeSources, *work->profile), context))
         return;
     qsizetype changedFileCount = 0;
-    const auto printDiffs = [&](const NodeChanges &node, const QList<FileDiff> &diffs) {
-        changedFileCount += diffs.size();
+    NodeDiffCache nodeDiffs;
+    const auto printNode = [&](int /*index*/, const NodeChanges &node,
+                               const CancelCheck & /*isCancelled*/) {
+        QList<FileDiff> diffs;
+        for (const FileChange &file : node.files)
+            diffs.append(nodeDiffs.cachedUnifiedDiff(node.nodeId, file));
+        changedFileCount += node.files.size();
         printNodeDiffs(node, diffs, context);
-    };
-    const auto createDiffTask = [&printDiffs]() -> NodeTask {
-        return [&printDiffs, nodeDiffs = std::make_shared<NodeDiffCache>()](
-                   int /*index*/, const NodeChanges &node,
-                   const CancelCheck & /*isCancelled*/) -> Result<JobCompletionCallback> {
-            QList<FileDiff> diffs;
-            for (const FileChange &file : node.files)
-                diffs.append(nodeDiffs->cachedUnifiedDiff(node.nodeId, file));
-            return [&printDiffs, node, diffs] { printDiffs(node, diffs); };
-        };
+        return Result<>();
     };
     const ChangeReview review = createReview();
-    if (const Result<> diffResult = review.run(createDiffTask); !diffResult)
+    if (const Result<> diffResult = review.run(printNode); !diffResult)
         return context.reportError(diffResult.error());
     printFolderMoves(review, context);
     printPackWarnings(*work, *packs, context);

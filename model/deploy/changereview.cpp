@@ -152,16 +152,13 @@ std::optional<FolderMove> ChangeReview::move(qsizetype index) const
     return std::nullopt;
 }
 
-Result<> ChangeReview::run(const std::function<NodeTask()> &newTask,
-                           const ProgressCallback &progress) const
+Result<> ChangeReview::run(const NodeTask &task, const ProgressCallback &progress) const
 {
-    const auto createReviewTask = [&]() -> NodeTask {
-        return [this, task = newTask()](int index, const NodeChanges &changes,
-                                        const CancelCheck &isCancelled) {
-            return task(index, changesNotYetDeployed(changes, index), isCancelled);
-        };
+    const auto reviewNode = [&](int index, const NodeChanges &changes,
+                                const CancelCheck &isCancelled) {
+        return task(index, changesNotYetDeployed(changes, index), isCancelled);
     };
-    return forEachNode(m_work, m_nodeSources, createReviewTask, progress);
+    return forEachNode(m_work, m_nodeSources, reviewNode, progress);
 }
 
 /// Returns the newest record of a deployment that has changed `node`, or nullptr if there is none.

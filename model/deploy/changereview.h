@@ -42,11 +42,9 @@ public:
     /// the plan does not change that folder.
     std::optional<FolderMove> move(qsizetype index) const;
 
-    /// Computes the file changes that each node still needs, and passes them to a NodeTask
-    /// callback. `newTask` is called once per worker thread to create that callback. Fails if a
-    /// file cannot be read or edited, or if the callback fails.
-    Result<> run(const std::function<NodeTask()> &newTask,
-                 const ProgressCallback &progress = {}) const;
+    /// Computes the file changes that each node still needs, and passes them to `task`. Fails if a
+    /// file cannot be read or edited, if `task` fails, or if `progress` cancels the run.
+    Result<> run(const NodeTask &task, const ProgressCallback &progress = {}) const;
 
 private:
     const DeploymentRecord *lastDeploymentOf(const NodePlan &node) const;

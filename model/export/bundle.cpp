@@ -60,7 +60,8 @@ Result<> checkFreeDiskSpace(const StagedFolder &stage, const ProductPackZip &pac
         stage.target());
 }
 
-/// Writes bundles one after another. Each worker thread has its own writer.
+/// Writes bundles one after another. It keeps the previous zip, so that the jars, which are the
+/// same for all nodes, are compressed only once.
 class BundleWriter {
 public:
     BundleWriter(const DeploymentInput &work, const std::optional<ProductPackZip> &pack)
@@ -169,17 +170,13 @@ Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &fo
                 *pack, [&isIntegrityCheckCancelled] { return isIntegrityCheckCancelled.load(); });
         });
     WrittenBundlesSummary bundlesSummary;
-    const auto newTask = [&]() -> NodeTask {
-        return [&, writer = std::make_shared<BundleWriter>(work, pack)](
-                   int index, const NodeChanges &changes,
-                   const CancelCheck &isCancelled) -> Result<JobCompletionCallback> {
-            return writer->write(nodes[index], changes, paths->at(index), isCancelled).map([&] {
-                return JobCompletionCallback(
-                    [&bundlesSummary, changes] { bundlesSummary.add(changes); });
-            });
-        };
+    BundleWriter writer(work, pack);
+    const auto writeBundle = [&](int index, const NodeChanges &changes,
+                                 const CancelCheck &isCancelled) {
+        bundlesSummary.add(changes);
+        return writer.write(nodes[index], changes, paths->at(index), isCancelled);
     };
-    const Result<> written = forEachNode(work, nodeSourcesForBundles(work), newTask, progress);
+    const Result<> written = forEachNode(work, nodeSourcesForBundles(work), writeBundle, progress);
     isIntegrityCheckCancelled = !written;
     const Result<> packIntegrityResult =
         packIntegrityFuture.valid() ? packIntegrityFuture.get() : Result<>();

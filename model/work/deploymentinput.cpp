@@ -203,17 +203,24 @@ bool allNodesHavePasswords(const QList<NodeSource> &nodeSources, const ProductPr
 }
 
 Result<> forEachNode(const DeploymentInput &input, const QList<NodeSource> &nodes,
-                     const std::function<NodeTask()> &createTask, const ProgressCallback &progress)
+                     const NodeTask &task, const ProgressCallback &progress)
 {
-    return runJobs(static_cast<int>(nodes.size()), progress, [&]() -> JobWorker {
-        return [&nodes, task = createTask(),
-                changes = std::make_shared<DeploymentChangeCalculator>(input)](
-                   int job, const CancelCheck &isCancelled) {
-            return changes->changesFor(nodes[job]).and_then([&](const NodeChanges &node) {
-                return task(job, node, isCancelled);
-            });
+    DeploymentChangeCalculator calculator(input);
+    bool wasCancelled = false;
+    Result<> result;
+    for (int index = 0; result && index < nodes.size(); ++index) {
+        const CancelCheck isCancelled = [&] {
+            wasCancelled = wasCancelled || (progress && !progress(index));
+            return wasCancelled;
         };
-    });
+        if (!isCancelled())
+            result = calculator.changesFor(nodes[index]).and_then([&](const NodeChanges &changes) {
+                return task(index, changes, isCancelled);
+            });
+        if (wasCancelled)
+            return fail(Text::tr("stopped; nothing was changed"));
+    }
+    return result;
 }
 
 } // namespace das

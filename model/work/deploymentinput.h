@@ -12,7 +12,6 @@
 #include "profile/productprofile.h"
 #include "support/progresscallbacks.h"
 #include "support/result.h"
-#include "work/jobrun.h"
 
 #include <functional>
 #include <memory>
@@ -105,17 +104,18 @@ private:
     std::optional<NodePlan> m_firstNodeWithCustomUserStore;
 };
 
-/// Processes the file changes of the node at `index`, possibly in parallel with other nodes.
-/// Returns a completion callback, or an error that makes forEachNode() fail. The completion
-/// callbacks are called one at a time, in the order of the nodes.
-using NodeTask = std::function<Result<JobCompletionCallback>(int index, const NodeChanges &changes,
-                                                             const CancelCheck &isCancelled)>;
+/// Processes the file changes of the node at `index`. An error makes forEachNode() fail. A task
+/// that takes long should poll `isCancelled`.
+using NodeTask =
+    std::function<Result<>(int index, const NodeChanges &changes, const CancelCheck &isCancelled)>;
 
-/// Computes the changes of each node and passes them to a task. `createTask` is called once per
-/// thread to create that task. The changes are not kept, so memory use does not grow with the
-/// number of nodes. Progress, cancellation and failures are handled as in runJobs().
+/// Computes the changes of one node after another, and passes them to `task`. The changes are not
+/// kept, so memory use does not grow with the number of nodes. Fails with the first error, or if
+/// `progress` cancels the run.
+///
+/// `progress` receives the index of each node before it is processed, and again whenever `task`
+/// polls for cancellation. It is not called again after it has returned false.
 Result<> forEachNode(const DeploymentInput &input, const QList<NodeSource> &nodes,
-                     const std::function<NodeTask()> &createTask,
-                     const ProgressCallback &progress = {});
+                     const NodeTask &task, const ProgressCallback &progress = {});
 
 } // namespace das

@@ -20,7 +20,7 @@ NodeTask createNodeDiffTask(ClusterPreview &preview, const ChangeReview &review)
     return [&preview, &review, maskedDiffs = NodeDiffCache(PasswordVisibility::Masked),
             unmaskedDiffs = NodeDiffCache(PasswordVisibility::Shown)](
                int index, const NodeChanges &changes,
-               const CancelCheck & /*isCancelled*/) mutable -> Result<JobCompletionCallback> {
+               const CancelCheck & /*isCancelled*/) mutable -> Result<> {
         NodePreview node{
             changes.nodeId, review.baseline(index), {}, changes.refusalReason, review.move(index)};
         for (const FileChange &file : changes.files) {
@@ -31,7 +31,8 @@ NodeTask createNodeDiffTask(ClusterPreview &preview, const ChangeReview &review)
                                    ? unmaskedDiffs.cachedUnifiedDiff(changes.nodeId, file).unified
                                    : maskedDiff.unified});
         }
-        return [&preview, node] { preview.nodes.append(node); };
+        preview.nodes.append(node);
+        return {};
     };
 }
 
@@ -56,8 +57,9 @@ Result<ClusterPreview> computeClusterPreview(DeploymentInput deploymentInput,
             : preview.passwords;
     deploymentInput.secrets = preview.passwords.secrets;
     const ChangeReview review = createChangeReview();
-    return review.run([&] { return createNodeDiffTask(preview, review); }, progress)
-        .map([&preview] { return preview; });
+    return review.run(createNodeDiffTask(preview, review), progress).map([&preview] {
+        return preview;
+    });
 }
 
 } // namespace
