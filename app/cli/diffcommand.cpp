@@ -104,14 +104,15 @@ void printFolderMoves(const ChangeReview &review, CommandContext &context)
     }
 }
 
-/// Prints the notes about `node`, and its `diffs`, which has an item for each of its files.
-void printNodeDiffs(const NodeChanges &node, const QList<FileDiff> &diffs, CommandContext &context)
+/// Prints the diff of each changed file of `node`, and the notes about the node.
+void printNodeDiffs(const NodeChanges &node, CommandContext &context)
 {
-    for (qsizetype i = 0; i < diffs.size(); ++i) {
+    for (const FileChange &file : node.files) {
+        const FileDiff diff = unifiedDiff(node.nodeId, file, PasswordVisibility::Masked);
         if (context.wantsJson())
-            context.jsonItems.append(toJson(node.nodeId, node.files[i], diffs[i]));
+            context.jsonItems.append(toJson(node.nodeId, file, diff));
         else
-            context.printMultilineText(diffs[i].unified);
+            context.printMultilineText(diff.unified);
         context.exitCode = ExitIssuesFound;
     }
     for (const QString &note : node.notes)
@@ -145,14 +146,10 @@ void runDiff(CommandContext &context)
     if (!loadPlanSecrets(*work, allNodesHavePasswords(nodeSources, *work->profile), context))
         return;
     qsizetype changedFileCount = 0;
-    NodeDiffCache nodeDiffs;
     const auto printNode = [&](int /*index*/, const NodeChanges &node,
                                const CancelCheck & /*isCancelled*/) {
-        QList<FileDiff> diffs;
-        for (const FileChange &file : node.files)
-            diffs.append(nodeDiffs.cachedUnifiedDiff(node.nodeId, file));
         changedFileCount += node.files.size();
-        printNodeDiffs(node, diffs, context);
+        printNodeDiffs(node, context);
         return Result<>();
     };
     const ChangeReview review = createReview();

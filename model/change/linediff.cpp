@@ -302,10 +302,10 @@ FileDiff computeDiffHunks(const FileChange &file, PasswordVisibility passwordVis
     return diff;
 }
 
-/// Returns the diff with its file header. `computeHunks` is called only for a changed text file.
-template <typename HunkFunction>
-FileDiff diffWithHeader(const QString &nodeId, const FileChange &file,
-                        const DiffPathPrefixes &pathPrefixes, const HunkFunction &computeHunks)
+} // namespace
+
+FileDiff unifiedDiff(const QString &nodeId, const FileChange &file,
+                     PasswordVisibility passwordVisibility, const DiffPathPrefixes &pathPrefixes)
 {
     if (file.before == file.after)
         return {};
@@ -315,28 +315,9 @@ FileDiff diffWithHeader(const QString &nodeId, const FileChange &file,
     const QString newPathInHeader = pathPrefixes.after + u'/' + displayPath;
     if (file.isBinary)
         return {u"Binary files %1 and %2 differ\n"_s.arg(oldPathInHeader, newPathInHeader), 0, 0};
-    FileDiff diff = computeHunks();
+    FileDiff diff = computeDiffHunks(file, passwordVisibility);
     diff.unified.prepend(u"--- %1\n+++ %2\n"_s.arg(oldPathInHeader, newPathInHeader));
     return diff;
-}
-
-} // namespace
-
-FileDiff unifiedDiff(const QString &nodeId, const FileChange &file,
-                     PasswordVisibility passwordVisibility, const DiffPathPrefixes &pathPrefixes)
-{
-    return diffWithHeader(nodeId, file, pathPrefixes,
-                          [&] { return computeDiffHunks(file, passwordVisibility); });
-}
-
-FileDiff NodeDiffCache::cachedUnifiedDiff(const QString &nodeId, const FileChange &file)
-{
-    return diffWithHeader(nodeId, file, {}, [&] {
-        CachedDiff &cacheEntry = m_diffCacheByPath[file.path];
-        if (cacheEntry.before != file.before || cacheEntry.after != file.after)
-            cacheEntry = {file.before, file.after, computeDiffHunks(file, m_passwordVisibility)};
-        return cacheEntry.diff;
-    });
 }
 
 } // namespace das

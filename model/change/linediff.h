@@ -3,7 +3,6 @@
 #include "change/nodechanges.h"
 #include "support/literals.h"
 
-#include <QHash>
 #include <QString>
 
 namespace das {
@@ -30,29 +29,5 @@ struct DiffPathPrefixes {
 FileDiff unifiedDiff(const QString &nodeId, const FileChange &file,
                      PasswordVisibility passwordVisibility,
                      const DiffPathPrefixes &pathPrefixes = {});
-
-/// Creates the diffs of configuration files for many nodes. Most nodes change a file in the same
-/// way, so the latest diff of each file is cached.
-class NodeDiffCache {
-public:
-    explicit NodeDiffCache(PasswordVisibility passwordVisibility = PasswordVisibility::Masked)
-        : m_passwordVisibility(passwordVisibility)
-    {
-    }
-
-    /// Returns the same diff as unifiedDiff() with the default path prefixes, but reuses the cached
-    /// hunks if the previous node had the same change to this file.
-    FileDiff cachedUnifiedDiff(const QString &nodeId, const FileChange &file);
-
-private:
-    struct CachedDiff {
-        QByteArray before;
-        QByteArray after;
-        FileDiff diff; ///< The hunks only, without the file header.
-    };
-    PasswordVisibility m_passwordVisibility;
-    /// The most recent diff of each file.
-    QHash<QString, CachedDiff> m_diffCacheByPath;
-};
 
 } // namespace das

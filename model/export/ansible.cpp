@@ -177,7 +177,7 @@ private:
         m_previousNodeZip = std::move(*zip);
         QString diff;
         for (const FileChange &file : changes.files)
-            diff += m_diffCache.cachedUnifiedDiff(node.id, file).unified;
+            diff += unifiedDiff(node.id, file, PasswordVisibility::Masked).unified;
         // Make the bundle readable only by its owner. If the product pack was already configured by
         // hand, its files may contain real passwords.
         m_stagedOutput.add(u"bundles/"_s + host + u".zip"_s, m_previousNodeZip.bytes,
@@ -192,7 +192,6 @@ private:
     QStringList m_inventoryHostNames = inventoryHostNames(m_plan);
     StagedFolder m_stagedOutput;
     NodeBundles m_bundles;
-    NodeDiffCache m_diffCache;
     InMemoryZip m_previousNodeZip;
     QList<NodeChanges> m_changes;
 };

@@ -134,20 +134,6 @@ private slots:
         QCOMPARE(diff.addedLineCount, 1);
     }
 
-    void cached_diff_is_shown_under_the_new_node_name()
-    {
-        NodeDiffCache diffs;
-        const FileChange change = makeFileChange("a\nb\n", "a\nc\n");
-        QCOMPARE(diffs.cachedUnifiedDiff(u"n"_s, change).unified,
-                 unifiedDiff(u"n"_s, change, PasswordVisibility::Masked).unified);
-        QCOMPARE(diffs.cachedUnifiedDiff(u"m"_s, change).unified,
-                 unifiedDiff(u"m"_s, change, PasswordVisibility::Masked).unified);
-        const FileChange changeWithDifferentContent = makeFileChange("a\nb\n", "a\nd\n");
-        QCOMPARE(
-            diffs.cachedUnifiedDiff(u"m"_s, changeWithDifferentContent).unified,
-            unifiedDiff(u"m"_s, changeWithDifferentContent, PasswordVisibility::Masked).unified);
-    }
-
     void passwords_are_shown_on_request()
     {
         const FileDiff diff = unifiedDiff(

@@ -13,27 +13,21 @@ namespace das {
 
 namespace {
 
-/// Returns a function that computes the file diffs of one node and appends them to `preview`. The
-/// caller runs this function once for each node.
-NodeTask createNodeDiffTask(ClusterPreview &preview, const ChangeReview &review)
+/// Returns the diffs of the node at `index` in `review`.
+NodePreview createNodePreview(const ChangeReview &review, int index, const NodeChanges &changes)
 {
-    return [&preview, &review, maskedDiffs = NodeDiffCache(PasswordVisibility::Masked),
-            unmaskedDiffs = NodeDiffCache(PasswordVisibility::Shown)](
-               int index, const NodeChanges &changes,
-               const CancelCheck & /*isCancelled*/) mutable -> Result<> {
-        NodePreview node{
-            changes.nodeId, review.baseline(index), {}, changes.refusalReason, review.move(index)};
-        for (const FileChange &file : changes.files) {
-            const FileDiff maskedDiff = maskedDiffs.cachedUnifiedDiff(changes.nodeId, file);
-            const bool diffContainsPassword = maskedDiff.unified.contains(kMaskedPassword);
-            node.files.append({file, maskedDiff,
-                               diffContainsPassword
-                                   ? unmaskedDiffs.cachedUnifiedDiff(changes.nodeId, file).unified
-                                   : maskedDiff.unified});
-        }
-        preview.nodes.append(node);
-        return {};
-    };
+    NodePreview node{
+        changes.nodeId, review.baseline(index), {}, changes.refusalReason, review.move(index)};
+    for (const FileChange &file : changes.files) {
+        const FileDiff maskedDiff = unifiedDiff(changes.nodeId, file, PasswordVisibility::Masked);
+        const bool diffContainsPassword = maskedDiff.unified.contains(kMaskedPassword);
+        node.files.append(
+            {file, maskedDiff,
+             diffContainsPassword
+                 ? unifiedDiff(changes.nodeId, file, PasswordVisibility::Shown).unified
+                 : maskedDiff.unified});
+    }
+    return node;
 }
 
 Result<ClusterPreview> computeClusterPreview(DeploymentInput deploymentInput,
@@ -57,9 +51,12 @@ Result<ClusterPreview> computeClusterPreview(DeploymentInput deploymentInput,
             : preview.passwords;
     deploymentInput.secrets = preview.passwords.secrets;
     const ChangeReview review = createChangeReview();
-    return review.run(createNodeDiffTask(preview, review), progress).map([&preview] {
-        return preview;
-    });
+    const auto addNode = [&](int index, const NodeChanges &changes,
+                             const CancelCheck & /*isCancelled*/) {
+        preview.nodes.append(createNodePreview(review, index, changes));
+        return Result<>();
+    };
+    return review.run(addNode, progress).map([&preview] { return preview; });
 }
 
 } // namespace
