@@ -132,7 +132,6 @@ set(sources
     export/connections.cpp
     export/databasescript.cpp
     export/databasesql.cpp
-    export/filesums.cpp
     export/nodefiles.cpp
     export/nodereadme.cpp
     export/nodescript.cpp

@@ -179,7 +179,7 @@ HostCommand ClusterInspector::nodeScriptCommand(const NodeCommandLine &command)
         return hostCommand(name, script, arguments);
     }
     HostCommand result = hostCommand(
-        name, m_scripts.scriptFor(node(name), *command.changes, m_fileHashCache), arguments);
+        name, m_scripts.scriptFor(node(name), *command.changes), arguments);
     result.input.append(filesForNodeScript(*command.changes));
     result.arguments += {u"--files"_s, QString::number(result.input.first().size)};
     if (command.pack) {

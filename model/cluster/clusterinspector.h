@@ -96,7 +96,6 @@ private:
     NodeAccess m_access;
     std::unique_ptr<Transport> m_transport;
     NodeScripts m_scripts;
-    FileHashCache m_fileHashCache;
     QHash<QString, NodePlan> m_nodes;
     QHash<QString, QString> m_previousFolderByNode;
     /// The installation folder that the last inspection found, by node ID.

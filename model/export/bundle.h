@@ -6,7 +6,6 @@
 
 #include "change/nodechanges.h"
 #include "export/connections.h"
-#include "export/filesums.h"
 #include "export/nodescript.h"
 #include "export/stagedfolder.h"
 #include "plan/clusterplan.h"
@@ -49,7 +48,6 @@ private:
     const ClusterPlan &m_plan;
     QByteArray m_hostsFileLines;
     NodeScripts m_scripts;
-    FileHashCache m_fileHashCache;
 };
 
 /// Returns the files of a bundle that node.sh installs, at their paths in the bundle.

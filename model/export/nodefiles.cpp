@@ -6,6 +6,7 @@
 #include "plan/hostnames.h"
 #include "support/languages.h"
 #include "support/oneline.h"
+#include "support/sha256.h"
 #include "support/shellquote.h"
 
 #include <QJsonArray>
@@ -30,15 +31,15 @@ bool looksLikeIpAddress(const QString &text)
 }
 
 QByteArray manifestJson(const ProductProfile &profile, const NodePlan &node,
-                        const NodeChanges &changes, FileHashCache &sums)
+                        const NodeChanges &changes)
 {
     QJsonArray files;
     for (const FileChange &file : changes.files) {
-        files.append(
-            QJsonObject{{u"path"_s, file.path},
-                        {u"mode"_s, u"%1"_s.arg(file.mode, 4, 8, QChar(u'0'))},
-                        {u"before"_s, file.isNew ? QJsonValue() : QJsonValue(sums.before(file))},
-                        {u"after"_s, sums.after(file)}});
+        files.append(QJsonObject{
+            {u"path"_s, file.path},
+            {u"mode"_s, u"%1"_s.arg(file.mode, 4, 8, QChar(u'0'))},
+            {u"before"_s, file.isNew ? QJsonValue() : QJsonValue(sha256HexDigest(file.before))},
+            {u"after"_s, sha256HexDigest(file.after)}});
     }
     const QJsonObject root{{u"format"_s, u"das-setup-manifest"_s},
                            {u"version"_s, 1},
@@ -162,12 +163,10 @@ QList<BundleFile> NodeBundles::filesForNode(const NodePlan &node, const NodeChan
     files += {
         {u"das-setup/README.md"_s,
          nodeReadme(m_profile, m_plan, node, changes, m_hostsFileLines, topFolder).toUtf8()},
-        {u"das-setup/manifest.json"_s, manifestJson(m_profile, node, changes, m_fileHashCache)},
+        {u"das-setup/manifest.json"_s, manifestJson(m_profile, node, changes)},
         {u"das-setup/hosts"_s, m_hostsFileLines},
         {kNodeScriptPath,
-         m_scripts.scriptFor(node, topFolder ? withoutFileChanges(changes) : changes,
-                             m_fileHashCache),
-         kScriptMode},
+         m_scripts.scriptFor(node, topFolder ? withoutFileChanges(changes) : changes), kScriptMode},
     };
     return files;
 }

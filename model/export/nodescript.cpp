@@ -106,13 +106,13 @@ QStringList endpointsAsShellArguments(const QList<NetworkEndpoint> &connections,
 
 /// Returns one line for each file, with its permissions, its SHA-256 hashes before and after the
 /// change, and its path.
-QString fileHashTableText(const QList<FileChange> &files, FileHashCache &sums)
+QString fileHashTableText(const QList<FileChange> &files)
 {
     QStringList rows;
     for (const FileChange &file : files)
         rows.append(u"%1 %2 %3 %4"_s.arg(u"%1"_s.arg(file.mode, 4, 8, QChar(u'0')),
-                                         file.isNew ? u"-"_s : sums.before(file), sums.after(file),
-                                         file.path));
+                                         file.isNew ? u"-"_s : sha256HexDigest(file.before),
+                                         sha256HexDigest(file.after), file.path));
     return rows.join(u'\n');
 }
 
@@ -229,8 +229,7 @@ NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan,
     m_firstNodesInStartOrder = m_firstNodesInStartOrder.mid(0, kMaxEarlierNodesToWaitFor + 1);
 }
 
-QByteArray NodeScripts::scriptFor(const NodePlan &node, const NodeChanges &changes,
-                                  FileHashCache &sums) const
+QByteArray NodeScripts::scriptFor(const NodePlan &node, const NodeChanges &changes) const
 {
     static const QString code =
         concatenateShellFiles(kCommonShellFileNames + u" secrets fill install snapshot main"_s);
@@ -241,10 +240,9 @@ QByteArray NodeScripts::scriptFor(const NodePlan &node, const NodeChanges &chang
         commonScriptHeader(node, changes) + m_snapshotVariables +
         shellFlagAssignment("has_placeholders"_L1, m_passwords == BundlePasswords::Placeholders) +
         shellFlagAssignment("from_snapshot"_L1, changes.unchangedFiles.has_value()) +
-        shellAssignment(
-            "bundle_files"_L1,
-            fileHashTableText(changes.files + changes.unchangedFiles.value_or(QList<FileChange>()),
-                              sums)) +
+        shellAssignment("bundle_files"_L1,
+                        fileHashTableText(changes.files +
+                                          changes.unchangedFiles.value_or(QList<FileChange>()))) +
         generateShellForEachFunction("each_with_passwords"_L1, "PATH LINES SHA256"_L1,
                                      fileHashesIgnoringPasswords(changes.files)) +
         (m_passwords == BundlePasswords::Placeholders ? concatenateShellFiles(u"passwords"_s)

@@ -6,7 +6,6 @@
 
 #include "change/nodechanges.h"
 #include "export/connections.h"
-#include "export/filesums.h"
 #include "plan/clusterplan.h"
 #include "profile/ports.h"
 #include "support/inputstream.h"
@@ -33,8 +32,7 @@ public:
 
     /// Returns the script that installs `changes` on `node`. If `changes` has no files, the script
     /// can still run all other commands.
-    QByteArray scriptFor(const NodePlan &node, const NodeChanges &changes,
-                         FileHashCache &sums) const;
+    QByteArray scriptFor(const NodePlan &node, const NodeChanges &changes) const;
     /// Returns a shorter node.sh without the commands `install` and `snapshot`, for running a
     /// single other command. The host parses it faster than the full script. `changes` is used only
     /// to determine the server's start command.

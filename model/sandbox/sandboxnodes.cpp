@@ -51,11 +51,10 @@ Result<> SandboxNodes::startWatchdog(const DeploymentInput &work, const QString 
 {
     m_scriptFolder = scriptFolder;
     const NodeScripts scripts(*work.profile, work.plan);
-    FileHashCache fileHashCache;
     QStringList arguments{u"-c"_s, kWatchdogScript, u"das-setup-sandbox"_s};
     for (const NodePlan &node : work.plan.nodes) {
-        if (const Result<> written = writeFile(
-                nodeScriptPath(node), scripts.scriptFor(node, {}, fileHashCache), kPrivateFileMode);
+        if (const Result<> written =
+                writeFile(nodeScriptPath(node), scripts.scriptFor(node, {}), kPrivateFileMode);
             !written)
             return written;
         arguments += {nodeScriptPath(node), node.home};

@@ -104,10 +104,9 @@ private slots:
         m_node.id = u"receiver 1%"_s;
         m_node.roles = Role::Receiver;
         const ClusterPlan plan;
-        FileHashCache fileHashCache;
-        createExecutableFile(u"/srv/node.sh"_s,
-                             NodeScripts(*profileById(kSamplePackProductId), plan)
-                                 .scriptFor(m_node, {}, fileHashCache));
+        createExecutableFile(
+            u"/srv/node.sh"_s,
+            NodeScripts(*profileById(kSamplePackProductId), plan).scriptFor(m_node, {}));
         QVERIFY2(m_container.boot(), qPrintable(m_container.path(u"/../console"_s)));
     }
 
