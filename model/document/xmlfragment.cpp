@@ -182,75 +182,6 @@ Result<TextEdit> insertOnSeparateLines(const XmlFile &file, int parent, int prev
     return TextEdit{{position, position}, insertedMarkup};
 }
 
-/// Formats lists of similar XML elements without parsing each one. For example, after
-/// `<host>a</host>` has been parsed and indented, `<host>b</host>` is written by substituting the
-/// text.
-class RepeatedElementFormatter {
-public:
-    RepeatedElementFormatter() = default;
-    RepeatedElementFormatter(const XmlFile &item, const XmlFile &markup)
-        : m_originalMarkupAroundValues(splitAtTextValues(item)),
-          m_indentedMarkupAroundValues(splitAtTextValues(markup))
-    {
-    }
-
-    /// Appends the indented XML of `item` to `insertedMarkup`. Returns false and appends nothing if
-    /// its tags differ from those of the previously parsed element, or its text needs escaping.
-    bool tryAppendIndented(QString &insertedMarkup, QStringView item) const
-    {
-        const qsizetype markupSizeBeforeAppend = insertedMarkup.size();
-        for (qsizetype i = 0; i < m_originalMarkupAroundValues.size() &&
-                              item.startsWith(m_originalMarkupAroundValues[i]);
-             ++i) {
-            insertedMarkup += m_indentedMarkupAroundValues[i];
-            item = item.sliced(m_originalMarkupAroundValues[i].size());
-            if (i + 1 == m_originalMarkupAroundValues.size() && item.isEmpty())
-                return true;
-            const QStringView textBeforeNextTag =
-                item.first(std::max(item.indexOf(u'<'), qsizetype(0)));
-            if (!isCopyableWithoutEscaping(textBeforeNextTag))
-                break;
-            insertedMarkup += textBeforeNextTag;
-            item = item.sliced(textBeforeNextTag.size());
-        }
-        insertedMarkup.truncate(markupSizeBeforeAppend);
-        return false;
-    }
-
-private:
-    /// Returns true if `textBeforeNextTag` is non-blank printable ASCII that needs no XML escaping.
-    static bool isCopyableWithoutEscaping(QStringView textBeforeNextTag)
-    {
-        return !textBeforeNextTag.trimmed().isEmpty() &&
-               std::ranges::all_of(textBeforeNextTag, [](QChar c) {
-                   return c >= u' ' && c < u'\x7f' && c != u'<' && c != u'>' && c != u'&';
-               });
-    }
-
-    /// Splits `fragment` at its text values and returns the pieces of markup between them. For
-    /// example, `<a>x</a>` gives the list {"<a>", "</a>"}.
-    static QStringList splitAtTextValues(const XmlFile &fragment)
-    {
-        const QStringView text = fragment.source.text();
-        QStringList markupSegments;
-        qsizetype previousValueEnd = 0;
-        for (const XmlElement &element : fragment.index.elements()) {
-            const auto [begin, end] = element.content();
-            if (!element.children.isEmpty() ||
-                !isCopyableWithoutEscaping(text.sliced(begin, end - begin)))
-                continue;
-            markupSegments.append(
-                text.sliced(previousValueEnd, begin - previousValueEnd).toString());
-            previousValueEnd = end;
-        }
-        markupSegments.append(text.sliced(previousValueEnd).toString());
-        return markupSegments;
-    }
-
-    QStringList m_originalMarkupAroundValues;
-    QStringList m_indentedMarkupAroundValues;
-};
-
 } // namespace
 
 QStringView XmlFile::elementMarkup(int element) const
@@ -320,22 +251,16 @@ Result<TextEdit> insertElements(const XmlFile &file, int parent, int previousSib
 Result<TextEdit> parseAndInsertElements(const XmlFile &file, int parent, int previousSibling,
                                         const QStringList &fragmentTexts)
 {
-    RepeatedElementFormatter repeatedElementFormatter;
     return insertOnSeparateLines(
         file, parent, previousSibling, fragmentTexts,
         [&](QString &insertedMarkup, const QString &item,
             const Indentation &indentation) -> Result<> {
-            if (repeatedElementFormatter.tryAppendIndented(insertedMarkup, item))
-                return {};
             const Result<XmlFile> fragment = parseFragment(item, file.source.file());
             if (!fragment)
                 return tl::unexpected(fragment.error());
-            const Result<QString> markup = indentedMarkup(file, {*fragment, 0}, indentation);
-            const Result<XmlFile> parsedMarkup = markup.and_then(
-                [&](const QString &text) { return parseFragment(text, file.source.file()); });
-            if (parsedMarkup)
-                repeatedElementFormatter = RepeatedElementFormatter(*fragment, *parsedMarkup);
-            return markup.map([&](const QString &text) { insertedMarkup += text; });
+            return indentedMarkup(file, {*fragment, 0}, indentation).map([&](const QString &text) {
+                insertedMarkup += text;
+            });
         });
 }
 
