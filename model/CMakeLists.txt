@@ -58,7 +58,6 @@ set(sources
     pack/missingdrivers.cpp
     pack/packarchive.cpp
     pack/packproduct.cpp
-    pack/cachingpack.cpp
     pack/packsource.cpp
     pack/keystore.cpp
     pack/keystoreinspection.cpp

@@ -1,6 +1,5 @@
 #include "cli/commandcontext.h"
 
-#include "pack/cachingpack.h"
 #include "pack/jardownloads.h"
 #include "plan/planjson.h"
 #include "profile/profilecatalog.h"
@@ -186,8 +185,6 @@ std::optional<PackInspectionResults> inspectNodeSources(const QList<NodeSource> 
                                                         CommandContext &context)
 {
     PackInspectionResults packs;
-    CachingPack cachingPackReader;
-    PackInspectionResult packInspectionResult;
     for (const auto &[node, path] : nodeSources) {
         const bool startsFromProductPack =
             path == work.source && path != node.currentConfigurationPath();
@@ -196,10 +193,7 @@ std::optional<PackInspectionResults> inspectNodeSources(const QList<NodeSource> 
         const std::unique_ptr<PackSource> pack = openProductPack(work, path, context);
         if (!pack)
             return std::nullopt;
-        if (cachingPackReader.setPack(*pack))
-            packInspectionResult.isRunning = serverProcessId(*pack, *work.profile) != 0;
-        else
-            packInspectionResult = inspectPackFiles(cachingPackReader, *work.profile);
+        const PackInspectionResult packInspectionResult = inspectPackFiles(*pack, *work.profile);
         if (startsFromProductPack)
             packs.source = packInspectionResult;
         else

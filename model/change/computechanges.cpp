@@ -288,8 +288,7 @@ NodeChangeCalculator::NodeChangeCalculator(const ProductProfile &profile, const 
 
 void NodeChangeCalculator::setPack(const PackSource &pack)
 {
-    if (m_packReader.setPack(pack))
-        return;
+    m_pack = &pack;
     m_templateVariableBuilder.reset();
     m_installedSettings.reset();
     m_fileCacheByPath.clear();
@@ -309,10 +308,10 @@ Result<NodeChanges> NodeChangeCalculator::changesFor(const NodePlan &node)
     }
     const bool keepsMembershipSettings = m_plan.cluster.membership == Membership::KeepExisting;
     if ((keepsMembershipSettings || !node.templateNodeId.isEmpty()) &&
-        PackFiles(m_packReader, m_profile).editedFiles().isEmpty() &&
+        PackFiles(*m_pack, m_profile).editedFiles().isEmpty() &&
         (!node.templateNodeId.isEmpty() ||
          hasEditedSettings(node.folderOnThisComputer(), m_profile)))
-        return changesFromTemplateNode(m_profile, m_plan, node, m_secrets, m_packReader);
+        return changesFromTemplateNode(m_profile, m_plan, node, m_secrets, *m_pack);
     return applyEdits(node).map([&](NodeChanges changes) {
         if (keepsMembershipSettings && !m_installedSettings->isClusterMembershipConfigured)
             changes.refusalReason =
@@ -329,7 +328,7 @@ Result<> NodeChangeCalculator::readInstalledSettings()
 {
     if (m_installedSettings)
         return {};
-    PackFiles files(m_packReader, m_profile);
+    PackFiles files(*m_pack, m_profile);
     const Home home = readHome(files, m_profile);
     if (files.error())
         return tl::unexpected(*files.error());
@@ -358,18 +357,17 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
     const QStringList roleSystemProperties = javaPropertiesForRoles(m_profile, node.roles);
     NodeChanges changes;
     changes.nodeId = node.id;
-    if (dynamic_cast<const Snapshot *>(&m_packReader.pack()) != nullptr)
+    if (dynamic_cast<const Snapshot *>(m_pack) != nullptr)
         changes.unchangedFiles.emplace();
     for (const FileEdits &file : applicableEdits(templateVariables)) {
         if (const Result<> applyResult = applyEditsToFile(file, roleSystemProperties, changes);
             !applyResult)
             return tl::unexpected(applyResult.error());
     }
-    changes.notes += staleSettingNotes(m_profile, m_packReader, templateVariables,
-                                       *m_installedSettings, changes);
+    changes.notes +=
+        staleSettingNotes(m_profile, *m_pack, templateVariables, *m_installedSettings, changes);
     if (!m_jarsToCopy) {
-        Result<QList<FileChange>> jarChanges =
-            jarsToCopy(m_profile, templateVariables, m_packReader);
+        Result<QList<FileChange>> jarChanges = jarsToCopy(m_profile, templateVariables, *m_pack);
         if (!jarChanges)
             return tl::unexpected(jarChanges.error());
         m_jarsToCopy = std::move(*jarChanges);
@@ -378,9 +376,9 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
     if (const Result<> addResult = addKeystoreChanges(changes); !addResult)
         return tl::unexpected(addResult.error());
     if (m_plan.cluster.usesSecureVault && m_installedSettings->areVaultPasswordsEncrypted) {
-        addPlainTextSecretsNote(m_profile, m_packReader, changes);
+        addPlainTextSecretsNote(m_profile, *m_pack, changes);
     } else if (m_plan.cluster.usesSecureVault) {
-        if (const Result<> vaultResult = addPasswordsToVault(m_profile, m_packReader, changes);
+        if (const Result<> vaultResult = addPasswordsToVault(m_profile, *m_pack, changes);
             !vaultResult)
             return tl::unexpected(vaultResult.error());
     }
@@ -416,7 +414,7 @@ Result<> NodeChangeCalculator::prepareKeystoreEdits(TemplateVariables &templateV
 /// node's files do not contain are left out.
 QList<FileEdits> NodeChangeCalculator::applicableEdits(const TemplateVariables &templateVariables)
 {
-    PackFiles installedFiles(m_packReader, m_profile);
+    PackFiles installedFiles(*m_pack, m_profile);
     QList<FileEdits> applicableFileEdits;
     for (FileEdits &file : collectEditsPerFile(m_profile, templateVariables)) {
         const qsizetype removedEditCount = file.ops.removeIf([&](const EditOp &op) {
@@ -441,8 +439,8 @@ Result<> NodeChangeCalculator::addKeystoreChanges(NodeChanges &changes)
         return {};
     if (!m_keystoreChanges) {
         NodeChanges keystoreChanges;
-        if (Result<> addResult = addKeystoreFiles(m_profile, m_packReader, *m_clusterKey, m_secrets,
-                                                  keystoreChanges);
+        if (Result<> addResult =
+                addKeystoreFiles(m_profile, *m_pack, *m_clusterKey, m_secrets, keystoreChanges);
             !addResult)
             return addResult;
         m_keystoreChanges = std::move(keystoreChanges);
@@ -473,9 +471,7 @@ Result<> NodeChangeCalculator::applyEditsToFile(const FileEdits &file,
     const Result<FileEditResult> editResult = cachedFile.editor->apply(file.ops);
     if (!editResult) {
         Error error = editResult.error();
-        // Nodes with identical files share one cached FileEditor, so the error may name another
-        // node's file. Replace that path with the path of this node's file.
-        error.file = m_packReader.describe(file.path);
+        error.file = m_pack->describe(file.path); // Not every editor names the file.
         return tl::unexpected(error);
     }
     if (editResult->bytes != cachedFile.originalFile.bytes)
@@ -500,10 +496,10 @@ NodeChangeCalculator::loadFile(const FileEdits &file)
     if (const auto cacheEntry = m_fileCacheByPath.find(file.path);
         cacheEntry != m_fileCacheByPath.end())
         return &*cacheEntry;
-    const Result<std::optional<PackFile>> readResult = m_packReader.read(file.path);
+    const Result<std::optional<PackFile>> readResult = m_pack->read(file.path);
     if (!readResult)
         return tl::unexpected(readResult.error());
-    const QString name = m_packReader.describe(file.path);
+    const QString name = m_pack->describe(file.path);
     const bool isFileMissing = !readResult->has_value();
     if (isFileMissing && !file.isCreatedIfMissing) {
         if (!file.optional)

@@ -8,7 +8,7 @@
 #include "change/clusterkey.h"
 #include "change/fileeditor.h"
 #include "change/nodechanges.h"
-#include "pack/cachingpack.h"
+#include "pack/packsource.h"
 #include "plan/secrets.h"
 #include "profile/templatevariables.h"
 #include "support/result.h"
@@ -34,7 +34,7 @@ public:
     const ClusterPlan &plan() const { return m_plan; }
 
     /// Sets the zip file or installation folder from which changesFor() reads the current files.
-    /// `pack` must stay alive while changesFor() is used.
+    /// `pack` must stay alive while changesFor() is used. Each call discards the cached work.
     void setPack(const PackSource &pack);
 
     /// Applies the product profile's edit rules to the configuration files of `node`, and returns
@@ -66,7 +66,7 @@ private:
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
     const Secrets &m_secrets;
-    CachingPack m_packReader;
+    const PackSource *m_pack = nullptr;
     /// The settings found in the existing configuration files, such as the datasource names.
     std::optional<InstalledSettings> m_installedSettings;
     std::optional<TemplateVariableBuilder> m_templateVariableBuilder;
