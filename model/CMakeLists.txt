@@ -169,6 +169,7 @@ set(sources
     import/importhomes.cpp
     import/peercomparison.cpp
     import/remainingchanges.cpp
+    network/blockingsocket.cpp
     remote/localtransport.cpp
     remote/remoteimport.cpp
     remote/hostshell.cpp
@@ -243,6 +244,7 @@ target_link_libraries(das_verify PRIVATE Qt6::Xml)
 target_link_libraries(das_pack PUBLIC PkgConfig::LIBZIP PRIVATE PkgConfig::LIBARCHIVE)
 target_link_libraries(das_change PRIVATE pugixml::pugixml)
 target_link_libraries(das_export PRIVATE yaml-cpp)
+target_link_libraries(das_network PRIVATE Qt6::Network)
 target_link_libraries(das_cluster PRIVATE Qt6::Network)
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 15)

@@ -3,9 +3,8 @@
 #include "support/text.h"
 
 #include <QCryptographicHash>
-#include <QEventLoop>
-#include <QNetworkProxy>
-#include <QTimer>
+#include <QSslCertificate>
+#include <QSslError>
 
 #include <algorithm>
 
@@ -14,8 +13,6 @@ namespace das {
 namespace {
 
 constexpr std::chrono::seconds kConnectionLifetimeLimit{30};
-constexpr std::chrono::milliseconds kCancelCheckInterval{100};
-constexpr int kCloseTimeoutMs = 1000;
 constexpr qint64 kMaxResponseBytes = 1 << 20;
 
 } // namespace
@@ -23,37 +20,29 @@ constexpr qint64 kMaxResponseBytes = 1 << 20;
 ServerConnection::ServerConnection(ServerIdentity server, int port, CancelCheck isCancelled)
     : m_server(std::move(server)),
       m_port(port),
-      m_isCancelled(std::move(isCancelled)),
-      m_deadline(kConnectionLifetimeLimit)
+      m_socket(kConnectionLifetimeLimit, std::move(isCancelled), /*willUseTls=*/true)
 {
-    m_socket.setProxy(QNetworkProxy::NoProxy);
-    m_socket.setReadBufferSize(kMaxResponseBytes);
 }
 
 /// Shuts the connection down cleanly, because the WSO2 server logs an error if it is just dropped.
 ServerConnection::~ServerConnection()
 {
-    if (m_socket.state() != QAbstractSocket::ConnectedState)
-        return;
-    m_socket.disconnectFromHost();
-    if (m_socket.state() != QAbstractSocket::UnconnectedState)
-        m_socket.waitForDisconnected(kCloseTimeoutMs);
+    m_socket.close();
 }
 
 NodeResult<> ServerConnection::open()
 {
-    m_socket.connectToHost(m_server.address, quint16(m_port));
-    if (waitUntil([this] { return m_socket.state() == QAbstractSocket::ConnectedState; }))
+    if (m_socket.connectToAddress(m_server.address, m_port))
         return {};
-    if (m_socket.error() == QAbstractSocket::ConnectionRefusedError)
+    if (m_socket.failure() == SocketFailure::Refused)
         return tl::unexpected(NodeFailure{
             Text::tr("%1 refuses the connection").arg(endpoint()),
             Text::tr("Check that the server has finished starting, that its port offset is the one "
                      "in the plan, and that no firewall rejects the port")});
-    const bool isSocketStillOpen = m_socket.state() != QAbstractSocket::UnconnectedState;
+    const QString errorText = m_socket.errorText();
     return tl::unexpected(NodeFailure{
         Text::tr("This computer cannot connect to %1: %2")
-            .arg(endpoint(), isSocketStillOpen ? Text::tr("no response") : m_socket.errorString()),
+            .arg(endpoint(), errorText.isEmpty() ? Text::tr("no response") : errorText),
         Text::tr("Open port %1 for this computer in the firewall, or send the test event from a "
                  "computer in the network of the nodes. The event does not use the SSH jump host")
             .arg(m_port)});
@@ -63,21 +52,18 @@ NodeResult<> ServerConnection::openEncrypted()
 {
     if (const NodeResult<> opened = open(); !opened)
         return opened;
-    m_socket.setPeerVerifyMode(QSslSocket::QueryPeer); // checkCertificate() verifies the peer.
-    m_socket.startClientEncryption();
-    if (waitUntil([this] { return m_socket.isEncrypted(); }))
+    if (m_socket.startTls(std::nullopt)) // checkCertificate() verifies the server.
         return checkCertificate();
-    if (m_socket.state() != QAbstractSocket::UnconnectedState)
+    if (m_socket.isConnected())
         return tl::unexpected(noResponseFailure());
     return tl::unexpected(NodeFailure{
-        Text::tr("The TLS handshake with %1 has failed: %2")
-            .arg(endpoint(), m_socket.errorString()),
+        Text::tr("The TLS handshake with %1 has failed: %2").arg(endpoint(), m_socket.errorText()),
         Text::tr("Check that the server listens on this port, and that it offers TLS 1.2")});
 }
 
 NodeResult<> ServerConnection::checkCertificate() const
 {
-    const QSslCertificate serverCertificate = m_socket.peerCertificate();
+    const QSslCertificate serverCertificate(m_socket.peerCertificate(), QSsl::Der);
     const auto isTrustedForHostName = [this](const QString &name) {
         return !name.isEmpty() &&
                QSslCertificate::verify(m_socket.peerCertificateChain(), name).isEmpty();
@@ -111,18 +97,21 @@ NodeResult<QByteArray> ServerConnection::read(qint64 size)
 {
     if (size < 0 || size > kMaxResponseBytes)
         return tl::unexpected(unexpectedResponseFailure());
-    if (!waitUntil([&] { return m_socket.bytesAvailable() >= size; }))
+    QByteArray bytes = m_socket.read(size);
+    if (bytes.size() < size)
         return tl::unexpected(noResponseFailure());
-    return m_socket.read(size);
+    return bytes;
 }
 
 NodeResult<QByteArray> ServerConnection::readToEnd()
 {
-    if (waitUntil([this] { return m_socket.bytesAvailable() >= kMaxResponseBytes; }))
+    QByteArray bytes = m_socket.read(kMaxResponseBytes);
+    if (bytes.size() == kMaxResponseBytes)
         return tl::unexpected(unexpectedResponseFailure());
-    if (m_socket.state() != QAbstractSocket::UnconnectedState || m_socket.bytesAvailable() == 0)
+    const bool hasConnectionEnded = !m_socket.errorText().isEmpty();
+    if (bytes.isEmpty() || !hasConnectionEnded)
         return tl::unexpected(noResponseFailure());
-    return m_socket.readAll();
+    return bytes;
 }
 
 QString ServerConnection::endpoint() const
@@ -138,29 +127,11 @@ NodeFailure ServerConnection::unexpectedResponseFailure() const
 
 NodeFailure ServerConnection::noResponseFailure() const
 {
-    return {m_socket.state() == QAbstractSocket::UnconnectedState
+    return {!m_socket.isConnected()
                 ? Text::tr("%1 has closed the connection without a response").arg(endpoint())
                 : Text::tr("%1 has not responded within %2 s")
                       .arg(endpoint(), QString::number(kConnectionLifetimeLimit.count())),
             Text::tr("Read the server's log, and check the load of its host")};
-}
-
-bool ServerConnection::waitUntil(const std::function<bool()> &isDone)
-{
-    QEventLoop loop;
-    QTimer timer;
-    QObject::connect(&timer, &QTimer::timeout, &loop, &QEventLoop::quit);
-    QObject::connect(&m_socket, &QSslSocket::stateChanged, &loop, &QEventLoop::quit);
-    QObject::connect(&m_socket, &QSslSocket::encrypted, &loop, &QEventLoop::quit);
-    QObject::connect(&m_socket, &QSslSocket::readyRead, &loop, &QEventLoop::quit);
-    timer.start(kCancelCheckInterval);
-    while (!isDone()) {
-        if (m_socket.state() == QAbstractSocket::UnconnectedState || m_deadline.hasExpired() ||
-            m_isCancelled())
-            return false;
-        loop.exec();
-    }
-    return true;
 }
 
 } // namespace das

@@ -6,10 +6,9 @@
 /// server.
 
 #include "cluster/clusterstate.h"
-#include "support/progresscallbacks.h"
+#include "network/blockingsocket.h"
 
-#include <QDeadlineTimer>
-#include <QSslSocket>
+#include <QStringList>
 
 namespace das {
 
@@ -28,8 +27,9 @@ struct ServerIdentity {
     QStringList names = {};
 };
 
-/// A blocking TCP connection for one short exchange. Its functions fail 30 seconds after the object
-/// was created, or when the constructor's `isCancelled` callback returns true.
+/// A connection for one short exchange, whose failures have advice about the node. Its functions
+/// fail 30 seconds after the object was created, or when the constructor's `isCancelled` callback
+/// returns true.
 class ServerConnection {
 public:
     ServerConnection(ServerIdentity server, int port, CancelCheck isCancelled);
@@ -43,7 +43,7 @@ public:
     /// data is sent, if the server's certificate does not match the ServerIdentity.
     NodeResult<> openEncrypted();
 
-    /// Queues `bytes` for sending. They are sent during the next read.
+    /// Sends `bytes`. If that fails, the next read reports the failure.
     void write(const QByteArray &bytes);
     /// Reads exactly `size` bytes. Fails if they do not arrive, or if `size` is negative or more
     /// than a megabyte.
@@ -58,17 +58,12 @@ public:
     NodeFailure unexpectedResponseFailure() const;
 
 private:
-    /// Waits until `isDone` returns true. Returns false if the connection ends, the time limit
-    /// passes or the user cancels first.
-    bool waitUntil(const std::function<bool()> &isDone);
     NodeResult<> checkCertificate() const;
     NodeFailure noResponseFailure() const;
 
     ServerIdentity m_server;
     int m_port;
-    CancelCheck m_isCancelled;
-    QDeadlineTimer m_deadline;
-    QSslSocket m_socket;
+    BlockingSocket m_socket;
 };
 
 } // namespace das

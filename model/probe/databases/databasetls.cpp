@@ -94,6 +94,7 @@ ProbeResult<QByteArray> startDatabaseTls(const ProbeRun &run, ProbeSocket &socke
         if (!demanded)
             return tl::unexpected(demanded.error());
         requirements = *demanded;
+        requirements->hostName = socket.host();
     }
     if (socket.startTls(requirements))
         return requirements ? socket.peerCertificate() : QByteArray();
