@@ -170,6 +170,7 @@ set(sources
     import/peercomparison.cpp
     import/remainingchanges.cpp
     network/blockingsocket.cpp
+    network/http.cpp
     remote/localtransport.cpp
     remote/remoteimport.cpp
     remote/hostshell.cpp

@@ -1,11 +1,11 @@
 #include "cluster/eventclient.h"
 
+#include "network/http.h"
 #include "support/oneline.h"
 #include "support/text.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
-#include <QRegularExpression>
 #include <QtEndian>
 
 #include <algorithm>
@@ -212,28 +212,26 @@ NodeResult<QJsonValue> EventClient::request(const QByteArray &methodAndPath, con
                                             QJsonValue::Type type) const
 {
     ServerConnection connection = connectionTo("https"_L1);
-    // Use HTTP/1.0, so that the response is not chunked and can simply be read until the server
-    // closes the connection.
-    const NodeResult<QByteArray> response = connection.openEncrypted().and_then([&] {
+    const NodeResult<QByteArray> responseBytes = connection.openEncrypted().and_then([&] {
         const QString credentials = m_credentials.user + u':' + m_credentials.password;
-        connection.write(methodAndPath + " HTTP/1.0\r\nHost: " + connection.endpoint().toUtf8() +
-                         "\r\nAuthorization: Basic " + credentials.toUtf8().toBase64() +
-                         "\r\nAccept: application/json\r\nContent-Type: application/json" +
-                         "\r\nContent-Length: " + QByteArray::number(body.size()) + "\r\n\r\n" +
-                         body);
+        connection.write(
+            formatHttpRequest(methodAndPath + " HTTP/1.0",
+                              {"Host: " + connection.endpoint().toUtf8(),
+                               "Authorization: Basic " + credentials.toUtf8().toBase64(),
+                               "Accept: application/json", "Content-Type: application/json",
+                               "Content-Length: " + QByteArray::number(body.size())},
+                              body));
         return connection.readToEnd();
     });
+    if (!responseBytes)
+        return tl::unexpected(responseBytes.error());
+    const std::optional<HttpResponse> response = parseHttpResponse(*responseBytes);
     if (!response)
-        return tl::unexpected(response.error());
-    static const QRegularExpression responsePattern(uR"(\AHTTP/1\.\d (\d{3})\b.*?\r\n\r\n(.*))"_s,
-                                                    QRegularExpression::DotMatchesEverythingOption);
-    const QRegularExpressionMatch match = responsePattern.match(QString::fromUtf8(*response));
-    if (!match.hasMatch())
         return tl::unexpected(connection.unexpectedResponseFailure());
-    const QString status = match.captured(1);
-    const QJsonValue value = parseJsonValue(match.captured(2).toUtf8());
-    if (status == "200"_L1 && value.type() == type)
+    const QJsonValue value = parseJsonValue(response->body);
+    if (response->status == 200 && value.type() == type)
         return value;
+    const QString status = QString::number(response->status);
     if (const QString message = value["message"_L1].toString(); !message.isEmpty())
         return tl::unexpected(
             NodeFailure{Text::tr("The REST API at %1 reports an error (HTTP status %2): %3")

@@ -2,6 +2,7 @@
 #include "probe/hadoop/namenode.h"
 #include "probe/probecatalog.h"
 
+#include "network/http.h"
 #include "probe/hostaddress.h"
 
 #include "namenode.pb.h"
@@ -64,7 +65,7 @@ QString formatByteSize(quint64 bytes)
 bool isWebServer(ProbeRun &run, const NameNodeAddress &target)
 {
     ProbeSocket socket(run, target.host, target.port);
-    return socket.connectToHost() && socket.write("GET / HTTP/1.0\r\n\r\n") &&
+    return socket.connectToHost() && socket.write(formatHttpRequest("GET / HTTP/1.0")) &&
            socket.read(5) == "HTTP/" && !socket.readUntil("IPC port", 400).endsWith("IPC port");
 }
 
@@ -273,12 +274,10 @@ QStringList fetchDataNodes(ProbeRun &run, const NameNodeAddress &target)
             run.withSeparateTimeout(std::chrono::milliseconds(run.remainingMs() / 3));
         ProbeSocket socket(shortTimeoutRun, target.host, port);
         if (!socket.connectToHost() ||
-            !socket.write(
-                "GET /jmx?qry=Hadoop:service=NameNode,name=NameNodeInfo HTTP/1.0\r\n\r\n"))
+            !socket.write(formatHttpRequest(
+                "GET /jmx?qry=Hadoop:service=NameNode,name=NameNodeInfo HTTP/1.0")))
             continue;
-        QByteArray jmxResponse;
-        while (jmxResponse.size() < kMaxJmxResponseBytes && socket.failure() == SocketFailure::None)
-            jmxResponse += socket.readSome(kMaxJmxResponseBytes);
+        const QByteArray jmxResponse = socket.read(kMaxJmxResponseBytes);
         if (const QStringList dataNodes = parseLiveDataNodes(jmxResponse); !dataNodes.isEmpty())
             return dataNodes;
     }

@@ -1,13 +1,12 @@
 #include "probe/hadoop/namenode.h"
 
+#include "network/http.h"
 #include "probe/hostaddress.h"
 #include "support/text.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-
-#include <algorithm>
 
 namespace das {
 
@@ -21,9 +20,8 @@ constexpr int kMaxMessagesPerRpcCall = 4;
 
 QStringList parseLiveDataNodes(const QByteArray &jmxResponse)
 {
-    const qsizetype bodyOffset = jmxResponse.indexOf("\r\n\r\n");
-    const QJsonValue jmxBean = QJsonDocument::fromJson(
-        jmxResponse.sliced(std::max<qsizetype>(0, bodyOffset)))[u"beans"_s][0];
+    const QByteArray body = parseHttpResponse(jmxResponse).value_or(HttpResponse()).body;
+    const QJsonValue jmxBean = QJsonDocument::fromJson(body)[u"beans"_s][0];
     // The NameNode lists its running DataNodes in the field "LiveNodes". The value of that field is
     // a JSON document inside a string, so it must be parsed a second time.
     const QJsonObject liveDataNodes =

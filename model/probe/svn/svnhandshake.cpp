@@ -1,5 +1,6 @@
 #include "probe/svn/svnhandshake.h"
 
+#include "network/http.h"
 #include "probe/hostaddress.h"
 #include "support/text.h"
 
@@ -53,14 +54,6 @@ QString wrongProtocolHint(const SvnTarget &target, const QByteArray &bytes)
     return Text::tr("Check scheme and port. svnserve usually has port 3690, web servers 80 or 443");
 }
 
-QString httpHeaderValue(const QString &httpHead, QLatin1StringView name)
-{
-    const QRegularExpression headerPattern(u"^%1:[ \\t]*([^\\r\\n]*)"_s.arg(name),
-                                           QRegularExpression::MultilineOption |
-                                               QRegularExpression::CaseInsensitiveOption);
-    return headerPattern.match(httpHead).captured(1).trimmed();
-}
-
 } // namespace
 
 bool isSvnGreeting(const QByteArray &bytes)
@@ -72,18 +65,16 @@ bool isSvnGreeting(const QByteArray &bytes)
 
 std::optional<HttpHead> parseHttpHead(const QByteArray &bytes)
 {
-    static const QRegularExpression pattern(u"\\AHTTP/1\\.[01] (\\d{3})\\b"_s);
-    const QString httpHead = QString::fromLatin1(bytes);
-    const QRegularExpressionMatch match = pattern.match(httpHead);
-    if (!match.hasMatch() || !httpHead.contains(u"\r\n\r\n"_s))
+    const std::optional<HttpResponse> response = parseHttpResponse(bytes);
+    if (!response)
         return {};
-    static const QRegularExpression basicAuthPattern(u"^WWW-Authenticate:.*\\bBasic\\b"_s,
-                                                     QRegularExpression::MultilineOption |
-                                                         QRegularExpression::CaseInsensitiveOption);
-    const int status = match.captured(1).toInt();
-    return HttpHead{status, httpHeaderValue(httpHead, "Server"_L1),
-                    httpHeaderValue(httpHead, "Date"_L1),
-                    status == 401 && !httpHead.contains(basicAuthPattern)};
+    static const QRegularExpression basicAuthPattern(u"\\bBasic\\b"_s,
+                                                     QRegularExpression::CaseInsensitiveOption);
+    const bool offersBasicAuth =
+        response->headerValues("WWW-Authenticate"_L1).join(u' ').contains(basicAuthPattern);
+    return HttpHead{response->status, response->headerValues("Server"_L1).value(0),
+                    response->headerValues("Date"_L1).value(0),
+                    response->status == 401 && !offersBasicAuth};
 }
 
 QString extractSvnVersion(const QString &server)
@@ -96,13 +87,9 @@ QByteArray httpOptionsRequest(const SvnTarget &target)
 {
     const QUrl url(target.url);
     const QString path = url.path(QUrl::FullyEncoded);
-    return "OPTIONS " + (path.isEmpty() ? "/"_ba : path.toLatin1()) +
-           " HTTP/1.1\r\n"
-           "Host: " +
-           url.authority(QUrl::FullyEncoded).toLatin1() +
-           "\r\n"
-           "User-Agent: das-setup\r\n"
-           "Connection: close\r\n\r\n";
+    return formatHttpRequest("OPTIONS " + (path.isEmpty() ? "/"_ba : path.toLatin1()) + " HTTP/1.1",
+                             {"Host: " + url.authority(QUrl::FullyEncoded).toLatin1(),
+                              "User-Agent: das-setup", "Connection: close"});
 }
 
 QByteArray tlsClientHello()
