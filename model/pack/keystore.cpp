@@ -58,6 +58,10 @@ private:
     bool m_hasFailed = false;
 };
 
+// Certificates are not parsed with QSslCertificate. That class of Qt 6.4 can crash on input that
+// this reader rejects, and keystores also come from other hosts. It does not keep the order of the
+// alternative names either.
+
 /// An ASN.1 value in DER encoding.
 struct DerValue {
     quint8 tag = 0;
