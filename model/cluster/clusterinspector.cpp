@@ -96,7 +96,7 @@ QList<NodeState> ClusterInspector::queryNodeStates(const QStringList &nodes,
 {
     QList<NodeCommandLine> commands;
     for (const QString &name : nodes)
-        commands.append({name, QStringList{u"status"_s} + options +
+        commands.append({name, QStringList{u"inspect"_s} + options +
                                    m_serverLogByNode[name].argumentsForNextRead()});
     const QList<NodeOutput> commandOutputs = run(commands);
     QList<NodeState> nodeStates;
@@ -174,12 +174,12 @@ HostCommand ClusterInspector::nodeScriptCommand(const NodeCommandLine &command)
     if (command.changes == nullptr) {
         QByteArray &script = m_scriptCache[name];
         if (script.isEmpty())
-            script = m_scripts.scriptWithoutInstallOrSnapshot(
-                node(name), m_predictedStartScriptChangesByNode.value(name));
+            script = m_scripts.controlScript(node(name),
+                                             m_predictedStartScriptChangesByNode.value(name));
         return hostCommand(name, script, arguments);
     }
-    HostCommand result = hostCommand(
-        name, m_scripts.scriptFor(node(name), *command.changes), arguments);
+    HostCommand result =
+        hostCommand(name, m_scripts.installationScript(node(name), *command.changes), arguments);
     result.input.append(filesForNodeScript(*command.changes));
     result.arguments += {u"--files"_s, QString::number(result.input.first().size)};
     if (command.pack) {

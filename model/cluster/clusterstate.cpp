@@ -50,7 +50,7 @@ void readFileHashes(const QList<KeyValueLine> &lines, NodeState &state)
         state.fileHashes.insert(path, {});
 }
 
-/// Copies the additional values that `node.sh status --observe` prints into `state`.
+/// Copies the additional values that `node.sh inspect --observe` prints into `state`.
 void parseMonitoringValues(const QList<KeyValueLine> &lines, NodeState &state)
 {
     constexpr int kHexadecimalBase = 16;

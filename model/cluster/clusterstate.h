@@ -108,7 +108,7 @@ struct ClusterState {
     void update(const NodeState &state);
 };
 
-/// Parses the key=value lines that `node.sh status --porcelain` prints into the state of `node`.
+/// Parses the key=value lines that `node.sh inspect` prints into the state of `node`.
 /// Sets NodeState::failure if the output is incomplete. The server log in the output is not parsed
 /// here, but by RemoteLog.
 NodeState readNodeState(const QString &node, const QList<KeyValueLine> &lines,

@@ -71,7 +71,7 @@ void addHistoryEntry(const Record &entry, NodeHistory &history)
     }
 }
 
-/// A backup as listed in the output of `node.sh status`.
+/// A backup as listed in the output of `node.sh inspect`.
 struct BackupFromStatusOutput {
     AppliedBackup backup;
     /// True if the backup has a file that describes its deployment, even an empty one.

@@ -118,8 +118,8 @@ QList<KeyValueLine> parseKeyValueOutput(const QByteArray &output);
 /// Returns the values of all lines with `key`, in their order.
 QStringList valuesForKey(const QList<KeyValueLine> &lines, QLatin1StringView key);
 
-/// Parses a node's deployment history from the output of `node.sh status`. Entries that belong to a
-/// node other than `identity` are ignored.
+/// Parses a node's deployment history from the output of `node.sh inspect`. Entries that belong to
+/// a node other than `identity` are ignored.
 NodeHistory readNodeHistory(const QList<KeyValueLine> &lines, const NodeIdentity &identity);
 
 } // namespace das

@@ -5,14 +5,14 @@
 
 namespace das {
 
-/// Follows the log of one node through repeated calls of `node.sh status --observe`. Each call
+/// Follows the log of one node through repeated calls of `node.sh inspect --observe`. Each call
 /// sends only what was added since the previous one, also if the log was rotated in between.
 class RemoteLog {
 public:
-    /// Returns the options that make the next call of `node.sh status` send only the log lines that
-    /// have not been read yet.
+    /// Returns the options that make the next call of `node.sh inspect` send only the log lines
+    /// that have not been read yet.
     QStringList argumentsForNextRead() const;
-    /// Parses the new log lines in the output of `node.sh status`. The command must have been run
+    /// Parses the new log lines in the output of `node.sh inspect`. The command must have been run
     /// with the options from argumentsForNextRead(), and `lines` must be its complete output.
     void read(const QList<KeyValueLine> &lines);
     /// Returns the information parsed from the log since the server's last start. All its values

@@ -166,7 +166,8 @@ QList<BundleFile> NodeBundles::filesForNode(const NodePlan &node, const NodeChan
         {u"das-setup/manifest.json"_s, manifestJson(m_profile, node, changes)},
         {u"das-setup/hosts"_s, m_hostsFileLines},
         {kNodeScriptPath,
-         m_scripts.scriptFor(node, topFolder ? withoutFileChanges(changes) : changes), kScriptMode},
+         m_scripts.bundleScript(node, topFolder ? withoutFileChanges(changes) : changes),
+         kScriptMode},
     };
     return files;
 }

@@ -35,8 +35,7 @@ const QString kScriptHeader =
 
 /// The names of the shell files in resources/node/ that every variant of node.sh includes.
 const QString kCommonShellFileNames =
-    u"output owner common server links hosts backups history pack move check undo service job "
-    "events subversion keystore observe status stream"_s;
+    u"output owner common server links hosts backups history pack move check undo service job events subversion status"_s;
 
 /// Before its first start, a node waits until a node that is earlier in the start order responds.
 /// This is the maximum number of earlier nodes that it tries to contact.
@@ -140,7 +139,7 @@ QStringList fileHashesIgnoringPasswords(const QList<FileChange> &files)
     return rows;
 }
 
-/// Returns the paths of all files that a deployment can change on a node. `node.sh status` reports
+/// Returns the paths of all files that a deployment can change on a node. `node.sh inspect` reports
 /// the hash of each one.
 QStringList pathsChangedByDeployment(const ProductProfile &profile, const ClusterPlan &plan)
 {
@@ -169,9 +168,7 @@ QString productShellVariables(const ProductProfile &profile)
            shellAssignment("log"_L1, logFile(profile)) +
            shellAssignment("java_versions"_L1,
                            profile.traits.needsJava8 ? u"1.8"_s : u"1.7 1.8"_s) +
-           shellAssignment("index_id_files"_L1, profile.traits.indexNodeIdPaths.join(u'\n')) +
-           shellAssignment("jar_folders"_L1,
-                           profile.driverFolder + u'\n' + profile.osgiBundleFolder);
+           shellAssignment("index_id_files"_L1, profile.traits.indexNodeIdPaths.join(u'\n'));
 }
 
 /// Returns the shell variables that tell node.sh which files and folders to carry over from the old
@@ -196,18 +193,30 @@ QString folderMoveShellVariables(const ProductProfile &profile, const ClusterPla
            shellAssignment("patch_folder"_L1, patchesFolder);
 }
 
-QString clusterShellVariables(const ProductProfile &profile, const ClusterPlan &plan)
+QString clusterShellVariables(const ClusterPlan &plan)
+{
+    return shellAssignment("domain"_L1, plan.cluster.domain) +
+           shellAssignment("plan_timeout"_L1, QString::number(plan.ssh.timeoutSeconds)) +
+           shellAssignment("hosts_lines"_L1, QString::fromUtf8(hostsFileLines(plan)).trimmed()) +
+           shellFlagAssignment("synchronizes"_L1,
+                               plan.deploymentSync.kind == DeploymentSyncKind::Svn) +
+           shellFlagAssignment("mounts_registry"_L1, plan.databases.registry.isPlanned());
+}
+
+/// Returns deployment.sh, with the list of the nodes that it writes into the history.
+QString deploymentShellPart(const ClusterPlan &plan)
 {
     QStringList nodes;
     for (const NodePlan &node : plan.nodes)
         nodes.append(u"node=%1\t%2\t%3"_s.arg(node.id, node.ip, node.home));
-    return shellAssignment("domain"_L1, plan.cluster.domain) +
-           shellAssignment("plan_timeout"_L1, QString::number(plan.ssh.timeoutSeconds)) +
-           shellAssignment("cluster_nodes"_L1, nodes.join(u'\n')) +
-           shellAssignment("hosts_lines"_L1, QString::fromUtf8(hostsFileLines(plan)).trimmed()) +
-           shellFlagAssignment("synchronizes"_L1,
-                               plan.deploymentSync.kind == DeploymentSyncKind::Svn) +
-           shellFlagAssignment("mounts_registry"_L1, plan.databases.registry.isPlanned()) +
+    return u'\n' + shellAssignment("cluster_nodes"_L1, nodes.join(u'\n')) +
+           concatenateShellFiles(u"deployment"_s);
+}
+
+QString inspectionShellVariables(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    return shellAssignment("jar_folders"_L1,
+                           profile.driverFolder + u'\n' + profile.osgiBundleFolder) +
            shellAssignment("status_files"_L1, pathsChangedByDeployment(profile, plan).join(u'\n'));
 }
 
@@ -222,50 +231,65 @@ NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan,
       m_serviceEndpoints(externalServiceEndpoints(profile, plan)),
       m_clusterShellVariables(productShellVariables(profile) +
                               folderMoveShellVariables(profile, plan) +
-                              clusterShellVariables(profile, plan))
+                              clusterShellVariables(plan)),
+      m_deploymentPart(deploymentShellPart(plan))
 {
     for (const QList<NodePlan> &group : startOrder(plan))
         m_firstNodesInStartOrder += group;
     m_firstNodesInStartOrder = m_firstNodesInStartOrder.mid(0, kMaxEarlierNodesToWaitFor + 1);
 }
 
-QByteArray NodeScripts::scriptFor(const NodePlan &node, const NodeChanges &changes) const
+QByteArray NodeScripts::bundleScript(const NodePlan &node, const NodeChanges &changes) const
 {
-    static const QString code =
-        concatenateShellFiles(kCommonShellFileNames + u" secrets fill install snapshot main"_s);
-    if (m_snapshotVariables.isEmpty())
-        m_snapshotVariables =
-            snapshotShellVariables({m_profile}, {}) + secretMaskingShellVariables();
+    return script(node, changes, installationParts(changes));
+}
+
+QByteArray NodeScripts::installationScript(const NodePlan &node, const NodeChanges &changes) const
+{
+    return script(node, changes, installationParts(changes) + m_deploymentPart);
+}
+
+QByteArray NodeScripts::controlScript(const NodePlan &node, const NodeChanges &changes) const
+{
+    static const QString code = concatenateShellFiles(u"inspect keystore observe standby stream"_s);
+    return script(node, changes,
+                  m_deploymentPart + inspectionShellVariables(m_profile, m_plan) + code);
+}
+
+/// Returns a variant of node.sh: the variables and functions that describe the node and its
+/// cluster, the common parts, `ownParts`, and the code that runs the command.
+QByteArray NodeScripts::script(const NodePlan &node, const NodeChanges &changes,
+                               const QString &ownParts) const
+{
+    static const QString commonCode = concatenateShellFiles(kCommonShellFileNames);
+    static const QString mainCode = concatenateShellFiles(u"main"_s);
     const QString text =
-        commonScriptHeader(node, changes) + m_snapshotVariables +
-        shellFlagAssignment("has_placeholders"_L1, m_passwords == BundlePasswords::Placeholders) +
-        shellFlagAssignment("from_snapshot"_L1, changes.unchangedFiles.has_value()) +
-        shellAssignment("bundle_files"_L1,
-                        fileHashTableText(changes.files +
-                                          changes.unchangedFiles.value_or(QList<FileChange>()))) +
-        generateShellForEachFunction("each_with_passwords"_L1, "PATH LINES SHA256"_L1,
-                                     fileHashesIgnoringPasswords(changes.files)) +
-        (m_passwords == BundlePasswords::Placeholders ? concatenateShellFiles(u"passwords"_s)
-                                                      : QString()) +
-        code;
+        kScriptHeader + u"# Created by DAS Setup. To see the commands, run: sh node.sh --help\n"_s +
+        nodeShellVariables(node, changes) + m_clusterShellVariables +
+        symlinkListShellFunction(m_plan, node) + portListShellFunctions(node) + commonCode +
+        ownParts + mainCode;
     return text.toUtf8();
 }
 
-QByteArray NodeScripts::scriptWithoutInstallOrSnapshot(const NodePlan &node,
-                                                       const NodeChanges &changes) const
+/// Returns the list of the files to install, and the code that installs them.
+QString NodeScripts::installationParts(const NodeChanges &changes) const
 {
-    static const QString code = concatenateShellFiles(kCommonShellFileNames + u" main"_s);
-    return QString(commonScriptHeader(node, changes) + code).toUtf8();
-}
-
-/// Returns the beginning of node.sh, which defines the variables and functions that describe the
-/// node and its cluster.
-QString NodeScripts::commonScriptHeader(const NodePlan &node, const NodeChanges &changes) const
-{
-    return kScriptHeader +
-           u"# Created by DAS Setup. To see the commands, run: sh node.sh --help\n"_s +
-           nodeShellVariables(node, changes) + m_clusterShellVariables +
-           symlinkListShellFunction(m_plan, node) + portListShellFunctions(node);
+    const bool hasPlaceholders = m_passwords == BundlePasswords::Placeholders;
+    QString text =
+        u"\n# The files to install. Each line has a mode, the hashes before and after the installation, and a path.\n"_s +
+        shellAssignment("bundle_files"_L1,
+                        fileHashTableText(changes.files +
+                                          changes.unchangedFiles.value_or(QList<FileChange>()))) +
+        shellFlagAssignment("has_placeholders"_L1, hasPlaceholders) +
+        shellFlagAssignment("from_snapshot"_L1, changes.unchangedFiles.has_value()) +
+        generateShellForEachFunction("each_with_passwords"_L1, "PATH LINES SHA256"_L1,
+                                     fileHashesIgnoringPasswords(changes.files)) +
+        concatenateShellFiles(u"install"_s);
+    if (hasPlaceholders)
+        text += concatenateShellFiles(u"passwords"_s);
+    if (changes.unchangedFiles)
+        text += secretMaskingShellVariables() + concatenateShellFiles(u"secrets keystore fill"_s);
+    return text;
 }
 
 QString NodeScripts::nodeShellVariables(const NodePlan &node, const NodeChanges &changes) const

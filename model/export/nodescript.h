@@ -30,17 +30,20 @@ public:
     NodeScripts(const ProductProfile &profile, const ClusterPlan &plan,
                 BundlePasswords passwords = BundlePasswords::Included);
 
-    /// Returns the script that installs `changes` on `node`. If `changes` has no files, the script
-    /// can still run all other commands.
-    QByteArray scriptFor(const NodePlan &node, const NodeChanges &changes) const;
-    /// Returns a shorter node.sh without the commands `install` and `snapshot`, for running a
-    /// single other command. The host parses it faster than the full script. `changes` is used only
+    /// Returns the script for a bundle, which installs `changes` on `node`. An administrator should
+    /// be able to review it, so it has only the commands of the bundle's README and the playbook.
+    QByteArray bundleScript(const NodePlan &node, const NodeChanges &changes) const;
+    /// Returns the script with which a deployment installs `changes`. It is the bundle's script
+    /// with the lock and the history, and stays in the installation folder.
+    QByteArray installationScript(const NodePlan &node, const NodeChanges &changes) const;
+    /// Returns the script for all steps of DAS Setup that install no files. `changes` is used only
     /// to determine the server's start command.
-    QByteArray scriptWithoutInstallOrSnapshot(const NodePlan &node,
-                                              const NodeChanges &changes) const;
+    QByteArray controlScript(const NodePlan &node, const NodeChanges &changes) const;
 
 private:
-    QString commonScriptHeader(const NodePlan &node, const NodeChanges &changes) const;
+    QByteArray script(const NodePlan &node, const NodeChanges &changes,
+                      const QString &ownParts) const;
+    QString installationParts(const NodeChanges &changes) const;
     QString nodeShellVariables(const NodePlan &node, const NodeChanges &changes) const;
     QString portListShellFunctions(const NodePlan &node) const;
 
@@ -51,7 +54,7 @@ private:
     QList<NetworkEndpoint> m_serviceEndpoints;
     QList<NodePlan> m_firstNodesInStartOrder; ///< The first few nodes in the start order.
     QString m_clusterShellVariables;
-    mutable QString m_snapshotVariables; ///< Cached shell variables for `node.sh snapshot`.
+    QString m_deploymentPart;
 };
 
 /// Returns the files of `changes` in the form that node.sh reads from its standard input with the
@@ -60,7 +63,7 @@ private:
 InputStream filesForNodeScript(const NodeChanges &changes);
 
 /// Returns a script that finds servers of the given products and prints a copy of their
-/// configuration, as `node.sh snapshot` does. `usualHome` is the installation folder to try if no
+/// configuration, which is called a snapshot. `usualHome` is the installation folder to try if no
 /// server runs, and may be empty.
 QByteArray snapshotScript(const QList<ProductProfile> &profiles, const QString &usualHome = {});
 

@@ -54,7 +54,7 @@ Result<> SandboxNodes::startWatchdog(const DeploymentInput &work, const QString 
     QStringList arguments{u"-c"_s, kWatchdogScript, u"das-setup-sandbox"_s};
     for (const NodePlan &node : work.plan.nodes) {
         if (const Result<> written =
-                writeFile(nodeScriptPath(node), scripts.scriptFor(node, {}), kPrivateFileMode);
+                writeFile(nodeScriptPath(node), scripts.controlScript(node, {}), kPrivateFileMode);
             !written)
             return written;
         arguments += {nodeScriptPath(node), node.home};

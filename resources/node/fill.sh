@@ -3,7 +3,7 @@
 # own file, and the hashes in `file_table` are updated.
 
 refuse_outdated_snapshot() { # PATH
-    print_error "$home/$1 has changed since the snapshot. Send a new snapshot to the person who created this bundle: sh $0 snapshot $home >$node.snapshot"
+    print_error "$home/$1 has changed since the snapshot. Ask the person who created this bundle to import the node again"
     refuse "nothing was changed in $home"
 }
 

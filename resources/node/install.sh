@@ -288,7 +288,7 @@ find_pending() {
     each_target verify_target
     each_link verify_link
     if [ "$is_edited" = 1 ]; then
-        print_error "to get a bundle that keeps these edits, send a snapshot to the person who created this bundle: sh das-setup/node.sh snapshot $home >$node.snapshot"
+        print_error "to get a bundle that keeps these edits, ask the person who created this bundle to import the node, with \"das-setup import\" or \"das-setup snapshot-script\""
     fi
     [ "$is_refused" = 0 ] || refuse "nothing was changed in $home"
 }

@@ -4,7 +4,8 @@ print_help() {
     cat <<HELP
 Usage: sh node.sh COMMAND [OPTION...] [DAS_HOME]
 
-Configures and controls the node $node. DAS_HOME is the installation folder${plan_home:+ (default: $plan_home)}.
+Configures and controls the node $node. DAS_HOME is the installation folder. By default, it is the one that contains
+this script${plan_home:+, or else $plan_home}.
 
 Commands:
   check      Checks whether this host is ready. It changes nothing.
@@ -15,7 +16,6 @@ Commands:
   status     Shows whether the server is running, and which files were edited.
   undo       Restores the files as they were before the last deployment.
   service    Makes the server a systemd service. Only root can do this.
-  snapshot   Prints the configuration without passwords, for DAS Setup.
 
 Options:
   --check          With install, undo or service: only reports whether there is something to do.
@@ -28,66 +28,50 @@ Options:
   --force          With undo: also restores files that were edited, and keeps a copy of them.
   --print          With service: prints the unit instead of installing it.
   --remove         With service: removes the unit.
-  --with-secrets   With snapshot: includes passwords, keystores and jars.
   --porcelain      Prints key=value lines for programs.
 
 Exit codes: 0 done, 1 something is left to do, 2 refused and nothing was changed, 3 failed.
 HELP
 }
 
-# Parses one of the options that only DAS Setup and the playbook use, which resources/node/README.md describes. Sets `word_count` to
+# Parses one of the options that only programs such as the playbook use, which resources/node/README.md describes. Sets `word_count` to
 # the number of arguments that it has consumed. Fails for an unknown option.
-read_deployment_option() {
+# shellcheck disable=SC2034 # Only the playbook's script has the part that uses reads_passwords.
+read_program_option() {
     word_count=1
     case $1 in
     --install) file_action=install ;;
     --undo) file_action=undo ;;
     --service) wants_service=1 ;;
-    --keep-folder) keeps_folder=1 ;;
-    --release-shards) releases_shards=1 ;;
-    --acquire) acquires_lock=1 ;;
-    --finished) is_finished=1 ;;
-    --members) shows_members=1 ;;
     --passwords) reads_passwords=1 ;;
     --for-deployment) is_for_deployment=1 ;;
     *)
         [ $# -ge 2 ] || return 1
         word_count=2
-        read_deployment_value "$1" "$2"
+        read_program_value "$1" "$2"
         ;;
     esac
 }
 
-read_deployment_value() { # OPTION VALUE
+read_program_value() { # OPTION VALUE
     case $1 in
     --owner) wanted_owner=$2 ;;
     --java-home) java_home=$2 ;;
-    --files) input_size=$2 ;;
-    --timeout) timeout=$2 ;;
-    --free-megabytes) needed_megabytes=$2 ;;
-    --time) controller_time=$2 ;;
     --hosts-file) hosts_file=$2 ;;
     --pack) pack=$2 ;;
     --from) earlier_home=${2%/} ;;
-    --restart) needs_restart=$2 ;;
-    --run) run_id=$2 ;;
-    --job) job_id=$2 ;;
-    --by) run_by=$2 ;;
-    --take-over) replaced_run=$2 ;;
-    --seen-backup) seen_backup=$2 ;;
-    --deployment) deployment=$2 ;;
-    --only) only_folder=$2 ;;
-    --to) undo_target=$2 ;;
     --until) start_goal=$2 ;;
-    --index-id) index_id=$2 ;;
-    --wait-for) awaited_members=$2 ;;
-    --observe) log_cursor=$2 ;;
-    --log-texts) log_texts=$2 ;;
-    --record) records=$records$2$newline ;;
     *) return 1 ;;
     esac
 }
 
+# Sets `folder_argument` if this script is the copy in an installation folder.
+find_enclosing_home() {
+    find_parent "$0"
+    [ ! -f "$0" ] || [ ! -f "$parent/../bin/version.txt" ] || folder_argument=$(CDPATH='' cd -- "$parent/.." && pwd)
+}
+
+# shellcheck disable=SC2034 # The script in a bundle lacks the parts that use some of these variables.
 read_options() {
     for variable in $shared_variables; do
         eval "$variable="
@@ -105,7 +89,8 @@ read_options() {
         --close-event-ports) closes_event_ports=${event_ports:+1} ;;
         --force) is_forced=1 ;;
         --print | --remove) service_action=${1#--} ;;
-        -*) read_deployment_option "$@" || refuse "$1 is not an option, or its value is missing. See: sh $0 --help" ;;
+        -*) read_program_option "$@" || { command -v read_deployment_option >/dev/null && read_deployment_option "$@"; } ||
+            refuse "$1 is not an option, or its value is missing. See: sh $0 --help" ;;
         *)
             [ -z "$folder_argument" ] || refuse "enter only one installation folder. See: sh $0 --help"
             folder_argument=$1
@@ -113,6 +98,7 @@ read_options() {
         esac
         shift "$word_count"
     done
+    [ -n "$folder_argument" ] || find_enclosing_home
     folder_argument=${folder_argument:-${DAS_HOME:-$plan_home}}
     [ -n "$folder_argument" ] || refuse "enter the installation folder: sh $0 $command DAS_HOME"
 }
@@ -122,8 +108,8 @@ main() {
     [ $# = 0 ] || shift
     case $command in
     help | -h | --help) print_help ;;
-    snapshot) run_snapshot "$@" ;;
-    check | install | start | stop | restart | status | undo | service | move | lock | unlock | log | stream | standby)
+    check | install | start | stop | restart | status | undo | service | move | lock | unlock | inspect | log | stream | standby)
+        command -v "run_$command" >/dev/null || refuse "this copy of the script does not have the command $command"
         das_script=${das_script:-$(cat -- "$0")}
         read_options "$@"
         "run_$command"

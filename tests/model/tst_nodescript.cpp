@@ -63,7 +63,11 @@ private slots:
 
     void initTestCase_data() { test::addShellRows(); }
 
-    void init() { m_fixture = std::make_unique<BundleScriptFixture>(QDir::tempPath(), kDaemonUid); }
+    void init()
+    {
+        m_fixture = std::make_unique<BundleScriptFixture>(QDir::tempPath(), kDaemonUid);
+        m_fixture->useScript(&NodeScripts::installationScript);
+    }
 
     void pack_is_unpacked_into_a_missing_folder_and_removed()
     {
@@ -132,9 +136,8 @@ private slots:
 
         VERIFY_EXIT(0, u"install"_s, u"--run second --seen-backup -"_s);
         VERIFY_EXIT(0, u"unlock"_s, u"--run second --finished --deployment d1"_s);
-        VERIFY_EXIT(0, u"status"_s);
-        QVERIFY2(m_lastRun.output.contains("history=finished=d1\n"_L1),
-                 qPrintable(m_lastRun.output));
+        QVERIFY(
+            readFile(m_fixture->home + u"/das-setup-backup/history"_s)->contains("finished=d1\n"));
         VERIFY_EXIT(2, u"lock"_s, u"--run third --acquire --seen-backup -"_s);
         VERIFY_EXIT(0, u"lock"_s, u"--run third --acquire"_s);
     }
@@ -170,6 +173,24 @@ private slots:
         VERIFY_EXIT(0, u"install"_s, u"--check"_s);
         VERIFY_EXIT(0, u"undo"_s);
         QCOMPARE(test::firstDifference(test::snapshotTree(m_fixture->home), before), QString());
+    }
+
+    void copy_of_the_script_acts_on_the_folder_that_it_lies_in()
+    {
+        m_fixture->node.home = u"/another/folder"_s;
+        m_fixture->useScript(&NodeScripts::bundleScript);
+        VERIFY_EXIT(0, u"install"_s);
+        QCOMPARE(QProcess::execute(u"sh"_s, {m_fixture->home + u"/das-setup/node.sh"_s, u"undo"_s}),
+                 0);
+        QCOMPARE(configFileContent(), QByteArray("stock\n"));
+    }
+
+    void script_of_a_bundle_lacks_the_commands_of_a_deployment()
+    {
+        m_fixture->useScript(&NodeScripts::bundleScript);
+        for (const QString &command :
+             {u"lock"_s, u"inspect"_s, u"stream"_s, u"standby"_s, u"snapshot"_s})
+            VERIFY_EXIT(2, command);
     }
 
     void restart_restores_the_old_files_if_the_server_fails_with_the_new_ones()

@@ -137,6 +137,7 @@ private slots:
     void init()
     {
         m_fixture = std::make_unique<BundleScriptFixture>(QDir::tempPath(), 1);
+        m_fixture->useScript(&NodeScripts::controlScript);
         m_fixture->node.roles = Role::Receiver;
         m_fixture->regenerateBundle();
         m_fixture->addFakeStartScript();

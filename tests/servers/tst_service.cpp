@@ -106,7 +106,7 @@ private slots:
         const ClusterPlan plan;
         createExecutableFile(
             u"/srv/node.sh"_s,
-            NodeScripts(*profileById(kSamplePackProductId), plan).scriptFor(m_node, {}));
+            NodeScripts(*profileById(kSamplePackProductId), plan).bundleScript(m_node, {}));
         QVERIFY2(m_container.boot(), qPrintable(m_container.path(u"/../console"_s)));
     }
 

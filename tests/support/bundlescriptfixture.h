@@ -85,6 +85,14 @@ struct BundleScriptFixture {
         const ProductProfile &profile = *profileById(QStringLiteral("wso2das-3.0.0"));
         for (const BundleFile &file : nodeBundle(profile, plan, node, changes))
             createFile(bundle + u'/' + file.path, file.bytes, unsigned(file.mode));
+        createFile(script(), (NodeScripts(profile, plan).*scriptVariant)(node, changes), 0755);
+    }
+
+    /// Replaces the bundle's script with a variant that only DAS Setup sends to a host.
+    void useScript(decltype(&NodeScripts::bundleScript) variant)
+    {
+        scriptVariant = variant;
+        regenerateBundle();
     }
 
     /// Returns a snapshot of an installation folder without its modification times, its backups
@@ -162,6 +170,7 @@ struct BundleScriptFixture {
     ClusterPlan plan;
     NodePlan node;
     NodeChanges changes;
+    decltype(&NodeScripts::bundleScript) scriptVariant = &NodeScripts::bundleScript;
 };
 
 } // namespace das::test

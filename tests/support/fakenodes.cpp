@@ -27,7 +27,7 @@ if [ -e "$state.$1-failure" ]; then
     exit 2
 fi
 case $1 in
-status)
+inspect)
     [ ! -e "$state.installed" ] || cat "$state.deployed"
     cat "$state.status" "$state.server" "$here"/*.member 2>/dev/null
     printf 'jar=mysql-connector-java-5.1.49.jar\nprepared=yes\ninstalled=yes\n'

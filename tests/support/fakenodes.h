@@ -25,7 +25,7 @@ public:
     /// Simulates a node that was deployed earlier and has since been removed from `plan`. The
     /// deployment history of the plan's first node still lists `node`.
     void addFormerNode(const ClusterPlan &plan, const KnownNode &node) const;
-    /// Adds `lines` to the output of `node.sh status`.
+    /// Adds `lines` to the output of `node.sh inspect`.
     void appendStatusOutput(const QString &address, const QByteArray &lines) const;
     /// Makes `node.sh check` print `lines`, such as warnings, before its usual output.
     void setCheckOutput(const QString &address, const QByteArray &lines) const;

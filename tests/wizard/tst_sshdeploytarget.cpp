@@ -305,11 +305,11 @@ private slots:
         WizardWithFakeNodes fixture;
         fixture.enterPasswords();
         fixture.waitUntilNodesAreReady();
-        fixture.nodes.setCommandBlocked(fixture.nodeAddress(u"analyzer1"_s), u"status"_s, true);
+        fixture.nodes.setCommandBlocked(fixture.nodeAddress(u"analyzer1"_s), u"inspect"_s, true);
         fixture.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(fixture.driver.find<QLabel>(u"writeProgressHeadline"_s)->text(),
                                   u"Inspecting the nodes"_s, test::kBackgroundWorkTimeoutMs);
-        fixture.nodes.setCommandBlocked(fixture.nodeAddress(u"analyzer1"_s), u"status"_s, false);
+        fixture.nodes.setCommandBlocked(fixture.nodeAddress(u"analyzer1"_s), u"inspect"_s, false);
         QTRY_VERIFY_WITH_TIMEOUT(!fixture.page()->blocksNavigation(),
                                  test::kBackgroundWorkTimeoutMs);
     }

@@ -1,0 +1,110 @@
+# The options, the lock and the history of a deployment by DAS Setup. The script in a bundle does not have this part.
+#
+# das-setup-backup/deployment-lock/RUN exists while the run with that random ID may change the node. It names who started the run.
+# das-setup-backup/history is a log of key=value lines that only grows. Each entry starts with "own=". Fields are separated by tabs:
+#     own=DOMAIN ADDRESS HOME     the node that wrote the entry, which tells a copied folder from the original
+#     node=ID ADDRESS HOME        a node of the cluster
+#     removed=ID ADDRESS HOME     a node that has left the cluster
+#     index=ID INDEX-ID           the index node ID of a node
+#     finished=DEPLOYMENT         a deployment that has reached its end on all nodes
+
+# Parses one of the options that resources/node/README.md describes. Sets `word_count` to the number of arguments that it has
+# consumed. Fails for an unknown option.
+read_deployment_option() {
+    word_count=1
+    case $1 in
+    --keep-folder) keeps_folder=1 ;;
+    --release-shards) releases_shards=1 ;;
+    --acquire) acquires_lock=1 ;;
+    --finished) is_finished=1 ;;
+    --members) shows_members=1 ;;
+    *)
+        [ $# -ge 2 ] || return 1
+        word_count=2
+        read_deployment_value "$1" "$2"
+        ;;
+    esac
+}
+
+read_deployment_value() { # OPTION VALUE
+    case $1 in
+    --files) input_size=$2 ;;
+    --free-megabytes) needed_megabytes=$2 ;;
+    --time) controller_time=$2 ;;
+    --restart) needs_restart=$2 ;;
+    --run) run_id=$2 ;;
+    --job) job_id=$2 ;;
+    --by) run_by=$2 ;;
+    --take-over) replaced_run=$2 ;;
+    --seen-backup) seen_backup=$2 ;;
+    --deployment) deployment=$2 ;;
+    --only) only_folder=$2 ;;
+    --to) undo_target=$2 ;;
+    --index-id) index_id=$2 ;;
+    --wait-for) awaited_members=$2 ;;
+    --observe) log_cursor=$2 ;;
+    --log-texts) log_texts=$2 ;;
+    --record) records=$records$2$newline ;;
+    *) return 1 ;;
+    esac
+}
+
+append_history() { # LINES
+    printf '\nown=%s\n%s\n' "$identity" "$1" >>"$backups/history" || refuse "$backups/history cannot be written: free some disk space"
+}
+
+# Exits with an error unless this deployment holds the node's deployment lock. Also exits with an error if somebody else has
+# deployed to the node since this deployment inspected it. With --acquire, the function takes the lock if the lock is free, or if
+# --take-over names the current holder.
+verify_deployment_lock() {
+    umask 077
+    run_lock=$backups/deployment-lock
+    find_backups
+    read_record "$backups/$newest_name" run
+    if [ -n "$seen_backup" ] && [ "${newest_name%.restored}" != "${seen_backup%.restored}" ] && [ "$record_value" != "$run_id" ]; then
+        refuse "somebody else has deployed to $home in the meantime: deploy again to review the new state"
+    fi
+    [ ! -e "$run_lock/$run_id" ] || return 0
+    [ -n "$acquires_lock" ] || refuse "another deployment has taken over this node: wait until it ends, then deploy again"
+    [ -w "$home" ] || refuse "$(explain_unwritable "$home")"
+    mkdir -p -- "$backups" && acquire_lock
+    if [ "$(ls -- "$run_lock" 2>/dev/null)" != "$run_id" ]; then
+        rm -f -- "$run_lock/$run_id"
+        refuse "another deployment has not finished ($(cat -- "$run_lock"/* 2>/dev/null)): wait until it ends, or take it over"
+    fi
+    [ -z "$deployment" ] || append_history "$cluster_nodes"
+}
+
+# Takes the lock that allows only one deployment at a time to change this node. It uses mkdir or mv, which are atomic, so only one
+# of two competing deployments succeeds.
+acquire_lock() {
+    [ "$replaced_run" != any ] || replaced_run=$(ls -- "$run_lock" 2>/dev/null)
+    if [ -n "$replaced_run" ] && [ -e "$run_lock/$replaced_run" ]; then
+        mv -- "$run_lock/$replaced_run" "$run_lock/$run_id"
+    else
+        rmdir -- "$run_lock" 2>/dev/null
+        mkdir -- "$run_lock" 2>/dev/null
+    fi && say "$run_by" >"$run_lock/$run_id"
+}
+
+release_lock() {
+    umask 077
+    run_lock=$backups/deployment-lock
+    if [ "$1" = 1 ]; then
+        verify_deployment_lock
+        append_history "$records${deployment:+finished=$deployment}"
+        flush_to_disk
+    fi
+    rm -f -- "$run_lock/$run_id"
+    rmdir -- "$run_lock" 2>/dev/null || :
+}
+
+run_lock() {
+    locate_home
+    [ -n "$is_missing" ] || require_deployment_lock
+}
+
+run_unlock() {
+    locate_home
+    [ -n "$is_missing" ] || call_as_owner release_lock "$is_finished"
+}
