@@ -2,7 +2,6 @@
 add_library(das_cli STATIC
     cli/acceptrisks.cpp
     cli/ansiblecommand.cpp
-    cli/applycommand.cpp
     cli/bundlecommand.cpp
     cli/checkcommand.cpp
     cli/cli.cpp
@@ -18,7 +17,6 @@ add_library(das_cli STATIC
     cli/interruption.cpp
     cli/keyscommand.cpp
     cli/productscommand.cpp
-    cli/restorecommand.cpp
     cli/deploycommand.cpp
     cli/rundeployment.cpp
     cli/samplecommand.cpp
@@ -31,6 +29,7 @@ add_library(das_cli STATIC
     cli/statuscommand.cpp
     cli/statusreport.cpp
     cli/testcommand.cpp
+    cli/undocommand.cpp
 )
 target_include_directories(das_cli PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(das_cli PUBLIC das_sandbox das_keyring PRIVATE das_options CLI11::CLI11)

@@ -69,6 +69,9 @@ set(sources
     pack/ziparchive.cpp
     pack/zippack.cpp
     home/applications.cpp
+    home/backups.cpp
+    home/deployedfiles.cpp
+    home/folderownerscope.cpp
     home/home.cpp
     home/previoushome.cpp
     change/adminpassword.cpp
@@ -76,19 +79,11 @@ set(sources
     change/clusterkey.cpp
     change/computechanges.cpp
     change/fileeditor.cpp
+    change/homechanges.cpp
+    change/lastdeployment.cpp
     change/leftbehind.cpp
     change/linediff.cpp
     change/peerfiles.cpp
-    apply/applyhomes.cpp
-    apply/folderownerscope.cpp
-    apply/backupset.cpp
-    apply/homechanges.cpp
-    apply/homelock.cpp
-    apply/restorehomes.cpp
-    apply/switchfiles.cpp
-    apply/restore.cpp
-    apply/writesets.cpp
-    apply/writtenfiles.cpp
     work/deploymentinput.cpp
     work/keptsnapshots.cpp
     work/keypair.cpp
@@ -198,7 +193,8 @@ set(sources
     deploy/deploymentrecords.cpp
     deploy/deploymentrun.cpp
     deploy/indexowners.cpp
-    deploy/localdeployment.cpp
+    deploy/folderphases.cpp
+    deploy/localfolders.cpp
     deploy/nodeprogress.cpp
     deploy/pendingchanges.cpp
     deploy/progressmarks.cpp

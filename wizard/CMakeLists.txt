@@ -25,8 +25,7 @@ add_library(das_wizard STATIC
     deploy/deploytarget.cpp
     deploy/deploytargets.cpp
     deploy/foundbackups.cpp
-    deploy/localundocontroller.cpp
-    deploy/homereviews.cpp
+    deploy/folderrun.cpp
     deploy/localdeploytarget.cpp
     deploy/nodecheckrun.cpp
     deploy/sshfields.cpp

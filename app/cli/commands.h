@@ -32,11 +32,6 @@ Command ansibleCommand();
 Command importCommand();
 Command snapshotCommand();
 
-/// Implements `deploy --local`.
-void runLocalDeployment(CommandContext &context);
-/// Implements `undo` for the installation folders `homes` on this computer.
-void runLocalUndo(const QStringList &homes, CommandContext &context);
-
 // The following functions return the options that several subcommands share.
 CommandOption planOption();
 CommandOption secretsOption();

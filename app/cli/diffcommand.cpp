@@ -1,11 +1,11 @@
 #include "cli/commands.h"
 
-#include "apply/homechanges.h"
-#include "apply/writtenfiles.h"
 #include "change/computechanges.h"
+#include "change/homechanges.h"
 #include "change/linediff.h"
 #include "cli/secretsource.h"
 #include "deploy/changereview.h"
+#include "home/deployedfiles.h"
 #include "support/text.h"
 
 #include <QFileInfo>

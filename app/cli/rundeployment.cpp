@@ -5,6 +5,7 @@
 #include "cli/signin.h"
 #include "cli/statusreport.h"
 #include "export/clientsteps.h"
+#include "probe/preparedatabases.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -48,13 +49,19 @@ QString formatProgressLine(const NodeProgress &node)
 /// Prints the progress of the nodes to standard error while a deployment runs.
 class ProgressPrinter {
 public:
-    explicit ProgressPrinter(const CommandContext &context) : m_context(context) {}
+    /// With `printsStates` set to false, only warnings are printed.
+    ProgressPrinter(const CommandContext &context, bool printsStates)
+        : m_context(context),
+          m_printsStates(printsStates)
+    {
+    }
 
     void operator()(const QList<NodeProgress> &nodes)
     {
         for (const NodeProgress &node : nodes) {
             printWarnings(node);
-            printState(node);
+            if (m_printsStates)
+                printState(node);
         }
     }
 
@@ -64,16 +71,17 @@ private:
         bool isPrinted = false;
     };
 
-    /// Prints the warnings of the host check once, unless they are part of the result.
+    /// Prints each warning once, unless it is part of the result.
     void printWarnings(const NodeProgress &node)
     {
-        if (node.warnings.isEmpty() || m_context.hasFlag(u"--check"_s) ||
-            m_warnedNodes.contains(node.node))
-            return;
-        m_warnedNodes.insert(node.node);
-        for (const QString &warning : node.warnings)
-            m_context.printMessage(u"warning"_s.leftJustified(kStateColumnWidth) + node.node +
-                                   u"  "_s + warning);
+        for (const QString &warning :
+             m_context.hasFlag(u"--check"_s) ? QStringList() : node.warnings) {
+            const QString line =
+                u"warning"_s.leftJustified(kStateColumnWidth) + node.node + u"  "_s + warning;
+            if (!m_printedWarnings.contains(line))
+                m_context.printMessage(line);
+            m_printedWarnings.insert(line);
+        }
     }
 
     /// Prints a state of the node as soon as the node moves on from it. The last state is therefore
@@ -96,8 +104,9 @@ private:
     }
 
     const CommandContext &m_context;
+    bool m_printsStates;
     QHash<QString, ProgressLine> m_lineByNode;
-    QSet<QString> m_warnedNodes;
+    QSet<QString> m_printedWarnings;
 };
 
 std::function<StopRequest()> createStopRequestCallback(const Interruption &interruption,
@@ -154,8 +163,13 @@ bool confirmFolderMoves(const DeploymentReview &review, CommandContext &context)
 
 /// Returns the question with which the user confirms `review`, or an empty string if none is
 /// needed.
-QString confirmationQuestion(const DeploymentReview &review, DeploymentKind kind)
+QString confirmationQuestion(const DeploymentReview &review, const DeploymentOptions &options)
 {
+    const DeploymentKind kind = options.kind;
+    if (changesOnlyFiles(options))
+        return review.unmanagedServers.isEmpty() || kind == DeploymentKind::Undo
+                   ? QString()
+                   : Text::tr("Deploy anyway?");
     if (kind == DeploymentKind::Undo)
         return Text::tr(
             "Restore the files as they were before the last deployment? Servers that it "
@@ -176,11 +190,12 @@ QString confirmationQuestion(const DeploymentReview &review, DeploymentKind kind
     return questions.join(u' ');
 }
 
-bool confirmChanges(const DeploymentReview &review, DeploymentKind kind, CommandContext &context)
+bool confirmChanges(const DeploymentReview &review, const DeploymentOptions &options,
+                    CommandContext &context)
 {
     if (!review.eventLossWarning.isEmpty())
         context.printMessage(review.eventLossWarning);
-    const QString question = confirmationQuestion(review, kind);
+    const QString question = confirmationQuestion(review, options);
     if (context.hasFlag(u"--yes"_s) || question.isEmpty())
         return true;
     for (const NodeProgress &node : review.nodes) {
@@ -215,9 +230,10 @@ void printNextSteps(const DeploymentInput &work, const CommandContext &context)
         Text::tr("To check that events arrive, run the command \"status\" with --event."));
 }
 
-void printResult(const DeploymentResult &result, DeploymentKind kind, const DeploymentInput &work,
-                 CommandContext &context)
+void printResult(const DeploymentResult &result, const DeploymentOptions &options,
+                 const DeploymentInput &work, CommandContext &context)
 {
+    const DeploymentKind kind = options.kind;
     // Print nothing if an error has already been reported, for example because the user declined to
     // confirm the deployment.
     if (context.exitCode != ExitDone)
@@ -226,9 +242,15 @@ void printResult(const DeploymentResult &result, DeploymentKind kind, const Depl
         context.printMessage(result.warning);
     for (const NodeProgress &node : result.nodes) {
         context.print(formatProgressLine(node));
-        if (!context.hasFlag(u"--check"_s))
-            continue;
         const QString indent(kStateColumnWidth, u' ');
+        // In local folders, the details are the paths of the files that change.
+        const bool listsFiles =
+            changesOnlyFiles(options) && result.outcome == DeploymentResult::Outcome::Done;
+        if (kind != DeploymentKind::Check) {
+            for (const QString &path : listsFiles ? node.details : QStringList())
+                context.print(indent + path);
+            continue;
+        }
         for (const QString &line : node.details)
             context.print(indent + line);
         for (const QString &warning : node.warnings)
@@ -263,6 +285,28 @@ CommandOption closeEventPortsOption()
                      "rule. This needs root on the hosts")};
 }
 
+QList<CommandOption> deploymentOptions()
+{
+    const QList<CommandOption> options{
+        takeOverOption(),
+        closeEventPortsOption(),
+        {u"--no-databases"_s, OptionKind::Flag, Text::tr("Does not create databases and tables")}};
+    return options + signInOptions();
+}
+
+QStringList optionsThatNeedHosts()
+{
+    return {u"--close-event-ports"_s, u"--no-databases"_s, u"--user"_s, u"--owner"_s,
+            u"--new-keys"_s};
+}
+
+DatabasePreparation databasePreparationUnlessDeclined(const DeploymentInput &work,
+                                                      const CommandContext &context)
+{
+    return context.hasFlag(u"--no-databases"_s) ? DatabasePreparation()
+                                                : databasePreparationStep(work);
+}
+
 void runDeployment(const DeploymentInput &work, DeploymentOptions options, CommandContext &context)
 {
     const Result<SshAccess> access =
@@ -280,14 +324,14 @@ void runDeployment(const DeploymentInput &work, DeploymentOptions options, Comma
     };
     options.acceptRisks = [&](const QList<Risk> &risks) { return acceptRisks(risks, context); };
     options.confirmChanges = [&](const DeploymentReview &review) {
-        return confirmFolderMoves(review, context) && confirmChanges(review, options.kind, context);
+        return confirmFolderMoves(review, context) && confirmChanges(review, options, context);
     };
-    options.reportProgress = ProgressPrinter(context);
+    options.reportProgress = ProgressPrinter(context, !changesOnlyFiles(options));
     options.stopRequest = createStopRequestCallback(interruption, context);
     const Result<DeploymentResult> result = deploy(work, options);
     if (!result)
         return context.reportError(result.error());
-    printResult(*result, options.kind, work, context);
+    printResult(*result, options, work, context);
 }
 
 bool rejectOptions(const QStringList &options, const QString &conflictingOption,

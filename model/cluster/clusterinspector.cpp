@@ -156,6 +156,8 @@ QStringList ClusterInspector::commonArguments(const QString &name) const
         arguments += {u"--owner"_s, m_access.access.owner};
     if (m_previousFolderByNode.contains(name))
         arguments += {u"--from"_s, m_previousFolderByNode[name]};
+    if (m_access.scope == HostScope::Files)
+        arguments.append(u"--files-only"_s);
     const SshPlan &ssh = m_work.plan.ssh;
     // A node that was removed from the plan leaves the hosts file alone, because another node on
     // the same host may still need the entries.

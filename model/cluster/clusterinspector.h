@@ -20,9 +20,10 @@ struct NodeOutput {
     bool wasConnectionLost = false; ///< True if the connection ended after the command had begun.
 };
 
-/// What node.sh may change besides the installation folder.
+/// Selects what node.sh may change.
 enum class HostScope : quint8 {
-    Servers, ///< It may start and stop the server, but does not set up the host.
+    Files,   ///< It changes nothing outside the installation folder.
+    Servers, ///< It may also start and stop the server, but does not set up the host.
     Host,    ///< It also maintains the hosts file and the service, if the plan allows that.
 };
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "apply/backupset.h"
+#include "home/backups.h"
 
 #include <QHash>
 #include <QStringList>
@@ -36,10 +36,11 @@ struct NodeIdentity {
     /// Returns true if both identities describe the same node. This is the case if the cluster
     /// domain matches, or if both the address and the installation folder match. A node is
     /// therefore still recognized after its domain has changed or it has moved, but not after both
-    /// at once.
+    /// at once. Without a domain and an address, `other` stands for whichever node is in a folder.
     bool isSameNodeAs(const NodeIdentity &other) const
     {
-        return domain == other.domain || (address == other.address && home == other.home);
+        return domain == other.domain || (address == other.address && home == other.home) ||
+               (other.domain.isEmpty() && other.address.isEmpty());
     }
     bool operator==(const NodeIdentity &) const = default;
 };

@@ -137,7 +137,7 @@ QStringList lockArguments(DeploymentRun &run, const QString &node)
 NodeCommandLine commandForStep(DeploymentRun &run, const QString &node,
                                const NodeActionDetails &details)
 {
-    NodeCommandLine command{node, details.arguments + lockArguments(run, node)};
+    NodeCommandLine command{node, details.arguments + lockArguments(run, node) + run.forceOption()};
     command.arguments += {u"--job"_s, u"%1.%2"_s.arg(run.identity.id()).arg(run.batchCount),
                           u"--deployment"_s, run.schedule.deployment};
     if (details.installsFiles) {
@@ -242,7 +242,7 @@ void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput
     if (output.failure) {
         progress.details = valuesForKey(lines, "log"_L1);
         run.fail(step.node, *output.failure);
-        if (!std::holds_alternative<LockNode>(step.action) &&
+        if (!run.isFilesOnly() && !std::holds_alternative<LockNode>(step.action) &&
             (output.exitCode < 0 || !std::holds_alternative<InstallFiles>(step.action)))
             appendServerStateToRemedy(run, step.node, output);
         return;
@@ -269,6 +269,7 @@ void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput
         appendSentence(progress.message,
                        Text::tr("its server did not start to hand its index shards back: the next "
                                 "indexer that you add takes them over"));
+    progress.warnings += valuesForKey(lines, "warning"_L1);
     for (const QString &file : valuesForKey(lines, "update_notes"_L1))
         appendSentence(run.result.warning, step.node + u": "_s + readUpdateNotesHint(file));
     NodeState state = *run.state.find(step.node);
@@ -294,15 +295,19 @@ void revertInstallation(DeploymentRun &run, const StepBatch &batch,
         const NodeState &before = *run.clusterStateWhenScheduled.find(node);
         const QString restoreTo = before.history.lastBackupName();
         if (!valuesForKey(parseKeyValueOutput(outputs[i].output), "changed"_L1).isEmpty())
-            rollbackSteps.append({node, before.isRunning() ? NodeAction(RestoreFiles{restoreTo})
-                                                           : NodeAction(RemoveNode{restoreTo})});
+            rollbackSteps.append({node, before.isRunning() || run.isFilesOnly()
+                                            ? NodeAction(RestoreFiles{restoreTo})
+                                            : NodeAction(RemoveNode{restoreTo})});
     }
     if (rollbackSteps.isEmpty() || run.stopRequest() == StopRequest::Now)
         return;
     const QList<NodeOutput> results = runStepsInParallel(run, rollbackSteps);
     for (qsizetype i = 0; i < rollbackSteps.size(); ++i) {
         recordStepResult(run, rollbackSteps[i], results[i]);
-        run.progressForNode(rollbackSteps[i].node).hasChangedFiles = results[i].failure.has_value();
+        NodeProgress &progress = run.progressForNode(rollbackSteps[i].node);
+        progress.hasChangedFiles = results[i].failure.has_value();
+        if (!progress.hasFailed)
+            progress.message = Text::tr("has its previous files again");
     }
 }
 

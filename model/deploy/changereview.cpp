@@ -1,7 +1,7 @@
 #include "deploy/changereview.h"
 
-#include "apply/backupset.h"
-#include "deploy/localdeployment.h"
+#include "deploy/localfolders.h"
+#include "home/backups.h"
 
 #include <QFileInfo>
 

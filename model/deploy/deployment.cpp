@@ -64,6 +64,27 @@ QList<Phase> undoPhases()
             {kCheckingCluster, judgeDiagnosis}};
 }
 
+QList<Phase> folderDryRunPhases()
+{
+    return {{kInspecting, inspectFolders},
+            {kInspecting, recoverInterruptedFolders},
+            {kComparing, scheduleFolderChanges},
+            {kComparing, checkFolders},
+            {kReviewing, reviewChanges}};
+}
+
+QList<Phase> folderDeploymentPhases()
+{
+    return folderDryRunPhases() << Phase{kConfiguring, installInFolders};
+}
+
+QList<Phase> folderUndoPhases()
+{
+    return {{kInspecting, inspectFolders},    {kInspecting, requireIntactHistory},
+            {kComparing, scheduleFolderUndo}, {kComparing, checkHosts},
+            {kReviewing, reviewChanges},      {kConfiguring, changeNodes}};
+}
+
 QList<Phase> serverPhases()
 {
     return {{kInspecting, inspectServers},
@@ -80,9 +101,9 @@ QList<Phase> phasesOf(const DeploymentOptions &options)
     case DeploymentKind::Check:
         return {{kInspecting, inspectNodes}, {kCheckingHosts, checkHosts}};
     case DeploymentKind::DryRun:
-        return dryRunPhases();
+        return options.isLocal ? folderDryRunPhases() : dryRunPhases();
     case DeploymentKind::Undo:
-        return undoPhases();
+        return options.isLocal ? folderUndoPhases() : undoPhases();
     case DeploymentKind::Start:
     case DeploymentKind::Stop:
     case DeploymentKind::Restart:
@@ -90,7 +111,7 @@ QList<Phase> phasesOf(const DeploymentOptions &options)
     case DeploymentKind::Deploy:
         break;
     }
-    return deploymentPhases();
+    return options.isLocal ? folderDeploymentPhases() : deploymentPhases();
 }
 
 Result<> runPhases(DeploymentRun &run)
@@ -107,6 +128,13 @@ Result<> runPhases(DeploymentRun &run)
 }
 
 } // namespace
+
+bool changesOnlyFiles(const DeploymentOptions &options)
+{
+    using enum DeploymentKind;
+    return options.isLocal &&
+           (options.kind == DryRun || options.kind == Deploy || options.kind == Undo);
+}
 
 QString DeploymentResult::firstFailureText() const
 {

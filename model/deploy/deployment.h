@@ -44,6 +44,12 @@ struct DeploymentReview {
     /// The nodes that move to another installation folder.
     QStringList nodesMovingToNewFolder = {};
     bool stopsAllServers = false; ///< True if the whole cluster is down for a while.
+    /// The files that are sent to each node, by node ID. A run in local folders writes all of them.
+    QMap<QString, QList<FileChange>> fileChanges = {};
+    /// The name of the newest backup that is restored on each node, by node ID.
+    QMap<QString, QString> restoredBackups = {};
+    /// The nodes whose files change under a running server that the run does not restart.
+    QStringList unmanagedServers = {};
 };
 
 /// Creates the databases from this computer, and returns a summary for the user. It must return
@@ -54,8 +60,12 @@ using DatabasePreparation = std::function<Result<QString>(const CancelCheck &isC
 struct DeploymentOptions {
     DeploymentKind kind = DeploymentKind::Deploy;
     SshAccess access = {};
-    bool isLocal = false;         ///< True to use the folders on this computer instead of SSH.
+    /// True to use the folders on this computer instead of SSH. A deployment or an undo then only
+    /// changes files: it checks no host, starts no server, and changes nothing outside the folders.
+    bool isLocal = false;
     bool skipsHostChecks = false; ///< True to deploy even to hosts that fail their check.
+    /// True to let an undo also replace files that were edited since. Their backup keeps a copy.
+    bool restoresEditedFiles = false;
     /// The IDs of the nodes that the user has excluded from this deployment.
     QStringList skippedNodes = {};
     /// The only node to start, stop or restart. If it is empty, all nodes are meant.
@@ -85,6 +95,9 @@ struct DeploymentOptions {
     /// the other callbacks, can be called in any thread.
     std::function<StopRequest()> stopRequest = {};
 };
+
+/// Returns true if a run with `options` only changes files in folders on this computer.
+bool changesOnlyFiles(const DeploymentOptions &options);
 
 struct DeploymentResult {
     enum class Outcome : quint8 {

@@ -1,4 +1,5 @@
 #include "deploy/deploymentrun.h"
+#include "support/literals.h"
 
 #include <algorithm>
 
@@ -34,6 +35,11 @@ StopRequest DeploymentRun::stopRequest() const
     return options.stopRequest ? options.stopRequest() : StopRequest::None;
 }
 
+QStringList DeploymentRun::forceOption() const
+{
+    return options.restoresEditedFiles ? QStringList(u"--force"_s) : QStringList();
+}
+
 NodeProgress &DeploymentRun::progressForNode(const QString &node)
 {
     const auto found = std::ranges::find(result.nodes, node, &NodeProgress::node);
@@ -47,6 +53,23 @@ void DeploymentRun::showActivity(const QStringList &nodes, const QString &activi
         node.activity = nodes.contains(node.node) ? activity : QString();
     if (options.reportProgress)
         options.reportProgress(result.nodes);
+}
+
+bool DeploymentRun::confirmTakeOver()
+{
+    for (const QString &node : nodeIds()) {
+        const std::optional<DeploymentLock> &lock = state.find(node)->lock;
+        if (m_isTakeOverConfirmed || !lock || RunIdentity::isFinishedLocalRun(lock->runId))
+            continue;
+        m_isTakeOverConfirmed =
+            options.confirmTakeOver &&
+            options.confirmTakeOver(lock->holder.isEmpty() ? lock->runId : lock->holder);
+        if (!m_isTakeOverConfirmed) {
+            result.outcome = DeploymentResult::Outcome::Declined;
+            return false;
+        }
+    }
+    return true;
 }
 
 void DeploymentRun::fail(const QString &node, const NodeFailure &failure)
@@ -82,9 +105,10 @@ NodeAccess DeploymentRun::nodeAccess()
     const auto isCancelled = [this] {
         return stopRequest() >= (lockedNodes.isEmpty() ? StopRequest::AfterStep : StopRequest::Now);
     };
-    return {options.access, options.isLocal,
-            isControllingServers() ? HostScope::Servers : HostScope::Host, signInCallbacks(),
-            isCancelled};
+    HostScope scope = isControllingServers() ? HostScope::Servers : HostScope::Host;
+    if (isFilesOnly())
+        scope = HostScope::Files;
+    return {options.access, options.isLocal, scope, signInCallbacks(), isCancelled};
 }
 
 SignInCallbacks DeploymentRun::signInCallbacks()

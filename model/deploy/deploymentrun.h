@@ -44,16 +44,23 @@ struct DeploymentRun {
         return options.kind == DeploymentKind::Start || options.kind == DeploymentKind::Stop ||
                options.kind == DeploymentKind::Restart;
     }
+    bool isFilesOnly() const { return changesOnlyFiles(options); }
     /// Returns the IDs of the plan's nodes that are not skipped.
     QStringList nodeIds() const;
     /// Returns true if no node has failed, and the user has neither declined nor stopped the run.
     bool canContinue();
     StopRequest stopRequest() const;
+    /// Returns the option with which node.sh also restores edited files, if the user wants that.
+    QStringList forceOption() const;
 
     NodeProgress &progressForNode(const QString &node);
     /// Displays the progress text `activity`, such as "Checking...", for each of `nodes`, and
     /// clears the progress text of all other nodes.
     void showActivity(const QStringList &nodes, const QString &activity);
+    /// Returns true if no other deployment has locked a node, or if the user agrees to take its
+    /// locks over. Otherwise, the run is declined. Locks of ended runs from this computer do not
+    /// count.
+    bool confirmTakeOver();
     void fail(const QString &node, const NodeFailure &failure);
     /// Inspects `nodes` and updates `state`. A node that cannot be inspected is marked as failed.
     void inspect(const QStringList &nodes);
@@ -61,6 +68,8 @@ struct DeploymentRun {
 private:
     SignInCallbacks signInCallbacks();
     NodeAccess nodeAccess();
+
+    bool m_isTakeOverConfirmed = false;
 };
 
 /// Returns the error for a running node that is not in the same cluster as the node `member`.

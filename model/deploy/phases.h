@@ -67,4 +67,19 @@ Result<> scheduleServers(DeploymentRun &run);
 /// diagnosis counts too.
 Result<> judgeServers(DeploymentRun &run);
 
+// The phases of folderphases.cpp, which only install files into folders on this computer.
+
+/// Reads the state of the folders. Fails if two nodes have the same one.
+Result<> inspectFolders(DeploymentRun &run);
+/// Restores the folders in which an installation was interrupted, so that half-written changes are
+/// not mistaken for the node's own files. A dry run only reports them.
+Result<> recoverInterruptedFolders(DeploymentRun &run);
+/// Computes the changes from the files in the folders, as `das-setup diff` does.
+Result<> scheduleFolderChanges(DeploymentRun &run);
+/// Checks that every folder can take its changes, before the first one is written.
+Result<> checkFolders(DeploymentRun &run);
+/// Carries out the schedule, and records the deployment in the folders.
+Result<> installInFolders(DeploymentRun &run);
+Result<> scheduleFolderUndo(DeploymentRun &run);
+
 } // namespace das

@@ -153,7 +153,8 @@ QList<NodeCommandLine> hostCheckCommands(const DeploymentRun &run)
         for (const auto &[node, action] : batch) {
             const QString restoreTo = backupNameToRestoreTo(action);
             if (!restoreTo.isEmpty())
-                checks.append({node, {u"undo"_s, u"--check"_s, u"--to"_s, restoreTo}});
+                checks.append({node, QStringList{u"undo"_s, u"--check"_s, u"--to"_s, restoreTo} +
+                                         run.forceOption()});
             else if (std::holds_alternative<InstallFiles>(action) ||
                      std::holds_alternative<RestartServer>(action))
                 checks.append(hostCheckCommand(run, node));
@@ -197,19 +198,6 @@ QList<NodeOutput> runHostChecksWithTimestamp(DeploymentRun &run,
         outputs += run.inspector.run(batch);
     }
     return outputs;
-}
-
-/// If another deployment has locked one of the nodes, returns who started that deployment, for
-/// display. Otherwise returns an empty string. Stale locks of finished deployments from this
-/// computer are ignored.
-QString findConflictingLockHolder(const DeploymentRun &run)
-{
-    for (const QString &node : run.nodeIds()) {
-        const std::optional<DeploymentLock> &lock = run.state.find(node)->lock;
-        if (lock && !RunIdentity::isFinishedLocalRun(lock->runId))
-            return lock->holder.isEmpty() ? lock->runId : lock->holder;
-    }
-    return {};
 }
 
 /// Returns the IDs of the receiver nodes that are scheduled for an `Action`, such as RestartServer.
@@ -260,6 +248,32 @@ bool areRisksAccepted(const DeploymentRun &run)
     const QList<Risk> risks = risksOfPlan(run.work.plan) + run.result.hostRisks;
     return run.options.kind != DeploymentKind::Deploy || run.schedule.batches.isEmpty() ||
            risks.isEmpty() || (run.options.acceptRisks && run.options.acceptRisks(risks));
+}
+
+DeploymentReview reviewOfRun(const DeploymentRun &run)
+{
+    DeploymentReview review{run.result.nodes, 0, run.schedule.stopsServers};
+    review.eventLossWarning = eventLossWarning(run);
+    review.stopsAllServers = run.schedule.stopsAllServers;
+    for (const PendingChanges &pending : run.pending) {
+        const QString &node = pending.bundle.nodeId;
+        for (const PendingFileChange &file : pending.files)
+            review.files[node].append(file.path);
+        if (pending.move)
+            review.nodesMovingToNewFolder.append(node);
+        review.fileChanges[node] = pending.bundle.files;
+    }
+    for (const StepBatch &batch : run.schedule.batches) {
+        for (const auto &[node, action] : batch) {
+            const NodeState &state = *run.state.find(node);
+            review.removedNodeCount += run.work.plan.node(node) == nullptr ? 1 : 0;
+            if (!backupNameToRestoreTo(action).isEmpty())
+                review.restoredBackups[node] = state.history.lastBackupName();
+            if (run.isFilesOnly() && state.isRunning() && !std::holds_alternative<LockNode>(action))
+                review.unmanagedServers.append(node);
+        }
+    }
+    return review;
 }
 
 } // namespace
@@ -331,7 +345,8 @@ Result<> checkHosts(DeploymentRun &run)
         const bool isUndoCheck = checks[i].arguments.first() == "undo"_L1;
         const std::optional<NodeFailure> &failure = outputs[i].failure;
         const QList<KeyValueLine> lines = parseKeyValueOutput(outputs[i].output);
-        run.progressForNode(node).warnings = valuesForKey(lines, "warning"_L1);
+        run.progressForNode(node).warnings += valuesForKey(lines, "warning"_L1);
+        run.progressForNode(node).warnings.removeDuplicates();
         if (!valuesForKey(lines, "runs_as_root"_L1).isEmpty())
             run.result.hostRisks = {Risk::RootServer};
         if (!isUndoCheck && (failure || run.isCheckOnly()))
@@ -369,31 +384,14 @@ Result<> reviewChanges(DeploymentRun &run)
     applyPlannedActions(run.result.nodes, run.schedule.plannedActionMessages);
     run.clusterStateWhenScheduled = run.state;
     run.showActivity({}, {});
-    if (run.options.kind == DeploymentKind::DryRun) {
+    const DeploymentOptions &options = run.options;
+    if (options.kind == DeploymentKind::DryRun) {
         run.result.warning = eventLossWarning(run);
         return {};
     }
-    const DeploymentOptions &options = run.options;
-    if (const QString holder = findConflictingLockHolder(run);
-        (!holder.isEmpty() && !(options.confirmTakeOver && options.confirmTakeOver(holder))) ||
-        !areRisksAccepted(run)) {
-        run.result.outcome = DeploymentResult::Outcome::Declined;
-        return {};
-    }
-    DeploymentReview review{run.result.nodes, 0, run.schedule.stopsServers};
-    review.eventLossWarning = eventLossWarning(run);
-    review.stopsAllServers = run.schedule.stopsAllServers;
-    for (const PendingChanges &pending : std::as_const(run.pending)) {
-        for (const PendingFileChange &file : pending.files)
-            review.files[pending.bundle.nodeId].append(file.path);
-        if (pending.move)
-            review.nodesMovingToNewFolder.append(pending.bundle.nodeId);
-    }
-    for (const StepBatch &batch : std::as_const(run.schedule.batches))
-        review.removedNodeCount += int(std::ranges::count_if(
-            batch, [&run](const NodeStep &step) { return !run.work.plan.node(step.node); }));
-    if (!run.schedule.batches.isEmpty() && options.confirmChanges &&
-        !options.confirmChanges(review))
+    if (!run.confirmTakeOver() || !areRisksAccepted(run) ||
+        (!run.schedule.batches.isEmpty() && options.confirmChanges &&
+         !options.confirmChanges(reviewOfRun(run))))
         run.result.outcome = DeploymentResult::Outcome::Declined;
     run.isConfirmed = run.canContinue();
     return {};

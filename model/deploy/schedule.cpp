@@ -343,4 +343,21 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
     return result;
 }
 
+Schedule scheduleFileInstallation(const ClusterState &state, const QStringList &nodes)
+{
+    Schedule result;
+    assignDeploymentId(result, state);
+    StepBatch locks;
+    StepBatch installations;
+    for (const NodeState &node : state.nodes) {
+        if (nodes.contains(node.node))
+            installations.append({node.node, InstallFiles{}});
+        else if (node.lock || result.resumesDeployment)
+            locks.append({node.node, LockNode{}});
+    }
+    result.batches = {locks, installations};
+    result.batches.removeIf([](const StepBatch &batch) { return batch.isEmpty(); });
+    return result;
+}
+
 } // namespace das

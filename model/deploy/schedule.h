@@ -135,6 +135,14 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
 /// again with its previous files, and a server that it added stops.
 Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool mayRestartTogether);
 
+/// Returns the steps that install the files of `nodes`, and start or stop no server. They also
+/// finish an interrupted deployment in the other folders.
+Schedule scheduleFileInstallation(const ClusterState &state, const QStringList &nodes);
+
+/// Returns one batch that restores the files from before the last deployment, and starts or stops
+/// no server.
+Schedule scheduleFileUndo(const ClusterState &state);
+
 /// Returns the steps that start those of `nodes` that are stopped, in the start order. If a single
 /// server of a stopped cluster starts, the step ends as soon as others can join it.
 Schedule scheduleStart(const ClusterPlan &plan, const ClusterState &state,

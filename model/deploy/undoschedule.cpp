@@ -27,7 +27,39 @@ QHash<QString, QList<AppliedBackup>> backupsToRestore(const ClusterState &state)
         else if (hasBackupOfLastDeployment)
             deploymentBackups.insert(node.node, {first, backups.end()});
     }
+    // The backups that version 2.0 made in local folders have no record, but one name for each
+    // deployment.
+    QString newestName;
+    for (const QList<AppliedBackup> &backups : std::as_const(manualBackupsByNode))
+        newestName = std::max(newestName, backups.last().name);
+    manualBackupsByNode.removeIf([&newestName](decltype(manualBackupsByNode)::iterator entry) {
+        return entry->last().startCommand.isEmpty() && entry->last().name != newestName;
+    });
     return manualBackupsByNode.isEmpty() ? deploymentBackups : manualBackupsByNode;
+}
+
+/// Returns the name of the backup before `backups`, which are the newest of the node, or "-".
+QString backupBefore(const QList<AppliedBackup> &backups, const NodeState &node)
+{
+    const QList<AppliedBackup> &allBackups = node.history.backups;
+    return allBackups.size() > backups.size()
+               ? allBackups[allBackups.size() - backups.size() - 1].name
+               : u"-"_s;
+}
+
+/// Returns the folder from which `backups` have moved their node, or an empty string.
+QString folderBefore(const QList<AppliedBackup> &backups)
+{
+    const auto moved =
+        std::ranges::find_if_not(backups, &QString::isEmpty, &AppliedBackup::previousHome);
+    return moved == backups.end() ? QString() : moved->previousHome;
+}
+
+QString describeReturnToFolder(const QString &home)
+{
+    return Text::tr("returns to %1 with its previous settings and its current index and "
+                    "applications; enter that folder in the plan afterwards")
+        .arg(home);
 }
 
 void describeRemovedNodes(ScheduleBuilder &builder, const ClusterState &state)
@@ -71,14 +103,9 @@ NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState
             continue;
         }
         const NodeState &nodeState = builder.nodeStateByName(node);
-        const QList<AppliedBackup> &allBackups = nodeState.history.backups;
-        nodes.restoreTo[node] = allBackups.size() > backups.size()
-                                    ? allBackups[allBackups.size() - backups.size() - 1].name
-                                    : u"-"_s;
-        if (const auto moved =
-                std::ranges::find_if_not(backups, &QString::isEmpty, &AppliedBackup::previousHome);
-            moved != backups.end())
-            nodes.previousHomes[node] = moved->previousHome;
+        nodes.restoreTo[node] = backupBefore(backups, nodeState);
+        if (const QString home = folderBefore(backups); !home.isEmpty())
+            nodes.previousHomes[node] = home;
         if (backups.first().previousServerProcessId.isEmpty()) {
             nodes.nodesToStop.append(node);
             if (nodes.restoreTo[node] == "-"_L1 && !nodes.previousHomes.contains(node) &&
@@ -139,16 +166,34 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
     if (restartsAllServersAtOnce)
         builder.start(nodes.nodesToRestart);
     for (const auto &[node, home] : nodes.previousHomes.asKeyValueRange())
-        builder.replaceActionDescription(
-            node, Text::tr("returns to %1 with its previous settings and its current index and "
-                           "applications; enter that folder in the plan afterwards")
-                      .arg(home));
+        builder.replaceActionDescription(node, describeReturnToFolder(home));
     Schedule result = builder.takeSchedule();
     result.stopsAllServers = restartsAllServersAtOnce;
     for (const QString &id : nodes.nodesToStop) {
         if (nodes.restoreTo[id] == "-"_L1 && !nodes.previousHomes.contains(id))
             result.removedNodes.append({id, plan.node(id)->ip, plan.node(id)->home});
     }
+    return result;
+}
+
+Schedule scheduleFileUndo(const ClusterState &state)
+{
+    const QHash<QString, QList<AppliedBackup>> backupsByNode = backupsToRestore(state);
+    Schedule result;
+    StepBatch steps;
+    for (const NodeState &node : state.nodes) {
+        const QList<AppliedBackup> backups = backupsByNode.value(node.node);
+        QString description = Text::tr("does not change");
+        if (!backups.isEmpty()) {
+            steps.append({node.node, RestoreFiles{backupBefore(backups, node)}});
+            description = folderBefore(backups).isEmpty()
+                              ? Text::tr("its previous files are restored")
+                              : describeReturnToFolder(folderBefore(backups));
+        }
+        result.plannedActionMessages.append({node.node, 0, description});
+    }
+    if (!steps.isEmpty())
+        result.batches.append(steps);
     return result;
 }
 

@@ -77,8 +77,8 @@ QString generateShellForEachFunction(QLatin1StringView name, QLatin1StringView a
     return table + u"}\n"_s;
 }
 
-/// Generates the shell function each_link, which tells node.sh which symbolic links Spark needs on
-/// the node.
+/// Generates the shell function each_planned_link, which tells node.sh which symbolic links Spark
+/// needs on the node.
 QString symlinkListShellFunction(const ClusterPlan &plan, const NodePlan &node)
 {
     QStringList lines;
@@ -88,7 +88,7 @@ QString symlinkListShellFunction(const ClusterPlan &plan, const NodePlan &node)
         lines.append(shellQuoted(plan.spark.symbolicLink) + u" server || return 1"_s);
     for (const QString &home : symlinkPathsForSpark(plan, node))
         lines.append(shellQuoted(home) + u" home || return 1"_s);
-    return generateShellForEachFunction("each_link"_L1, "LINK KIND"_L1, lines);
+    return generateShellForEachFunction("each_planned_link"_L1, "LINK KIND"_L1, lines);
 }
 
 QStringList endpointsAsShellArguments(const QList<NetworkEndpoint> &connections, bool mustBeOpen)
@@ -104,14 +104,15 @@ QStringList endpointsAsShellArguments(const QList<NetworkEndpoint> &connections,
 }
 
 /// Returns one line for each file, with its permissions, its SHA-256 hashes before and after the
-/// change, and its path.
+/// change, and its path. The hash of a file that does not exist is "-".
 QString fileHashTableText(const QList<FileChange> &files)
 {
     QStringList rows;
     for (const FileChange &file : files)
-        rows.append(u"%1 %2 %3 %4"_s.arg(u"%1"_s.arg(file.mode, 4, 8, QChar(u'0')),
-                                         file.isNew ? u"-"_s : sha256HexDigest(file.before),
-                                         sha256HexDigest(file.after), file.path));
+        rows.append(u"%1 %2 %3 %4"_s.arg(
+            u"%1"_s.arg(file.mode, 4, 8, QChar(u'0')),
+            file.isNew ? u"-"_s : sha256HexDigest(file.before),
+            !file.isNew && file.after.isEmpty() ? u"-"_s : sha256HexDigest(file.after), file.path));
     return rows.join(u'\n');
 }
 
@@ -320,6 +321,7 @@ QString NodeScripts::nodeShellVariables(const NodePlan &node, const NodeChanges 
            shellAssignment("snapshot_home"_L1, readSnapshotOrigin(node.snapshot).home) +
            shellAssignment("identity"_L1,
                            u"%1\t%2\t%3"_s.arg(m_plan.cluster.domain, node.ip, node.home)) +
+           shellAssignment("roles"_L1, roleNames(node.roles).join(u' ')) +
            shellAssignment("service"_L1, serviceName(node)) +
            shellAssignment("start_command"_L1,
                            startCommandLine(m_profile, node, changes.areRolesSetInStartScript)) +

@@ -1,7 +1,7 @@
 #include "export/report.h"
 
-#include "apply/backupset.h"
 #include "export/databasesql.h"
+#include "home/backups.h"
 #include "plan/databases.h"
 #include "plan/databaseservers.h"
 #include "support/languages.h"

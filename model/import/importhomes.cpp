@@ -1,6 +1,6 @@
 #include "import/importhomes.h"
 
-#include "apply/backupset.h"
+#include "home/backups.h"
 #include "import/importedhome.h"
 #include "pack/packproduct.h"
 #include "plan/planjson.h"
@@ -24,28 +24,24 @@ unsupportedInstallationError(const Error &error, const QStringList &candidatePro
     return tl::unexpected(InstallationOpenError{error, true, candidateProductIds});
 }
 
-/// The most recently parsed plan file. All nodes usually have the same plan file in their backup
-/// folders, so this cache avoids parsing it once per node.
-struct DeployedPlanCache {
-    QByteArray planJson;
-    ClusterPlan plan;
-};
-
-/// Reads the node's roles from the plan that the latest deployment saved in the node's backup
-/// folder. `planCache` avoids parsing the same plan again for each node.
-void readDeployedRoles(ImportedInstallation &home, DeployedPlanCache &planCache)
+/// Reads the node's roles from the backup of its latest deployment.
+void readDeployedRoles(ImportedInstallation &home)
 {
     QList<BackupSet> backups = listBackups(home.inspection.path).value_or(QList<BackupSet>());
     backups.removeIf([](const BackupSet &backup) { return backup.state != BackupState::Applied; });
     if (backups.isEmpty())
         return;
-    const QByteArray planJson =
-        readRegularFile(backups.last().folder() + u'/' + kBackupPlanFileName)
-            .value_or(QByteArray());
-    if (planJson != planCache.planJson)
-        planCache = {planJson, planFromJson(planJson, {}).value_or(ClusterPlan())};
-    const auto node = std::ranges::find(planCache.plan.nodes, home.endpoint, &NodePlan::endpoint);
-    if (node != planCache.plan.nodes.end())
+    if (backups.last().roles) {
+        home.declaredRoles = *backups.last().roles;
+        return;
+    }
+    // Version 2.0 saved the whole plan in a backup instead.
+    const ClusterPlan plan =
+        readRegularFile(backups.last().folder() + u"/plan.dasplan"_s)
+            .and_then([](const QByteArray &json) { return planFromJson(json, {}); })
+            .value_or(ClusterPlan());
+    const auto node = std::ranges::find(plan.nodes, home.endpoint, &NodePlan::endpoint);
+    if (node != plan.nodes.end())
         home.declaredRoles = node->roles;
 }
 
@@ -213,7 +209,6 @@ Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
 {
     ImportState state{{}, *opened.profile};
     state.plan.product = opened.profile->id;
-    DeployedPlanCache planCache;
     // Most values are equal on all nodes, so equal strings share one copy to save memory.
     QSet<QString> internedStrings;
     for (const OpenedInstallation &openedHome : opened.homes) {
@@ -224,10 +219,9 @@ Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
             home->names.members.insert(*internedStrings.insert(member), line);
         for (ConfigValue &value : home->values)
             value.text = *internedStrings.insert(value.text);
-        readDeployedRoles(*home, planCache);
+        readDeployedRoles(*home);
         state.homes.append(*std::move(home));
     }
-    state.plan.security.hasCustomAdminPassword = planCache.plan.security.hasCustomAdminPassword;
     omitTieBreakerServer(state);
     const PackInspectionResults folderInspections = addNodesToPlan(state);
     if (!state.homes.isEmpty()) {

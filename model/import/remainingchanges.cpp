@@ -1,7 +1,7 @@
 #include "import/importedhome.h"
 
-#include "apply/backupset.h"
 #include "document/secretvalues.h"
+#include "home/backups.h"
 #include "support/text.h"
 #include "work/nodepasswords.h"
 

@@ -1,9 +1,9 @@
 #include "work/deploymentinput.h"
 
-#include "apply/backupset.h"
-#include "apply/homechanges.h"
-#include "apply/writtenfiles.h"
 #include "change/adminpassword.h"
+#include "change/homechanges.h"
+#include "home/backups.h"
+#include "home/deployedfiles.h"
 #include "home/previoushome.h"
 #include "pack/packinspection.h"
 #include "pack/packproduct.h"
@@ -13,6 +13,7 @@
 #include <QDateTime>
 #include <QDir>
 #include <QFileInfo>
+#include <QRegularExpression>
 #include <QSysInfo>
 
 #include <algorithm>
@@ -161,9 +162,13 @@ QList<NodeSource> nodeSourcesForBundles(const DeploymentInput &input)
 
 bool isMissingOrEmpty(const QString &folder)
 {
+    // These are the rules of is_home_empty in resources/node/common.sh.
+    static const QRegularExpression ignoredName(uR"(\A(das-setup-.*|lost\+found)\z)"_s);
     const QFileInfo info(folder);
-    return !info.exists() || (info.isDir() && QDir(folder).isEmpty(QDir::AllEntries | QDir::Hidden |
-                                                                   QDir::NoDotAndDotDot));
+    const QStringList names =
+        QDir(folder).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot);
+    return !info.exists() || QFileInfo::exists(backupFolder(folder) + u"/pack.ready"_s) ||
+           (info.isDir() && names.filter(ignoredName).size() == names.size());
 }
 
 bool needsUnpacking(const NodePlan &node)

@@ -51,7 +51,8 @@ struct NodeSource {
     QString path;
 };
 
-/// Returns true if `folder` does not exist or contains nothing.
+/// Returns true if `folder` does not exist or contains no complete product and no files of the
+/// user.
 bool isMissingOrEmpty(const QString &folder);
 
 /// Returns true if `node.localFolder` names a missing or empty folder. A deployment must then

@@ -1,8 +1,8 @@
 #include "work/nodepasswords.h"
 
-#include "apply/backupset.h"
-#include "apply/writtenfiles.h"
 #include "change/adminpassword.h"
+#include "home/backups.h"
+#include "home/deployedfiles.h"
 #include "home/home.h"
 #include "plan/databases.h"
 

@@ -45,13 +45,12 @@ check_space() { # FOLDER
 
 # Checks whether a missing installation folder can be created. The function runs as the user who would create it.
 check_missing_home() {
-    [ -d "$home" ] && parent_folder=$home || parent_folder=$(existing_parent "$home")
     if [ -z "$is_for_deployment" ]; then
         failed "$home does not contain the product: unpack the product pack there"
-    elif [ -w "$parent_folder" ]; then
+    elif can_create_home; then
         check_space "$parent_folder"
     elif [ "$user" = 0 ]; then
-        failed "$parent_folder is on a read-only file system: make it writable"
+        failed "$(home=$parent_folder && find_owner && call_as_owner explain_unwritable "$parent_folder")"
     else
         failed "$user_name may not create $home: choose another installation folder, or enter the user who runs the servers, so that sudo is used"
     fi

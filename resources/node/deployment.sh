@@ -15,6 +15,7 @@ read_deployment_option() {
     case $1 in
     --keep-folder) keeps_folder=1 ;;
     --release-shards) releases_shards=1 ;;
+    --files-only) is_files_only=1 ;;
     --acquire) acquires_lock=1 ;;
     --finished) is_finished=1 ;;
     --members) shows_members=1 ;;
@@ -107,4 +108,19 @@ run_lock() {
 run_unlock() {
     locate_home
     [ -n "$is_missing" ] || call_as_owner release_lock "$is_finished"
+}
+
+remove_restored_backups() {
+    lock_files
+    for backup in "$backups"/*Z-*.restored; do
+        [ -d "$backup" ] || continue
+        rm -rf -- "$backup" || exit 3
+        report removed "$backup"
+    done
+}
+
+# Implements the command "prune", which deletes the backups that were restored. They still contain passwords.
+run_prune() {
+    find_home
+    call_as_owner remove_restored_backups
 }

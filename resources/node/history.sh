@@ -5,6 +5,7 @@
 #     id=DEPLOYMENT    the same on all nodes, and empty if an administrator ran "install"
 #     run=RUN          the run that created the backup
 #     start=COMMAND    the command that starts the server with these files
+#     roles=ROLES      the roles of the node, separated by spaces
 #     server=PROCESS   the server that was running with the previous files, if any
 #     restart=WHICH    yes or no: whether that server must restart to use these files; all: together with all others
 #     from=FOLDER      the installation folder from which the node has moved here, if this is the backup of a move
@@ -20,7 +21,8 @@ read_record() { # BACKUP KEY
 
 print_record() {
     previous_server=${stopped_server:-$(server_instance)} # A restart stops the server before it installs the files.
-    printf '%s\n' "own=$identity" "id=$deployment" "run=$run_id" "start=$start_command" "server=$previous_server" "restart=$needs_restart"
+    printf '%s\n' "own=$identity" "id=$deployment" "run=$run_id" "start=$start_command" "server=$previous_server" "restart=$needs_restart" \
+        "roles=$roles"
 }
 
 # Prints the command that starts the server with the currently installed files. The command is recorded in the newest backup that

@@ -14,11 +14,11 @@ FILES
 #
 # Besides the bundle's files, this includes files that only an earlier deployment changed, which get their original content back.
 # Added jars are not removed, because something else may use them by now. A bundle that was created from a snapshot reverts no
-# files.
+# files. With --files-only, the list was computed from the folder itself, and so already has the files to revert.
 each_target() { # COMMAND
     target_command=$1
     each_file run_on_bundle_file || return 1
-    [ "$from_snapshot" = 0 ] || return 0
+    [ "$from_snapshot" = 0 ] && [ -z "$is_files_only" ] || return 0
     deployed_paths=$(for name in $applied_backups; do cut -d ' ' -f 3- "$backups/$name/list"; done | sort -u)
     while IFS= read -r path; do
         if [ -n "$path" ] && each_file is_other_path; then
@@ -281,7 +281,7 @@ find_pending() {
     is_refused=0 is_edited=0 pending_changes=''
     [ "$(current_start_command)" = "$start_command" ] || pending_changes="  the start command$newline"
     if [ -n "$planned_home" ]; then
-        [ -n "$bundle_files" ] || refuse "a bundle with the whole product cannot update $home: create bundles without it"
+        [ -n "$bundle_files$is_files_only" ] || refuse "a bundle with the whole product cannot update $home: create bundles without it"
         pending_changes="$pending_changes  the installation folder: $planned_home gets the settings, node ID, index and applications of $home$newline"
     fi
     find_backups
@@ -387,11 +387,15 @@ run_install() {
     locate_home
     was_missing=$is_missing
     open_bundle
-    [ -z "$is_missing" ] || [ -z "$is_check_only" ] || [ -z "$is_for_deployment$pack" ] || exit 1
+    if [ -n "$is_missing" ] && [ -n "$is_check_only" ] && [ -n "$is_for_deployment$pack" ]; then
+        can_create_home || refuse "$(explain_unwritable "$parent_folder")"
+        exit 1
+    fi
     if [ -n "$is_missing" ]; then unpack_home; elif [ -z "$is_check_only" ]; then require_deployment_lock; fi
     [ -z "$was_missing" ] || trap remove_unpacked_home EXIT
     verify_links_of_root
     if [ -n "$is_check_only" ]; then
+        [ -z "$planned_home" ] || [ -z "$is_files_only" ] || (next_home=$planned_home && require_stopped_for_move --install && verify_move) || exit
         call_as_owner list_pending
         exit
     fi

@@ -2,6 +2,11 @@
 # the kind "server" gives the server's folder the same path on all analyzers. A link of the kind "home" makes the installation
 # path of another analyzer lead to this node's installation folder.
 
+# Calls COMMAND with the arguments LINK KIND for each link. The links are outside the installation folder, so --files-only skips them.
+each_link() { # COMMAND
+    [ -n "$is_files_only" ] || each_planned_link "$1"
+}
+
 # Inspects the symbolic link LINK that Spark needs. Sets `link_target` to its required target, and `link_state` to ready, missing
 # or blocked. If the link is not ready, `link_advice` tells the user what to do. If KIND is "home", a real installation at that
 # path counts as ready too, because Spark finds the truststore that it needs there.

@@ -138,6 +138,9 @@ verify_move() {
     [ -d "$next_home" ] && next_parent=$next_home || next_parent=$(existing_parent "$next_home")
     [ -w "$next_parent" ] || refuse "$(explain_unwritable "$next_parent")"
     each_link verify_link_is_writable
+    if [ -n "$is_files_only" ] && other_service=$(grep -l -s -F -e "ExecStart=/bin/sh $(unit_program "$home")" /etc/systemd/system/*.service); then
+        refuse "$other_service would still start the server in $home: deploy over SSH or with a bundle, which also change the service"
+    fi
     [ "$user" = 0 ] || ! is_unit_for_home || refuse "the service $service must start the server in $next_home: run this as root"
     other_service=$(plan_home='' && find_other_service)
     [ -z "$other_service" ] || refuse "$other_service would start the server in $home at boot: disable it, or change it to $next_home"
@@ -183,7 +186,9 @@ prepare_move_back() {
 }
 
 require_stopped_for_move() { # OPTION
-    [ -z "$(server_process)" ] || refuse "the server runs in $home: stop it first, or use \"node.sh restart $1\""
+    [ -n "$(server_process)" ] || return 0
+    [ -z "$is_files_only" ] || refuse "the server runs in $home: stop it first, because the node moves to another folder"
+    refuse "the server runs in $home: stop it first, or use \"node.sh restart $1\""
 }
 
 # The following functions copy the node's files. They run as the owner of both folders, while the server is stopped.
@@ -445,6 +450,13 @@ switch_homes() {
     fi
 }
 
+# Warns if LINK still leads to the folder that the node has left, because --files-only changes nothing outside the folders.
+warn_of_outdated_link() { # LINK KIND
+    (home=$next_home && is_link_into_home "$1") || return 0
+    inspect_link "$@"
+    report warning "Spark's symbolic link $1 still leads to $next_home. Before you start the server, run: ln -sfn '$link_target' '$1'"
+}
+
 # If `next_home` is set, copies the node's data and settings to that installation folder, makes it the current one and sets
 # `has_moved`. After a failure, the node keeps using its old folder.
 move_node() { # install|undo
@@ -456,17 +468,7 @@ move_node() { # install|undo
     fi
     has_moved=1
     report changed yes
+    [ -z "$is_files_only" ] || each_planned_link warn_of_outdated_link
     [ -z "$move_errors" ] || say "$move_errors"
     [ -n "$porcelain" ] || say "$node has moved to $home. $next_home remains, but do not start its server."
-}
-
-# Implements the command "move", which deployments to folders on this computer use. It moves the node's data and settings to a new
-# installation folder, but does not install the bundle's files.
-run_move() {
-    find_home
-    [ -n "$planned_home" ] || refuse "no other folder of this computer contains $node"
-    [ -z "$(server_process)" ] || refuse "the server runs in $home: stop it first"
-    prepare_move
-    trap : HUP INT TERM
-    move_node install || exit 3
 }

@@ -12,6 +12,13 @@ as_owner_of() ( # FOLDER COMMAND...
     as_owner "$@"
 )
 
+# Sets `parent_folder` to the missing installation folder if it exists, or else to the nearest folder above it. Succeeds if the
+# product can be unpacked there. Root works as the owner of that folder, and may itself lack the permission on a network file system.
+can_create_home() {
+    [ -d "$home" ] && parent_folder=$home || parent_folder=$(existing_parent "$home")
+    as_owner_of "$parent_folder" test -w "$parent_folder"
+}
+
 # Creates the installation folder if necessary, and sets `created_folders` to the new folders, innermost first.
 create_home() {
     created_folders=''

@@ -50,10 +50,15 @@ refuse_edited_files() {
     fi
 }
 
+verify_saved_copy() { # BEFORE AFTER PATH
+    has_hash "$backup/files/$3" "$1" || refuse "$backup/files/$3 is damaged: nothing was changed in $home"
+}
+
 # Reports whether a backup can be restored. Exits with 1 if so, and otherwise with 0.
 list_restorable() {
     has_backup_to_restore || { note "$node: no backup to restore in $home" && exit 0; }
     refuse_edited_files
+    [ -z "$is_check_only" ] || each_backup_file verify_saved_copy
     note "$node: $home can be restored from $backup"
     exit 1
 }
@@ -149,8 +154,8 @@ run_undo() {
     find_home
     [ -n "$is_check_only" ] || require_deployment_lock
     prepare_undo || { say "$undo_preview" && exit 0; }
+    [ -z "$next_home" ] || { [ -n "$is_check_only" ] && [ -z "$is_files_only" ]; } || require_stopped_for_move --undo
     [ -z "$is_check_only" ] || { say "$undo_preview" && exit 1; }
-    [ -z "$next_home" ] || require_stopped_for_move --undo
     trap : HUP INT TERM # The process that restores the files reports how it has ended.
     move_node undo || exit 3
     undo_files || exit

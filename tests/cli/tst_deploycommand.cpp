@@ -189,7 +189,9 @@ private slots:
     void local_check_inspects_the_folders_without_ssh()
     {
         createFile(u"lost"_s, {});
-        const test::CliRun checkRun = run(u"deploy"_s, {u"--local"_s, u"--check"_s});
+        createFile(u"cluster.dasplan"_s, planToJson(m_plan));
+        const test::CliRun checkRun =
+            control(u"deploy"_s, {u"--local"_s, u"--check"_s, u"--skip-host-checks"_s});
         QVERIFY(QFile::remove(m_folder->filePath(u"lost"_s)));
         QVERIFY2(checkRun.exitCode == ExitDone && checkRun.out.count("Java 1.8") == 2,
                  (checkRun.out + checkRun.err).constData());

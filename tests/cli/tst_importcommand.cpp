@@ -72,7 +72,7 @@ private slots:
         const QStringList realPackNames = test::unpackedPackNames();
         for (const ProductProfile &profile : builtInProfiles()) {
             // Unless the run is exhaustive, only the product of the sample pack gets all of its
-            // patterns.
+            // patterns and variants.
             const bool usesAllPatterns =
                 test::isExhaustiveRun() || profile.id == kSamplePackProductId;
             for (const Pattern pattern :
@@ -81,10 +81,10 @@ private slots:
                 const ClusterPlan plan = samplePlan(pattern, profile.id);
                 QTest::newRow(qPrintable(name))
                     << profile.id << pattern << plan.eventStore.kind << QString();
-                if (plan.eventStore.kind == EventStoreKind::HBase)
+                if (usesAllPatterns && plan.eventStore.kind == EventStoreKind::HBase)
                     QTest::newRow(qPrintable(name + u", MySQL"_s))
                         << profile.id << pattern << EventStoreKind::Database << QString();
-                if (realPackNames.contains(profile.id))
+                if (usesAllPatterns && realPackNames.contains(profile.id))
                     QTest::newRow(qPrintable(name + u", real product pack"_s))
                         << profile.id << pattern << plan.eventStore.kind
                         << QString(test::unpackedPacksFolder() + u'/' + profile.id);

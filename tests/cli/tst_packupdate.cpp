@@ -128,7 +128,7 @@ class TestPackUpdate : public QObject {
         return runProgram(u"sh"_s, QStringList{path(u"bundle/das-setup/node.sh"_s)} + arguments
                                        << u"--no-host-check"_s);
     }
-    void verifyNodeIsInstalledIn(const QString &home) const
+    void verifyFilesAreIn(const QString &home) const
     {
         QCOMPARE(fileContent(home + kNodeIdFile), "the ID");
         QCOMPARE(fileContent(home + kSearchIndexFile), "index");
@@ -136,6 +136,10 @@ class TestPackUpdate : public QObject {
         QCOMPARE(fileContent(home + kCustomizedFile), "own");
         QVERIFY(fileContent(home + u"/repository/conf/datasources/master-datasources.xml"_s)
                     .contains("db-secret"));
+    }
+    void verifyNodeIsInstalledIn(const QString &home) const
+    {
+        verifyFilesAreIn(home);
         QCOMPARE(QFileInfo(m_plan.spark.symbolicLink).symLinkTarget(), home);
     }
 
@@ -177,8 +181,11 @@ private slots:
         VERIFY_RUN(run(u"diff"_s, {}), ExitIssuesFound);
         VERIFY_OUTPUT("analyzer1: moves from " + m_oldHome.toUtf8() + " to " + m_newHome.toUtf8());
         VERIFY_RUN(run(u"deploy"_s), ExitDone);
-        VERIFY_OUTPUT("analyzer1: has moved to");
-        verifyNodeIsInstalledIn(m_newHome);
+        VERIFY_OUTPUT("configured  analyzer1  moves from");
+        // The link is outside the folders, so the user is only told how to change it.
+        QCOMPARE(QFileInfo(m_plan.spark.symbolicLink).symLinkTarget(), m_oldHome);
+        VERIFY_OUTPUT("ln -sfn '" + m_newHome.toUtf8());
+        verifyFilesAreIn(m_newHome);
         QCOMPARE(
             test::firstDifference(test::snapshotTree(m_oldHome + u"/repository"_s), snapshotBefore),
             QString());
@@ -257,7 +264,7 @@ private slots:
         createFile(m_newHome + kArtifactsFolder + u"eventstreams/newer.json"_s, "newer");
         QVERIFY(QFile::remove(m_newHome + kArtifactsFolder + u"carbonapps/deleted.car"_s));
         VERIFY_RUN(runCliCommand({u"undo"_s, m_newHome}), ExitDone);
-        verifyNodeIsInstalledIn(m_oldHome);
+        verifyFilesAreIn(m_oldHome);
         QCOMPARE(fileContent(m_oldHome + kCarbonXml), carbonXml);
         QCOMPARE(fileContent(m_oldHome + kSearchIndexFile + u'2'), "newer");
         QCOMPARE(fileContent(m_oldHome + kArtifactsFolder + u"eventstreams/newer.json"_s), "newer");
@@ -265,12 +272,12 @@ private slots:
                  "missing");
         QCOMPARE(fileContent(m_oldHome + kPortalIndexPage), "vulnerable");
         QCOMPARE(fileContent(m_oldHome + kArtifactsFolder + u"webapps/analytics.war"_s), "missing");
-        VERIFY_RUN(runCliCommand({u"undo"_s, m_newHome}), ExitFailure);
-        VERIFY_OUTPUT("the node has moved to " + m_oldHome.toUtf8());
+        VERIFY_RUN(runCliCommand({u"undo"_s, m_newHome}), ExitIssuesFound);
+        VERIFY_OUTPUT("The node has moved to " + m_oldHome.toUtf8());
 
         createFile(m_oldHome + kSearchIndexFile + u'2', "newest");
         VERIFY_RUN(run(u"deploy"_s, options), ExitDone);
-        verifyNodeIsInstalledIn(m_newHome);
+        verifyFilesAreIn(m_newHome);
         QCOMPARE(fileContent(m_newHome + kSearchIndexFile + u'2'), "newest");
     }
 
@@ -281,9 +288,9 @@ private slots:
         QVERIFY(QDir(m_oldHome).removeRecursively());
         const QString otherNodeHome = node(u"receiver1"_s).home;
         const QByteArray otherNodeCarbonXml = fileContent(otherNodeHome + kCarbonXml);
-        VERIFY_RUN(runCliCommand({u"undo"_s, otherNodeHome, m_newHome}), ExitFailure);
+        VERIFY_RUN(runCliCommand({u"undo"_s, otherNodeHome, m_newHome}), ExitIssuesFound);
         VERIFY_OUTPUT("cannot return to");
-        verifyNodeIsInstalledIn(m_newHome);
+        verifyFilesAreIn(m_newHome);
         QCOMPARE(fileContent(otherNodeHome + kCarbonXml), otherNodeCarbonXml);
     }
 
@@ -312,8 +319,8 @@ private slots:
     {
         const test::StandInServer server(m_oldHome);
         node().home = m_newHome;
-        VERIFY_RUN(run(u"deploy"_s, {u"--local"_s, u"--yes"_s}), ExitUsage);
-        VERIFY_OUTPUT("stop the server of analyzer1 first");
+        VERIFY_RUN(run(u"deploy"_s, {u"--local"_s, u"--yes"_s}), ExitIssuesFound);
+        VERIFY_OUTPUT("stop it first, because the node moves");
         QVERIFY(!QFileInfo::exists(m_newHome));
     }
 
@@ -322,7 +329,7 @@ private slots:
         node().home = m_newHome;
         m_plan.cluster.domain = u"another.domain"_s;
         VERIFY_RUN(run(u"deploy"_s), ExitDone);
-        VERIFY_OUTPUT("the product pack was unpacked in " + m_newHome.toUtf8());
+        VERIFY_OUTPUT("analyzer1  gets the product pack");
         QVERIFY(fileContent(m_newHome + kCarbonXml).contains(node().hostName.toUtf8()));
         QCOMPARE(fileContent(m_newHome + kSearchIndexFile), "missing");
     }

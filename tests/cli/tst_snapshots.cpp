@@ -109,9 +109,10 @@ class TestSnapshots : public QObject {
         }
         m_plan.spark.symbolicLink = path(u"link"_s);
         savePlan();
-        QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile()}).exitCode, int(ExitDone));
+        test::configureByHand(
+            m_plan, {{u"mysql.password"_s, qEnvironmentVariable(kDatabasePasswordVariable)},
+                     {kSvnPasswordName, qEnvironmentVariable("DAS_SETUP_SVN_PASSWORD")}});
         for (const NodePlan &node : std::as_const(m_plan.nodes)) {
-            QVERIFY(QDir(node.home + u"/das-setup-backup"_s).removeRecursively());
             const QByteArray nodeSecret = "Own-Secret-of-" + node.id.toUtf8();
             for (const QString &file :
                  {u"axis2/axis2.xml"_s, u"user-mgt.xml"_s, u"datasources/master-datasources.xml"_s})

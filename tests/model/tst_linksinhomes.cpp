@@ -1,5 +1,3 @@
-#include "apply/applyhomes.h"
-#include "apply/restorehomes.h"
 #include "support/bundlescriptfixture.h"
 #include "support/testmain.h"
 
@@ -63,22 +61,6 @@ private slots:
             const test::ScriptRun run = m_fixture->run({u"dash"_s}, command);
             QVERIFY2(areOutsideFilesUnchanged(), qPrintable(run.output));
         }
-    }
-
-    void apply_and_restore_do_not_follow_links_out_of_the_home()
-    {
-        const Result<QList<DeployedFolder>> applied = deployToInstallationFolders(
-            {{m_fixture->node.id, m_fixture->home, m_fixture->changes.files}}, "{}");
-        QVERIFY2(areOutsideFilesUnchanged(),
-                 qPrintable(applied ? QString() : applied.error().text()));
-        const Result<RestoreOutcome> restored =
-            restoreInstallationFolders({m_fixture->home}, EditedFilePolicy::Replace);
-        QVERIFY2(areOutsideFilesUnchanged(),
-                 qPrintable(restored ? QString() : restored.error().text()));
-        QCOMPARE(::geteuid(), 0U);
-        // After the deployment and the restore, this process must be able to read root's files
-        // again.
-        QVERIFY(readFile(m_fixture->folder.filePath(u"outside/folder/file"_s)));
     }
 
     void lock_stop_and_unlock_do_not_follow_links_out_of_the_home()

@@ -74,8 +74,10 @@ struct LocalPair {
     {
         if (const CliRun deployment = deploy(); deployment.exitCode != 0)
             qFatal("%s", deployment.err.constData());
-        for (const NodePlan &node : plan.nodes)
+        for (const NodePlan &node : plan.nodes) {
             QDir(node.home + u"/das-setup-backup"_s).removeRecursively();
+            QDir(node.home + u"/das-setup"_s).removeRecursively();
+        }
     }
     /// Replaces the plan with the one that `das-setup import` creates from `sources`.
     CliRun import(const QStringList &sources = {u"node1"_s, u"node2"_s})

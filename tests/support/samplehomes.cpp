@@ -3,11 +3,15 @@
 #include "pack/packsource.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
+#include "profile/profilecatalog.h"
 #include "support/fileio.h"
+#include "work/deploymentinput.h"
 
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
+
+#include <sys/stat.h>
 
 namespace das::test {
 
@@ -47,6 +51,24 @@ ClusterPlan samplePlanWithHomes(const QString &folder)
 QString samplePlanPath(const QString &folder)
 {
     return folder + u"/cluster.dasplan"_s;
+}
+
+void configureByHand(const ClusterPlan &plan, const Secrets &secrets)
+{
+    const DeploymentInput work{plan, secrets, {}, profileById(plan.product)};
+    DeploymentChangeCalculator calculator(work);
+    for (const NodePlan &node : plan.nodes) {
+        const Result<NodeChanges> changes = calculator.changesFor({node, node.home});
+        if (!changes)
+            qFatal("%s", qPrintable(changes.error().text()));
+        for (const FileChange &file : changes->files) {
+            const QString path = node.home + u'/' + file.path;
+            if (!QDir().mkpath(QFileInfo(path).path()) ||
+                !writeFile(path, file.after, kPublicFileMode) ||
+                ::chmod(QFile::encodeName(path).constData(), mode_t(file.mode)) != 0)
+                qFatal("cannot write %s", qPrintable(path));
+        }
+    }
 }
 
 void giveNodesDistinctPorts(ClusterPlan &plan)

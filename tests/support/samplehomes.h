@@ -1,6 +1,7 @@
 #pragma once
 
 #include "plan/clusterplan.h"
+#include "plan/secrets.h"
 
 namespace das::test {
 
@@ -10,6 +11,10 @@ ClusterPlan samplePlanWithHomes(const QString &folder);
 
 /// Returns the path of the plan file that samplePlanWithHomes() saves in `folder`.
 QString samplePlanPath(const QString &folder);
+
+/// Writes the files that `plan` needs straight into its installation folders, as an administrator
+/// would who configures the nodes by hand. Aborts on failure.
+void configureByHand(const ClusterPlan &plan, const Secrets &secrets);
 
 /// Gives each node of `plan` its own ports. Simulated hosts that share a network need this, because
 /// the host check would find the ports of the other nodes in use.

@@ -64,6 +64,17 @@ FolderSnapshot withoutModificationTimes(FolderSnapshot tree)
     return tree;
 }
 
+FolderSnapshot withoutScriptContents(FolderSnapshot tree)
+{
+    for (const auto &[path, entry] : tree.asKeyValueRange()) {
+        if (path.endsWith("das-setup/node.sh"_L1)) {
+            entry.content.clear();
+            entry.modificationTimeNs = 0;
+        }
+    }
+    return tree;
+}
+
 QString firstDifference(const FolderSnapshot &actual, const FolderSnapshot &expected)
 {
     for (auto entry = expected.cbegin(); entry != expected.cend(); ++entry) {

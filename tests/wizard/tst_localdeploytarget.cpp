@@ -1,6 +1,5 @@
 #include "deploy/deploymodel.h"
 #include "deploy/deploypage.h"
-#include "deploy/localundocontroller.h"
 #include "review/diffview.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
@@ -9,7 +8,6 @@
 #include "support/simulateduser.h"
 #include "support/standinserver.h"
 #include "support/testmain.h"
-#include "support/threadsanitizer.h"
 #include "support/treesnapshot.h"
 #include "support/wizarddriver.h"
 
@@ -20,7 +18,6 @@
 #include <QListWidget>
 #include <QPushButton>
 #include <QSettings>
-#include <QSignalSpy>
 #include <QTabBar>
 #include <QTableView>
 
@@ -91,7 +88,7 @@ public:
     {
         for (const NodePlan &node : plan.nodes) {
             QDir folder(node.home + u"/das-setup-backup"_s);
-            folder.cd(folder.entryList(QDir::Dirs | QDir::NoDotAndDotDot).first());
+            folder.cd(folder.entryList({u"*Z-*"_s}, QDir::Dirs).first());
             QVERIFY(QFile(folder.filePath(u"open"_s)).open(QIODevice::WriteOnly));
         }
     }
@@ -159,7 +156,9 @@ private slots:
             QTRY_VERIFY_WITH_TIMEOUT(!fixture.page()->blocksNavigation(),
                                      test::kBackgroundWorkTimeoutMs);
             QVERIFY(fixture.headline().startsWith(u"7 nodes restored"_s));
-            QCOMPARE(test::firstDifference(test::snapshotTree(fixture.homesFolder()), expected),
+            QCOMPARE(test::firstDifference(
+                         test::withoutScriptContents(test::snapshotTree(fixture.homesFolder())),
+                         test::withoutScriptContents(expected)),
                      QString());
         }
         const auto *button = fixture.driver.find<QPushButton>(u"restoreButton"_s);
@@ -170,7 +169,6 @@ private slots:
 
     void node_moves_to_a_new_folder_and_back()
     {
-        DAS_SKIP_UNDER_TSAN();
         LocalDeploymentFixture fixture;
         fixture.enterPasswords();
         fixture.deployAndWait();
@@ -319,33 +317,8 @@ private slots:
         fixture.waitForRestoreButton(u"&Restore 6 nodes..."_s);
     }
 
-    void undo_asks_before_it_replaces_an_edited_file()
-    {
-        LocalDeploymentFixture fixture;
-        fixture.enterPasswords();
-        fixture.deployAndWait();
-        const QString home = fixture.home(u"receiver1"_s);
-        const QString carbonXmlPath = home + u"/repository/conf/carbon.xml"_s;
-        const QByteArray editedContent = readFile(carbonXmlPath).value() + "<!-- by hand -->\n";
-        QVERIFY_OK(writeFile(carbonXmlPath, editedContent, kPublicFileMode));
-        LocalUndoController undo;
-        const QSignalSpy finishedSpy(&undo, &LocalUndoController::finished);
-
-        fixture.driver.dialogs().shouldAcceptQuestions = false;
-        undo.start({home}, fixture.driver.dialogs());
-        QTRY_COMPARE_WITH_TIMEOUT(finishedSpy.size(), 1, test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(readFile(carbonXmlPath).value(), editedContent);
-
-        fixture.driver.dialogs().shouldAcceptQuestions = true;
-        undo.start({home}, fixture.driver.dialogs());
-        QTRY_COMPARE_WITH_TIMEOUT(finishedSpy.size(), 2, test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(finishedSpy.last().first().toStringList(), QStringList{home});
-        QVERIFY(!readFile(carbonXmlPath).value().contains("by hand"));
-    }
-
     void running_server_needs_confirmation()
     {
-        DAS_SKIP_UNDER_TSAN();
         LocalDeploymentFixture fixture;
         fixture.enterPasswords();
         // Start a fake server only now, after the wizard has inspected the installation folders.
@@ -354,11 +327,14 @@ private slots:
         fixture.initialSnapshot = test::snapshotTree(fixture.homesFolder());
         fixture.driver.dialogs().shouldAcceptQuestions = false;
         QVERIFY(!fixture.page()->validatePage());
+        QTRY_VERIFY_WITH_TIMEOUT(!fixture.page()->blocksNavigation(),
+                                 test::kBackgroundWorkTimeoutMs);
         QVERIFY(fixture.driver.dialogs().confirmationQuestions.value(0).contains(
             u"1 server is running"_s));
-        QVERIFY(!fixture.page()->blocksNavigation());
         QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
         fixture.driver.dialogs().shouldAcceptQuestions = true;
+        fixture.driver.click(u"writeRemedyButton"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         fixture.deployAndWait();
     }
 
@@ -374,7 +350,7 @@ private slots:
         QVERIFY(!fixture.page()->validatePage());
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"The deployment failed"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QVERIFY2(fixture.detail().contains(carbonXmlPath), qPrintable(fixture.detail()));
+        QVERIFY2(fixture.detail().contains(u"have changed since"_s), qPrintable(fixture.detail()));
         QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
         fixture.driver.saveScreenshot(u"write-homes-failed"_s);
         fixture.driver.click(u"writeRemedyButton"_s);
@@ -411,58 +387,31 @@ private slots:
         QVERIFY(!fixture.page()->isComplete());
     }
 
-    void interrupted_deployment_must_be_restored_first()
+    void interrupted_deployment_can_be_restored()
     {
         LocalDeploymentFixture fixture;
         fixture.enterPasswords();
         fixture.deployAndWait();
         fixture.simulateInterruptedDeployment();
-        fixture.driver.session().update(
-            u"domain"_s, [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"An earlier deployment was interrupted"_s,
-                                  test::kBackgroundWorkTimeoutMs);
-        QVERIFY(!fixture.page()->isComplete());
-        fixture.driver.saveScreenshot(u"write-homes-interrupted"_s);
         fixture.driver.click(u"writeRemedyButton"_s);
-        QCOMPARE(fixture.driver.dialogs().confirmationQuestions,
-                 QStringList{u"Restore 7 nodes?"_s});
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes will be changed"_s,
-                                  test::kBackgroundWorkTimeoutMs);
+        fixture.waitForRestoreButton(u"&Restore 7 nodes..."_s);
+        fixture.driver.click(u"restoreButton"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.headline().startsWith(u"7 nodes restored"_s),
+                                 test::kBackgroundWorkTimeoutMs);
         QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
-    }
-
-    void program_offers_to_undo_an_interrupted_deployment_at_startup()
-    {
-        LocalDeploymentFixture fixture;
-        fixture.enterPasswords();
-        fixture.deployAndWait();
-        fixture.simulateInterruptedDeployment();
-        QStringList homes;
-        for (const NodePlan &node : fixture.plan.nodes)
-            homes.append(node.home);
-        recordFoldersBeingDeployed(homes);
-        LocalUndoController restore;
-        restore.offerRestoreAfterInterruption(fixture.driver.dialogs());
-        QVERIFY(fixture.driver.dialogs().confirmationQuestions.value(0).contains(u"7 nodes"_s));
-        QTRY_VERIFY(!restore.isRunning());
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.firstChangeSinceSnapshot(), QString(),
-                                  test::kBackgroundWorkTimeoutMs);
-        fixture.driver.dialogs().shownDialogTexts.clear();
-        restore.offerRestoreAfterInterruption(fixture.driver.dialogs());
-        QVERIFY(fixture.driver.dialogs().shownDialogTexts.isEmpty());
     }
 
     void deployment_in_progress_is_recorded_in_the_settings()
     {
-        const QString foldersInProgressKey = u"write/underWay"_s;
+        const QString inProgressKey = u"rollout/underWay"_s;
         LocalDeploymentFixture fixture;
         fixture.enterPasswords();
-        QVERIFY(!QSettings().contains(foldersInProgressKey));
+        QVERIFY(!QSettings().contains(inProgressKey));
         QVERIFY(!fixture.page()->validatePage());
-        QCOMPARE(QSettings().value(foldersInProgressKey).toStringList().size(), 7);
+        QCOMPARE(QSettings().value(inProgressKey).toString(), fixture.planFile());
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Deployed to 7 nodes"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QVERIFY(!QSettings().contains(foldersInProgressKey));
+        QVERIFY(!QSettings().contains(inProgressKey));
     }
 
     void stopping_leaves_every_installation_folder_unchanged()

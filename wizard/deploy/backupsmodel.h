@@ -1,6 +1,6 @@
 #pragma once
 
-#include "apply/restore.h"
+#include "change/lastdeployment.h"
 #include "widgets/rowsmodel.h"
 
 namespace das {

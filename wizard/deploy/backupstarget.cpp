@@ -1,9 +1,8 @@
 #include "deploy/backupstarget.h"
 
 #include "deploy/backupsmodel.h"
-#include "deploy/homereviews.h"
-#include "deploy/localdeployment.h"
-#include "deploy/localundocontroller.h"
+#include "deploy/folderrun.h"
+#include "review/changesjob.h"
 #include "review/diffview.h"
 #include "support/text.h"
 #include "widgets/controls.h"
@@ -82,6 +81,7 @@ QDialog *newRestorePreview(const QList<BackupRow> &homes, QWidget *parent)
 
 BackupsTarget::BackupsTarget(PlanPage &page, PlanSession &session)
     : DeployTarget(page, session, {u"backups"_s, tr("Backups")}),
+      m_run(new FolderRun(session, page, this)),
       m_model(new BackupsModel(this)),
       m_fieldsWidget(new QWidget),
       m_table(newReadOnlyTable(m_model, u"backupHomesTable"_s, tr("Nodes to restore"),
@@ -91,6 +91,7 @@ BackupsTarget::BackupsTarget(PlanPage &page, PlanSession &session)
       m_restoreButton(newButton({}, u"restoreButton"_s))
 {
     addFields();
+    connect(m_run, &FolderRun::finished, this, &BackupsTarget::finish);
     connect(m_table, &PlanTable::spaceKeyPressed, this, &BackupsTarget::toggleSelectedRows);
     connect(m_model, &QAbstractItemModel::dataChanged, this,
             &DeployTarget::deploymentResultOutdated);
@@ -100,7 +101,7 @@ BackupsTarget::BackupsTarget(PlanPage &page, PlanSession &session)
 
 void BackupsTarget::reloadBackups()
 {
-    if (isWriteRunning())
+    if (m_run->isRunning())
         return;
     m_isReadingBackups = true;
     m_watcher.setFuture(QtConcurrent::run(findBackups, plan()));
@@ -124,6 +125,8 @@ QString BackupsTarget::reasonNotReady() const
         return tr("Reading the backups");
     if (m_foundBackups.problem)
         return tr("Cannot read the backups");
+    if (session().profile() == nullptr)
+        return tr("Choose a product pack");
     if (m_foundBackups.homes.isEmpty())
         return tr("No deployment to undo");
     return count() == 0 ? tr("Select the nodes to restore") : QString();
@@ -173,32 +176,24 @@ QString BackupsTarget::nextButtonText() const
     return count() == 0 ? tr("&Restore nodes...") : tr("&Restore %n nodes...", nullptr, count());
 }
 
-void BackupsTarget::confirm(const std::function<void(bool)> &answer)
-{
-    QList<NodeFolder> homes;
-    for (const BackupRow &home : selectedNodes())
-        homes.append({home.node, home.home});
-    confirmIfServersRunning(homes, session().profile(), page().dialogs(), answer);
-}
-
 void BackupsTarget::start()
 {
-    QStringList homes;
-    // By default, the restore refuses to overwrite files that were edited after the deployment.
-    // Allow it if the Backups table has already warned about edited files on a selected node.
-    EditedFilePolicy editedFilePolicy = EditedFilePolicy::Refuse;
-    for (const BackupRow &home : selectedNodes()) {
-        homes.append(home.home);
-        if (!home.firstManualEditTimeText.isEmpty())
-            editedFilePolicy = EditedFilePolicy::Replace;
+    DeploymentOptions options{.kind = DeploymentKind::Undo};
+    for (const NodePlan &node : plan().nodes)
+        options.skippedNodes.append(node.id);
+    QMap<QString, QString> shownBackups;
+    for (const BackupRow &row : selectedNodes()) {
+        options.skippedNodes.removeAll(row.node);
+        shownBackups[row.node] =
+            std::ranges::find(m_foundBackups.sets, row.home, &BackupSet::home)->name;
+        // An undo refuses to replace edited files, unless the table has warned about them.
+        options.restoresEditedFiles |= !row.firstManualEditTimeText.isEmpty();
     }
-    QList<BackupSet> sets = m_foundBackups.sets;
-    sets.removeIf([&homes](const BackupSet &set) { return !homes.contains(set.home); });
-    recordFoldersBeingDeployed(homes);
+    options.confirmChanges = [shownBackups](const DeploymentReview &review) {
+        return review.restoredBackups == shownBackups;
+    };
     m_fieldsWidget->setEnabled(false);
-    startWriting([sets, editedFilePolicy](const ProgressCallback & /*progress*/) {
-        return undoDeployment(sets, editedFilePolicy, undoLocally);
-    });
+    m_run->start(deploymentInputFromSession(session()), options);
 }
 
 QString BackupsTarget::showProgress(int /*done*/)
@@ -232,17 +227,14 @@ void BackupsTarget::restore()
         return emit sshDeploymentUndoRequested(deployed);
     }
     const auto restoreIfConfirmed = [this](bool isConfirmed) {
-        if (isConfirmed && !isWriteRunning() && reasonNotReady().isEmpty())
+        if (isConfirmed && !m_run->isRunning() && reasonNotReady().isEmpty())
             emit startRequested();
     };
     page().dialogs().confirm(
         tr("Restore %n nodes?", nullptr, count()),
         tr("The nodes get the files that they had before the last deployment (%1).")
             .arg(m_foundBackups.timeText),
-        tr("&Restore"), tr("Cancel"), [this, restoreIfConfirmed](bool isConfirmed) {
-            if (isConfirmed)
-                confirm(restoreIfConfirmed);
-        });
+        tr("&Restore"), tr("Cancel"), restoreIfConfirmed);
 }
 
 void BackupsTarget::showFoundBackups(const FoundBackups &found)
@@ -279,20 +271,21 @@ void BackupsTarget::showRestorePreview()
     dialog->open();
 }
 
-void BackupsTarget::finishWriting(const Result<QStringList> &homes)
+void BackupsTarget::finish(const DeploymentResult &result, const QString &problem)
 {
-    clearFoldersBeingDeployed();
     m_fieldsWidget->setEnabled(true);
     reloadBackups();
-    if (homes)
+    if (result.outcome == DeploymentResult::Outcome::Done)
         return emit finished(DeployPhase::Stopped,
                              {u"ok"_s,
                               tr("%n nodes restored to the files before %1", nullptr,
-                                 static_cast<int>(homes->size()))
+                                 int(std::ranges::count(result.nodes, DeploymentStep::Restored,
+                                                        &NodeProgress::step)))
                                   .arg(m_foundBackups.timeText),
                               tr("To apply the plan again, use the Deploy tab.")});
-    emit finished(DeployPhase::Failed,
-                  {u"error"_s, tr("The nodes were not restored"), homes.error().text()});
+    emit finished(
+        problem.isEmpty() ? DeployPhase::Stopped : DeployPhase::Failed,
+        {problem.isEmpty() ? u"hint"_s : u"error"_s, tr("The nodes were not restored"), problem});
 }
 
 QList<BackupRow> BackupsTarget::selectedNodes() const

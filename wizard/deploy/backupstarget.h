@@ -10,6 +10,9 @@ class QPushButton;
 
 namespace das {
 
+class FolderRun;
+struct DeploymentResult;
+
 /// The Backups tab. It shows what the last deployment changed, and undoes that deployment after a
 /// confirmation. The tab has its own Restore button, because the wizard's Next button must never
 /// restore files.
@@ -32,7 +35,6 @@ public:
     QList<Risk> risks() const override { return {}; }
     bool requiresValidPlan() const override { return false; }
     QString nextButtonText() const override;
-    void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
     QString showProgress(int completedCount) override;
     QString stopButtonToolTip() const override;
@@ -49,9 +51,10 @@ private:
     void showFoundBackups(const FoundBackups &found);
     void toggleSelectedRows();
     void showRestorePreview();
-    void finishWriting(const Result<QStringList> &homes) override;
+    void finish(const DeploymentResult &result, const QString &problem);
     QList<BackupRow> selectedNodes() const;
 
+    FolderRun *m_run;
     BackupsModel *m_model;
     QWidget *m_fieldsWidget;
     PlanTable *m_table;

@@ -137,7 +137,6 @@ protected:
     /// Runs `work` in a worker thread, and then calls finishWriting() with its result.
     void startWriting(const WriteFunction &work);
     virtual void finishWriting(const Result<QStringList> & /*paths*/) {}
-    bool isWriteRunning() const { return m_writeWatcher.isRunning(); }
     /// Resets the stop request, and returns a thread-safe function that returns true once stop()
     /// has been called.
     CancelCheck resetStopAndCreateCancelCheck();

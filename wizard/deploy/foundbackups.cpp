@@ -1,6 +1,5 @@
 #include "deploy/foundbackups.h"
 
-#include "apply/restorehomes.h"
 #include "deploy/deploymentrecords.h"
 #include "support/text.h"
 
@@ -82,13 +81,6 @@ FoundBackups findBackups(const ClusterPlan &plan)
             QFileInfo(node.folderOnThisComputer()).isDir() &&
             !homes.contains(node.folderOnThisComputer()))
             homes.append(node.folderOnThisComputer());
-    }
-    const Result<QStringList> interruptedFolders = foldersWithInterruptedDeployment(homes);
-    if (interruptedFolders && !interruptedFolders->isEmpty()) {
-        found.problem = {Text::tr("An earlier deployment was interrupted. Restore it first: choose "
-                                  "\"Into DAS_HOME folders\" on the other tab"),
-                         interruptedFolders->first()};
-        return found;
     }
     const Result<LocalDeployment> localDeployment = lastDeployment(homes);
     if (!localDeployment) {

@@ -11,7 +11,7 @@ namespace das {
 
 namespace {
 
-const QString kSshDeploymentInProgressKey = u"rollout/underWay"_s;
+const QString kDeploymentInProgressKey = u"rollout/underWay"_s;
 
 QString deploymentLockFilePath()
 {
@@ -30,13 +30,13 @@ void InterruptionMarker::begin(const QString &planFile)
     QDir().mkpath(QFileInfo(deploymentLockFilePath()).path());
     m_lock.tryLock(0);
     QSettings settings;
-    settings.setValue(kSshDeploymentInProgressKey, planFile);
+    settings.setValue(kDeploymentInProgressKey, planFile);
     settings.sync(); // Save the "in progress" flag now, so that it survives a crash.
 }
 
 void InterruptionMarker::end()
 {
-    QSettings().remove(kSshDeploymentInProgressKey);
+    QSettings().remove(kDeploymentInProgressKey);
     m_lock.unlock();
 }
 
@@ -44,10 +44,10 @@ void InterruptionMarker::reportInterruptedDeployment(
     Dialogs &dialogs, const std::function<void(const QString &)> &open)
 {
     InterruptionMarker interruptedDeploymentMarker;
-    if (!QSettings().contains(kSshDeploymentInProgressKey) ||
+    if (!QSettings().contains(kDeploymentInProgressKey) ||
         !interruptedDeploymentMarker.m_lock.tryLock(0))
         return; // No deployment was interrupted, or another window is still deploying.
-    const QString planFile = QSettings().value(kSshDeploymentInProgressKey).toString();
+    const QString planFile = QSettings().value(kDeploymentInProgressKey).toString();
     interruptedDeploymentMarker.end();
     const QString text = DeploymentState::tr("DAS Setup closed during a deployment");
     const QString detail =

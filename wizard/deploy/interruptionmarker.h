@@ -6,7 +6,7 @@
 
 namespace das {
 
-/// Records that a deployment over SSH is in progress, so that the next start of the program can
+/// Records that a deployment is in progress, so that the next start of the program can
 /// detect that the window closed during it.
 class InterruptionMarker {
 public:

@@ -1,14 +1,13 @@
 #include "deploy/localdeploytarget.h"
 
-#include "deploy/deploymodel.h"
-#include "deploy/localundocontroller.h"
-#include "pack/packinspection.h"
+#include "deploy/folderrun.h"
 #include "review/plannedchanges.h"
 #include "widgets/controls.h"
 #include "widgets/plantable.h"
 #include "widgets/secondarylabel.h"
 
 #include <QDir>
+#include <QFileInfo>
 #include <QHBoxLayout>
 #include <QPushButton>
 
@@ -19,44 +18,6 @@ namespace das {
 namespace {
 
 constexpr int kChooseFolderColumn = 4;
-
-bool isUpToDate(const FolderInspection &inspection)
-{
-    return inspection.isWritable() && inspection.changes.files.isEmpty() &&
-           inspection.previousHome.isEmpty();
-}
-
-bool isDeploymentBlockedInFolder(const FolderInspection &inspection)
-{
-    return inspection.isChosen() && !inspection.isWritable();
-}
-
-DeployRow plannedFolderRow(const FolderInspection &inspection)
-{
-    const HomeChanges &changes = inspection.changes;
-    if (!inspection.isChosen())
-        return {
-            changes.nodeId, LocalDeployTarget::tr("no folder chosen"), {}, 0, DeployState::LeftOut};
-    const auto row = [&changes](DeployState state, const QString &text) {
-        return DeployRow{changes.nodeId, text, changes.home, changes.files.size(), state};
-    };
-    if (inspection.isInterrupted)
-        return row(DeployState::Failed, LocalDeployTarget::tr("earlier deployment interrupted"));
-    if (inspection.problem)
-        return row(DeployState::Failed, inspection.problem->text());
-    if (!inspection.previousHome.isEmpty())
-        return row(DeployState::Planned,
-                   LocalDeployTarget::tr("moves from %1").arg(inspection.previousHome));
-    if (inspection.needsUnpacking)
-        return row(DeployState::Planned, LocalDeployTarget::tr("will be unpacked"));
-    if (changes.files.isEmpty())
-        return row(DeployState::LeftOut, LocalDeployTarget::tr("up to date"));
-    if (inspection.serverPid != 0)
-        return row(
-            DeployState::Warned,
-            LocalDeployTarget::tr("server is running (process %1)").arg(inspection.serverPid));
-    return row(DeployState::Planned, LocalDeployTarget::tr("will be changed"));
-}
 
 QList<RowsModelColumn<DeployRow>> folderColumns()
 {
@@ -70,25 +31,45 @@ QList<RowsModelColumn<DeployRow>> folderColumns()
             {.title = {}}};
 }
 
-/// Deploys to the installation folders, and returns the paths of the written files. `notes`
-/// receives any messages for the user.
-Result<QStringList> deployToLocalFolders(const QList<FolderInspection> &folders,
-                                         const DeploymentInput &work,
-                                         const ProgressCallback &progress, QStringList &notes)
+/// Assigns each node a subfolder of `parent` as its installation folder on this computer.
+///
+/// For the node "indexer1" with the installation path /opt/das, the function looks for an existing
+/// installation in "indexer1" and then in "indexer1/das". It also tries "das" if no other node's
+/// path ends in that name. If it finds no installation, it assigns "indexer1".
+void assignLocalFolders(ClusterPlan &plan, const QString &parent)
 {
-    QList<LocalFolderChanges> localFolders;
-    for (const FolderInspection &folder : folders)
-        localFolders.append({folder.changes, folder.needsUnpacking, folder.previousHome});
-    return deployLocally(work, localFolders, progress)
-        .map([&notes](const LocalDeploymentResult &result) {
-            notes = result.notes;
-            QStringList paths;
-            for (const DeployedFolder &home : result.homes) {
-                for (const QString &file : home.files)
-                    paths.append(home.home + u'/' + file);
-            }
-            return paths;
+    const auto homeName = [](const NodePlan &node) { return QDir(node.home).dirName(); };
+    const QDir folder(parent);
+    for (NodePlan &node : plan.nodes) {
+        QStringList candidates{node.id, node.id + u'/' + homeName(node)};
+        if (std::ranges::count(plan.nodes, homeName(node), homeName) == 1)
+            candidates.append(homeName(node));
+        const auto found = std::ranges::find_if(candidates, [&folder](const QString &name) {
+            return folder.exists(name + u"/bin/version.txt"_s);
         });
+        node.localFolder =
+            QDir::cleanPath(folder.filePath(found == candidates.end() ? node.id : *found));
+    }
+}
+
+const NodePreview *previewOfNode(const ClusterPreview &preview, const QString &node)
+{
+    const auto found = std::ranges::find(preview.nodes, node, &NodePreview::nodeId);
+    return found == preview.nodes.end() ? nullptr : &*found;
+}
+
+/// Returns true if the deployment would write exactly what the Review page has shown.
+bool matchesPreview(const DeploymentReview &review, const ClusterPreview &preview)
+{
+    const auto isSameChange = [](const FileChange &change, const FilePreview &shown) {
+        return change.path == shown.change.path && change.before == shown.change.before &&
+               change.after == shown.change.after;
+    };
+    return std::ranges::all_of(review.nodes, [&](const NodeProgress &node) {
+        const NodePreview *shown = previewOfNode(preview, node.node);
+        return shown != nullptr &&
+               std::ranges::equal(review.fileChanges.value(node.node), shown->files, isSameChange);
+    });
 }
 
 } // namespace
@@ -97,7 +78,7 @@ LocalDeployTarget::LocalDeployTarget(PlanPage &page, PlanSession &session)
     : DeployTarget(page, session,
                    {u"homes"_s, tr("In&to DAS_HOME folders"),
                     tr("Changes installation folders on this computer.")}),
-      m_backupRestorer(new LocalUndoController(this)),
+      m_run(new FolderRun(session, page, this)),
       m_model(new DeployModel(tr("Node"), folderColumns(), this)),
       m_fields(new QWidget),
       m_table(newReadOnlyTable(m_model, u"homesTable"_s, tr("Nodes"), {14, 22, 7, 0, 13}, 3))
@@ -105,72 +86,83 @@ LocalDeployTarget::LocalDeployTarget(PlanPage &page, PlanSession &session)
     addFields();
     connect(m_table, &PlanTable::activated, this,
             [this](const QModelIndex &index) { chooseFolder(index.row()); });
-    connect(m_backupRestorer, &LocalUndoController::finished, this, [this] {
-        changes().invalidate();
-        emit deploymentResultOutdated();
-    });
-    connect(&m_watcher, &QFutureWatcherBase::finished, this, [this] {
-        if (m_inspectionState == InspectionState::Running && !m_watcher.isCanceled())
-            showFolderInspections(m_watcher.result());
-    });
-    connect(&changes(), &PlannedChanges::changed, this,
-            &LocalDeployTarget::invalidateFolderInspections);
-}
-
-LocalDeployTarget::~LocalDeployTarget()
-{
-    m_watcher.cancel();
+    connect(m_run, &FolderRun::finished, this, &LocalDeployTarget::finish);
 }
 
 void LocalDeployTarget::refresh()
 {
-    using enum PlannedChanges::State;
     m_isSuccessMessageShown = false;
-    const PlannedChanges::State state = changes().state();
-    if (m_inspectionState != InspectionState::Outdated || (state != Ready && state != NotPossible))
+    if (changes().state() != PlannedChanges::State::Ready &&
+        changes().state() != PlannedChanges::State::NotPossible)
         return;
-    if (session().profile() == nullptr)
-        return showFolderInspections({});
-    m_inspectionState = InspectionState::Running;
-    m_watcher.setFuture(inspectNodeFoldersAsync(deploymentInputFromSession(session()),
-                                                state == Ready
-                                                    ? Result<ClusterPreview>(changes().preview())
-                                                    : tl::unexpected(changes().error())));
+    m_nodesToChange.clear();
+    m_nodesWithoutFolder.clear();
+    m_countOfFoldersToUnpack = 0;
+    QList<DeployRow> rows;
+    for (const NodePlan &node : deploymentInputFromSession(session()).plan.nodes)
+        addRowForNode(node, rows);
+    m_model->setRows(rows);
+    addChooseFolderButtons();
+}
+
+void LocalDeployTarget::addRowForNode(const NodePlan &node, QList<DeployRow> &rows)
+{
+    const NodePreview *preview = previewOfNode(changes().preview(), node.id);
+    const QString folder = node.folderOnThisComputer();
+    const bool needsPack = needsUnpacking(node);
+    const bool isChosen =
+        needsPack || (preview != nullptr ? preview->baseline == DiffBaseline::Folder
+                                         : node.snapshot.isEmpty() && QFileInfo(folder).isDir());
+    if (!isChosen) {
+        m_nodesWithoutFolder.append(node.id);
+        return rows.append({node.id, tr("no folder chosen"), {}, 0, DeployState::LeftOut});
+    }
+    const auto addRow = [&](DeployState state, const QString &text) {
+        rows.append({node.id, text, folder, preview != nullptr ? preview->files.size() : 0, state});
+        if (state == DeployState::Planned)
+            m_nodesToChange.append(node.id);
+    };
+    if (needsPack && !node.snapshot.isEmpty())
+        return addRow(DeployState::Failed,
+                      tr("Choose a folder that contains the configuration of this node"));
+    if (needsPack && !QFileInfo(session().resolvePath(plan().source)).isFile())
+        return addRow(DeployState::Failed,
+                      tr("Choose the zip of the product pack, which is unpacked into this folder"));
+    if (preview == nullptr || !preview->refusalReason.isEmpty())
+        return addRow(DeployState::Failed,
+                      preview == nullptr ? changes().error().text() : preview->refusalReason);
+    m_countOfFoldersToUnpack += isMissingOrEmpty(folder) ? 1 : 0;
+    if (preview->move)
+        return addRow(DeployState::Planned, tr("moves from %1").arg(preview->move->from));
+    if (needsPack)
+        return addRow(DeployState::Planned, tr("will be unpacked"));
+    if (preview->files.isEmpty())
+        return addRow(DeployState::LeftOut, tr("up to date"));
+    addRow(DeployState::Planned, tr("will be changed"));
 }
 
 QString LocalDeployTarget::reasonNotReady() const
 {
-    if (m_inspectionState == InspectionState::Outdated &&
-        changes().state() == PlannedChanges::State::Ready)
-        return tr("Check the folders again");
-    if (m_inspectionState != InspectionState::Done)
+    if (changes().state() == PlannedChanges::State::Outdated ||
+        changes().state() == PlannedChanges::State::Running)
         return tr("Reading the installation folders");
-    if (m_backupRestorer->isRunning())
-        return tr("Restoring the files");
-    if (!foldersWithInterruptedDeployment().isEmpty())
-        return tr("Restore the interrupted deployment first");
-    if (const auto blockedFolder = static_cast<int>(
-            std::ranges::count_if(m_folderInspections, isDeploymentBlockedInFolder));
-        blockedFolder > 0)
-        return tr("%n nodes cannot be changed", nullptr, blockedFolder);
-    return m_foldersToWrite.isEmpty() ? tr("Choose the folders") : QString();
+    if (const auto count =
+            int(std::ranges::count(m_model->rows(), DeployState::Failed, &DeployRow::state)))
+        return tr("%n nodes cannot be changed", nullptr, count);
+    return m_nodesToChange.isEmpty() ? tr("Choose the folders") : QString();
 }
 
 DeployMessage LocalDeployTarget::readyMessage() const
 {
-    if (m_inspectionState != InspectionState::Done)
+    if (changes().state() == PlannedChanges::State::Outdated ||
+        changes().state() == PlannedChanges::State::Running)
         return {u"running"_s, tr("Reading the installation folders")};
-    if (const QStringList homes = foldersWithInterruptedDeployment(); !homes.isEmpty())
-        return {u"error"_s, tr("An earlier deployment was interrupted"),
-                tr("%n nodes may have both old and new files. Restore the previous files first.",
-                   nullptr, static_cast<int>(homes.size())),
-                tr("&Restore")};
-    const auto blockedFolder =
-        std::ranges::find_if(m_folderInspections, isDeploymentBlockedInFolder);
-    if (blockedFolder != m_folderInspections.cend())
-        return {u"error"_s, tr("%1 cannot be changed").arg(blockedFolder->changes.nodeId),
-                blockedFolder->problem->text(), tr("Chec&k again")};
-    if (std::ranges::none_of(m_folderInspections, &FolderInspection::isChosen))
+    const QList<DeployRow> &rows = m_model->rows();
+    if (const auto blocked = std::ranges::find(rows, DeployState::Failed, &DeployRow::state);
+        blocked != rows.end())
+        return {u"error"_s, tr("%1 cannot be changed").arg(blocked->name), blocked->text,
+                tr("Chec&k again")};
+    if (m_nodesWithoutFolder.size() == rows.size())
         return {u"hint"_s, tr("Choose the folders"),
                 tr("Choose a parent folder for all nodes, or a folder in each row. The paths on "
                    "the hosts stay as they are in the plan.")};
@@ -180,21 +172,19 @@ DeployMessage LocalDeployTarget::readyMessage() const
 DeployMessage LocalDeployTarget::plannedChangesMessage() const
 {
     QStringList sentences;
-    if (const auto unpacked =
-            std::ranges::count_if(m_foldersToWrite, &FolderInspection::needsUnpacking))
-        sentences.append(
-            tr("The product pack is unpacked into %n folders first.", nullptr, int(unpacked)));
-    if (!std::ranges::all_of(m_foldersToWrite, &QString::isEmpty, &FolderInspection::previousHome))
+    if (m_countOfFoldersToUnpack > 0)
+        sentences.append(tr("The product pack is unpacked into %n folders first.", nullptr,
+                            m_countOfFoldersToUnpack));
+    if (changes().preview().relocatedNodeCount() > 0)
         sentences.append(tr("A node that moves takes its settings, node ID, index and applications "
                             "along. Its old folder remains for undo."));
-    sentences.append(m_foldersToWrite.isEmpty()
+    sentences.append(m_nodesToChange.isEmpty()
                          ? tr("The chosen folders match the plan.")
                          : tr("A backup is kept in das-setup-backup of each installation folder."));
-    if (const auto skipped =
-            m_folderInspections.size() -
-            std::ranges::count_if(m_folderInspections, &FolderInspection::isChosen))
-        sentences.append(tr("%n nodes have no folder and are skipped.", nullptr, int(skipped)));
-    if (m_foldersToWrite.isEmpty())
+    if (!m_nodesWithoutFolder.isEmpty())
+        sentences.append(tr("%n nodes have no folder and are skipped.", nullptr,
+                            int(m_nodesWithoutFolder.size())));
+    if (m_nodesToChange.isEmpty())
         return {u"ok"_s, tr("No pending changes"), sentences.join(u' '), tr("Chec&k again")};
     return {{},
             tr("%n nodes will be changed", nullptr, count()),
@@ -217,26 +207,16 @@ void LocalDeployTarget::handleFixButtonClick()
 {
     if (m_isSuccessMessageShown)
         return emit backupsTabRequested();
-    if (const QStringList homes = foldersWithInterruptedDeployment(); !homes.isEmpty()) {
-        return page().dialogs().confirm(
-            tr("Restore %n nodes?", nullptr, static_cast<int>(homes.size())),
-            tr("The nodes get the files that they had before the interrupted deployment."),
-            tr("&Restore"), tr("Cancel"), [this, homes](bool isConfirmed) {
-                if (!isConfirmed || m_backupRestorer->isRunning())
-                    return;
-                m_backupRestorer->start(homes, page().dialogs());
-                emit changed();
-            });
-    }
     changes().invalidate();
     emit deploymentResultOutdated();
 }
 
 bool LocalDeployTarget::isAlreadyDeployed() const
 {
-    return m_inspectionState == InspectionState::Done &&
-           std::ranges::any_of(m_folderInspections, isUpToDate) && m_foldersToWrite.isEmpty() &&
-           std::ranges::none_of(m_folderInspections, isDeploymentBlockedInFolder);
+    const QList<DeployRow> &rows = m_model->rows();
+    return changes().state() == PlannedChanges::State::Ready &&
+           m_nodesWithoutFolder.size() < rows.size() &&
+           std::ranges::count(rows, DeployState::LeftOut, &DeployRow::state) == rows.size();
 }
 
 QString LocalDeployTarget::nextButtonText() const
@@ -244,34 +224,27 @@ QString LocalDeployTarget::nextButtonText() const
     return count() == 0 ? tr("&Deploy") : tr("&Deploy to %n nodes", nullptr, count());
 }
 
-void LocalDeployTarget::confirm(const std::function<void(bool)> &answer)
-{
-    QList<NodeFolder> homes;
-    for (const FolderInspection &folder : std::as_const(m_foldersToWrite))
-        homes.append({folder.changes.nodeId, folder.changes.home});
-    confirmIfServersRunning(homes, session().profile(), page().dialogs(), answer);
-}
-
 void LocalDeployTarget::start()
 {
-    QStringList homes;
-    for (const FolderInspection &folder : std::as_const(m_foldersToWrite))
-        homes.append(folder.changes.home);
-    recordFoldersBeingDeployed(homes);
     m_fields->setEnabled(false);
-    startWriting([folders = m_foldersToWrite, work = deploymentInputFromSession(session()),
-                  notes = m_deploymentNotes](const ProgressCallback &progress) {
-        return deployToLocalFolders(folders, work, progress, *notes);
-    });
+    m_deploymentInProgressMarker.begin(session().filePath());
+    DeploymentInput work = deploymentInputFromSession(session());
+    work.secrets = changes().preview().passwords.secrets;
+    m_run->start(work, {.skippedNodes = m_nodesWithoutFolder,
+                        .confirmChanges =
+                            [preview = changes().preview()](const DeploymentReview &review) {
+                                return matchesPreview(review, preview);
+                            },
+                        .stopRequest =
+                            [isStopped = resetStopAndCreateCancelCheck()] {
+                                return isStopped() ? StopRequest::AfterStep : StopRequest::None;
+                            }});
 }
 
-QString LocalDeployTarget::showProgress(int completedCount)
+QString LocalDeployTarget::showProgress(int /*completedCount*/)
 {
-    m_model->setRowInProgress(completedCount);
-    return tr("Preparing node %1 of %2: %3")
-        .arg(completedCount + 1)
-        .arg(count())
-        .arg(m_foldersToWrite.value(completedCount).changes.nodeId);
+    m_model->setStateOfAllRows(DeployState::Writing);
+    return tr("Writing the files of %n nodes", nullptr, count());
 }
 
 void LocalDeployTarget::addFields()
@@ -326,63 +299,36 @@ void LocalDeployTarget::chooseParentFolder()
         });
 }
 
-void LocalDeployTarget::invalidateFolderInspections()
+void LocalDeployTarget::finish(const DeploymentResult &result, const QString &problem)
 {
-    m_watcher.cancel();
-    m_inspectionState = InspectionState::Outdated;
-}
-
-void LocalDeployTarget::showFolderInspections(const QList<FolderInspection> &inspections)
-{
-    m_inspectionState = InspectionState::Done;
-    m_folderInspections = inspections;
-    m_foldersToWrite.clear();
-    QList<DeployRow> rows;
-    for (const FolderInspection &inspection : inspections) {
-        rows.append(plannedFolderRow(inspection));
-        if (inspection.isWritable() && !isUpToDate(inspection))
-            m_foldersToWrite.append(inspection);
-    }
-    m_model->setRows(rows);
-    addChooseFolderButtons();
-    emit changed();
-}
-
-void LocalDeployTarget::finishWriting(const Result<QStringList> &paths)
-{
-    clearFoldersBeingDeployed();
+    m_deploymentInProgressMarker.end();
     m_fields->setEnabled(true);
-    if (paths) {
+    if (result.outcome == DeploymentResult::Outcome::Done) {
         m_isSuccessMessageShown = true;
         m_model->setStateOfAllRows(DeployState::Done);
+        qsizetype fileCount = 0;
+        QStringList notes(result.warning.isEmpty() ? 0 : 1, result.warning);
+        for (const NodeProgress &node : result.nodes) {
+            fileCount += node.details.size();
+            for (const QString &warning : node.warnings)
+                notes.append(node.node + u": "_s + warning);
+        }
         const QString summary =
             tr("%n files changed. You can undo this deployment on the Backups tab.", nullptr,
-               int(paths->size()));
+               int(fileCount));
         return emit finished(DeployPhase::Written,
-                             {m_deploymentNotes->isEmpty() ? u"ok"_s : u"warning"_s,
+                             {notes.isEmpty() ? u"ok"_s : u"warning"_s,
                               tr("Deployed to %n nodes", nullptr, count()),
-                              (QStringList(summary) + *m_deploymentNotes).join(u'\n'),
-                              tr("&Restore...")});
+                              (QStringList(summary) + notes).join(u'\n'), tr("&Restore...")});
     }
-    m_model->setStateOfAllRows(DeployState::Failed);
-    if (isStopRequested())
+    m_model->setStateOfAllRows(problem.isEmpty() ? DeployState::Planned : DeployState::Failed);
+    if (problem.isEmpty())
         return emit finished(DeployPhase::Stopped,
                              {u"hint"_s, tr("Stopped. No node was configured"),
-                              tr("All nodes still have their previous files. Folders that were "
-                                 "already unpacked remain."),
+                              tr("All nodes still have their previous files."),
                               tr("Chec&k again")});
-    emit finished(DeployPhase::Failed, {u"error"_s, tr("The deployment failed"),
-                                        paths.error().text(), tr("Chec&k again")});
-}
-
-QStringList LocalDeployTarget::foldersWithInterruptedDeployment() const
-{
-    QStringList homes;
-    for (const FolderInspection &inspection : m_folderInspections) {
-        if (inspection.isInterrupted)
-            homes.append(inspection.changes.home);
-    }
-    return homes;
+    emit finished(DeployPhase::Failed,
+                  {u"error"_s, tr("The deployment failed"), problem, tr("Chec&k again")});
 }
 
 } // namespace das

@@ -2,13 +2,12 @@
 
 #include "deploy/deploymodel.h"
 #include "deploy/deploytarget.h"
-#include "deploy/homereviews.h"
-
-#include <QFutureWatcher>
+#include "deploy/interruptionmarker.h"
 
 namespace das {
 
-class LocalUndoController;
+class FolderRun;
+struct DeploymentResult;
 
 /// The deployment method that writes the reviewed changes into installation folders on this
 /// computer, as `das-setup deploy --local` does. The deployment fails if a file was edited after
@@ -18,7 +17,6 @@ class LocalDeployTarget : public DeployTarget {
 
 public:
     LocalDeployTarget(PlanPage &page, PlanSession &session);
-    ~LocalDeployTarget() override;
 
     QWidget *fields() override { return m_fields; }
     PlanTable *table() override { return m_table; }
@@ -30,34 +28,27 @@ public:
     QStringList missingPasswords() const override;
     bool isAlreadyDeployed() const override;
     QString nextButtonText() const override;
-    void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
     QString showProgress(int completedCount) override;
-    int count() const override { return int(m_foldersToWrite.size()); }
+    int count() const override { return int(m_nodesToChange.size()); }
 
 private:
-    enum class InspectionState : quint8 { Outdated, Running, Done };
-
     void addFields();
     void addChooseFolderButtons();
     void chooseFolder(int row);
     void chooseParentFolder();
-    void invalidateFolderInspections();
-    void showFolderInspections(const QList<FolderInspection> &inspections);
+    void addRowForNode(const NodePlan &node, QList<DeployRow> &rows);
     DeployMessage plannedChangesMessage() const;
-    void finishWriting(const Result<QStringList> &paths) override;
-    QStringList foldersWithInterruptedDeployment() const;
+    void finish(const DeploymentResult &result, const QString &problem);
 
-    LocalUndoController *m_backupRestorer;
+    FolderRun *m_run;
     DeployModel *m_model;
     QWidget *m_fields;
     PlanTable *m_table;
-    QFutureWatcher<QList<FolderInspection>> m_watcher;
-    InspectionState m_inspectionState = InspectionState::Outdated;
-    QList<FolderInspection> m_folderInspections; ///< The folders of all nodes, in plan order.
-    /// The last deployment's messages for the user. The worker thread stores them before it ends.
-    std::shared_ptr<QStringList> m_deploymentNotes = std::make_shared<QStringList>();
-    QList<FolderInspection> m_foldersToWrite; ///< The folders that will change.
+    QStringList m_nodesToChange;
+    QStringList m_nodesWithoutFolder;
+    int m_countOfFoldersToUnpack = 0;
+    InterruptionMarker m_deploymentInProgressMarker;
     bool m_isSuccessMessageShown = false; ///< True while the page shows a successful deployment.
 };
 

@@ -2,7 +2,6 @@
 
 #include "connections/connectiontests.h"
 #include "deploy/interruptionmarker.h"
-#include "deploy/localundocontroller.h"
 #include "product/folderscanner.h"
 #include "session/deploymentstate.h"
 #include "session/startplan.h"
@@ -33,7 +32,6 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
       m_dialogs(m_defaultDialogs.get()),
       m_planFiles(new PlanFiles(session, *m_dialogs, this)),
       m_installationFolderWatcher(std::make_unique<FolderScanner>(session)),
-      m_localUndoController(new LocalUndoController(this)),
       m_pages(new WizardPages(*this, session, pages)),
       m_stepModel(new StepModel(this))
 {
@@ -147,7 +145,6 @@ void SetupWizard::offerRecovery()
         if (m_session.filePath() == planFile)
             goToStep(u"write"_s);
     });
-    m_localUndoController->offerRestoreAfterInterruption(*m_dialogs);
     m_planFiles->offerRecovery();
 }
 

@@ -14,7 +14,6 @@
 namespace das {
 
 class AllIssues;
-class LocalUndoController;
 class FolderScanner;
 class PlanFiles;
 class PlanPage;
@@ -110,7 +109,6 @@ private:
     Dialogs *m_dialogs;
     PlanFiles *m_planFiles;
     std::unique_ptr<FolderScanner> m_installationFolderWatcher;
-    LocalUndoController *m_localUndoController;
     WizardPages *m_pages;
     StepModel *m_stepModel;
     SidePanel *m_sidePanel = nullptr;

@@ -1,8 +1,7 @@
 #pragma once
 
-#include "apply/backupset.h"
-#include "apply/restorehomes.h"
 #include "change/nodechanges.h"
+#include "home/backups.h"
 
 #include <QDateTime>
 
@@ -17,8 +16,7 @@ struct LocalDeployment {
 /// Returns the newest deployment to the installation folders `homes` that has not been undone. If
 /// there is none, the result contains no backups. Fails if the backups cannot be read.
 ///
-/// A user who deploys by hand runs the node.sh script once for each folder. Such runs count as one
-/// deployment if they happen within 15 minutes.
+/// Bundles that administrators have installed by hand count as one deployment.
 Result<LocalDeployment> lastDeployment(const QStringList &homes);
 
 /// A file that changes when a backup is restored.
@@ -41,14 +39,5 @@ Result<QList<FileToRestore>> filesToRestore(const BackupSet &backup);
 /// Returns the current and the restored content of `file` for a preview. Fails if either cannot be
 /// read.
 Result<FileChange> restoredFileChange(const QString &home, const FileToRestore &file);
-
-/// Undoes a deployment by restoring its `backups`. Returns the restored installation folders.
-///
-/// Fails without changing anything if a folder has been deployed to or restored since `backups`
-/// were read. With EditedFilePolicy::Refuse, it also fails if a user has edited a deployed file.
-/// The function `restoreFolders` is called to restore the folders.
-Result<QStringList>
-undoDeployment(const QList<BackupSet> &backups, EditedFilePolicy editedFilePolicy,
-               decltype(&restoreInstallationFolders) restoreFolders = restoreInstallationFolders);
 
 } // namespace das

@@ -1,5 +1,3 @@
-#include "apply/applyhomes.h"
-#include "apply/restorehomes.h"
 #include "pack/packsource.h"
 #include "support/bundlescriptfixture.h"
 #include "support/testmain.h"
@@ -12,7 +10,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das::tst_bothwriters {
+namespace das::tst_unusualfiles {
 
 using test::BundleScriptFixture;
 using test::FolderSnapshot;
@@ -61,9 +59,8 @@ bool mentionsExactPath(const QString &message, const QString &path)
 
 } // namespace
 
-/// Files are installed by two implementations: the C++ code in model/apply and the script node.sh.
-/// Tests that both write and restore alike, and can read each other's backups.
-class TestBothWriters : public QObject {
+/// Tests how node.sh installs and restores files that are links, are read-only or have an ACL.
+class TestUnusualFiles : public QObject {
     Q_OBJECT
 
     std::unique_ptr<BundleScriptFixture> m_fixture;
@@ -76,28 +73,10 @@ class TestBothWriters : public QObject {
     }
 
     /// Installs the changed files. Returns the error message, or an empty string on success.
-    QString install() const
-    {
-        QFETCH_GLOBAL(const bool, scriptWrites);
-        if (scriptWrites)
-            return runScript(u"install"_s);
-        const auto applied = deployToInstallationFolders(
-            {{m_fixture->node.id, m_fixture->home, m_fixture->changes.files}}, "{}");
-        return applied ? QString() : applied.error().text();
-    }
+    QString install() const { return runScript(u"install"_s); }
 
     /// Undoes the installation. Returns the error message, or an empty string on success.
-    QString restore() const
-    {
-        QFETCH_GLOBAL(const bool, scriptRestores);
-        if (scriptRestores)
-            return runScript(u"undo"_s);
-        const auto restored =
-            restoreInstallationFolders({m_fixture->home}, EditedFilePolicy::Refuse);
-        if (!restored)
-            return restored.error().text();
-        return restored->edited.isEmpty() ? QString() : restored->edited.first().path;
-    }
+    QString restore() const { return runScript(u"undo"_s); }
 
     bool runInRepositoryFolder(const char *commands) const
     {
@@ -127,16 +106,6 @@ class TestBothWriters : public QObject {
 
 private slots:
     void initTestCase() { BundleScriptFixture::skipUnlessRoot(); }
-
-    void initTestCase_data()
-    {
-        QTest::addColumn<bool>("scriptWrites");
-        QTest::addColumn<bool>("scriptRestores");
-        QTest::newRow("apply, restore") << false << false;
-        QTest::newRow("apply, node.sh undo") << false << true;
-        QTest::newRow("node.sh install, restore") << true << false;
-        QTest::newRow("node.sh install, node.sh undo") << true << true;
-    }
 
     void init()
     {
@@ -226,8 +195,8 @@ private slots:
     }
 };
 
-const test::Registration<TestBothWriters> registration;
+const test::Registration<TestUnusualFiles> registration;
 
-} // namespace das::tst_bothwriters
+} // namespace das::tst_unusualfiles
 
-#include "tst_bothwriters.moc"
+#include "tst_unusualfiles.moc"

@@ -1,7 +1,7 @@
-#include "apply/homechanges.h"
+#include "change/homechanges.h"
 
-#include "apply/writtenfiles.h"
 #include "change/clusterkey.h"
+#include "home/deployedfiles.h"
 #include "pack/packfiles.h"
 
 #include <QFileInfo>

@@ -1,8 +1,7 @@
-#include "apply/writtenfiles.h"
+#include "home/deployedfiles.h"
 
-#include "apply/backupset.h"
-#include "apply/folderownerscope.h"
-#include "apply/switchfiles.h"
+#include "home/backups.h"
+#include "home/folderownerscope.h"
 #include "support/fileio.h"
 #include "support/posixfile.h"
 

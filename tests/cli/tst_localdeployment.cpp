@@ -20,13 +20,19 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das::tst_applycommand {
+namespace das::tst_localdeployment {
 
 using test::CliRun;
 using test::runCliCommand;
 
-class TestApplyCommand : public QObject {
+class TestLocalDeployment : public QObject {
     Q_OBJECT
+
+    test::FolderSnapshot installedContents() const
+    {
+        return test::withoutScriptContents(
+            test::withoutModificationTimes(test::snapshotTree(installationsFolder())));
+    }
 
 private slots:
     void init()
@@ -35,6 +41,12 @@ private slots:
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "db-secret");
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-secret");
         m_plan = test::samplePlanWithHomes(m_folder->path());
+        // Each folder takes a third of a second, so leave out the nodes that no test names.
+        m_plan.nodes.removeIf([](const NodePlan &node) {
+            return node.id == "analyzer2"_L1 || node.id == "indexer2"_L1;
+        });
+        m_plan.spark.masterCount = 1;
+        QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
         m_filesAtTestStart = test::snapshotTree(installationsFolder());
     }
 
@@ -48,7 +60,7 @@ private slots:
     {
         const CliRun run = runApply();
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
-        QCOMPARE(run.out.count("\nbackup: "), 7);
+        QCOMPARE(run.out.count("configured  "), m_plan.nodes.size());
         QVERIFY(run.out.contains(home(u"receiver1"_s).toUtf8() + "/repository/conf/carbon.xml\n"));
         QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitDone));
     }
@@ -87,7 +99,7 @@ private slots:
         const test::FolderSnapshot filesAfterFirstApply = test::snapshotTree(installationsFolder());
         const CliRun secondRun = runApply();
         QCOMPARE(secondRun.exitCode, int(ExitDone));
-        QVERIFY(secondRun.out.isEmpty());
+        QCOMPARE(secondRun.out.count("is up to date"), m_plan.nodes.size());
         QCOMPARE(
             test::firstDifference(test::snapshotTree(installationsFolder()), filesAfterFirstApply),
             QString());
@@ -96,10 +108,10 @@ private slots:
 
     void node_option_leaves_the_other_nodes_unchanged()
     {
-        QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile(), u"--node"_s, u"indexer2"_s})
+        QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile(), u"--node"_s, u"indexer1"_s})
                      .exitCode,
                  int(ExitDone));
-        QVERIFY(test::snapshotTree(home(u"indexer2"_s)) != initialFilesOfNode(u"indexer2"_s));
+        QVERIFY(test::snapshotTree(home(u"indexer1"_s)) != initialFilesOfNode(u"indexer1"_s));
         QCOMPARE(test::firstDifference(test::snapshotTree(home(u"receiver1"_s)),
                                        initialFilesOfNode(u"receiver1"_s)),
                  QString());
@@ -109,13 +121,17 @@ private slots:
     {
         QCOMPARE(runApply().exitCode, int(ExitDone));
         const test::FolderSnapshot receiverFiles = test::snapshotTree(home(u"receiver1"_s));
-        const test::FolderSnapshot dashboardFiles = test::snapshotTree(home(u"dashboard"_s));
+        const test::FolderSnapshot dashboardFiles =
+            test::withoutScriptContents(test::snapshotTree(home(u"dashboard"_s)));
         m_plan.nodes.last().hostName = u"renamed.example.com"_s;
         QVERIFY(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
         QCOMPARE(runApply().exitCode, int(ExitDone));
-        QVERIFY(test::snapshotTree(home(u"dashboard"_s)) != dashboardFiles);
+        QVERIFY(test::withoutScriptContents(test::snapshotTree(home(u"dashboard"_s))) !=
+                dashboardFiles);
         QCOMPARE(runCliCommand({u"undo"_s, planFile(), u"--local"_s}).exitCode, int(ExitDone));
-        QCOMPARE(test::firstDifference(test::snapshotTree(home(u"dashboard"_s)), dashboardFiles),
+        QCOMPARE(test::firstDifference(
+                     test::withoutScriptContents(test::snapshotTree(home(u"dashboard"_s))),
+                     dashboardFiles),
                  QString());
         QCOMPARE(test::firstDifference(test::snapshotTree(home(u"receiver1"_s)), receiverFiles),
                  QString());
@@ -190,7 +206,7 @@ private slots:
         const auto applyAndSnapshot = [this](const QByteArray &plan) {
             if (!writeFile(planFile(), plan, kPublicFileMode) || runApply().exitCode != ExitDone)
                 return test::FolderSnapshot();
-            return test::withoutModificationTimes(test::snapshotTree(installationsFolder()));
+            return installedContents();
         };
         const test::FolderSnapshot secondPlanSnapshot = applyAndSnapshot(secondPlanJson);
         QCOMPARE(runRestore({}).exitCode, int(ExitDone));
@@ -202,10 +218,7 @@ private slots:
         QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitDone));
         // Each restore undoes one deployment, and the last one restores the original files.
         QCOMPARE(runRestore({}).exitCode, int(ExitDone));
-        QCOMPARE(test::firstDifference(
-                     test::withoutModificationTimes(test::snapshotTree(installationsFolder())),
-                     firstPlanSnapshot),
-                 QString());
+        QCOMPARE(test::firstDifference(installedContents(), firstPlanSnapshot), QString());
         QCOMPARE(runRestore({}).exitCode, int(ExitDone));
         QCOMPARE(
             test::firstDifference(test::snapshotTree(installationsFolder()), m_filesAtTestStart),
@@ -229,11 +242,11 @@ private slots:
     void changes_are_computed_from_each_nodes_own_files()
     {
         const QString axis2XmlPath = u"/repository/conf/axis2/axis2.xml"_s;
-        const QString editedFile = home(u"indexer2"_s) + axis2XmlPath;
+        const QString editedFile = home(u"indexer1"_s) + axis2XmlPath;
         QVERIFY_OK(writeFile(editedFile, readFile(editedFile).value() + "<!-- by hand -->",
                              kPublicFileMode));
-        // Give analyzer2 an additional datasource file. Its other files stay unchanged.
-        const QString datasourcesFolder = home(u"analyzer2"_s) + u"/repository/conf/datasources/"_s;
+        // Give analyzer1 an additional datasource file. Its other files stay unchanged.
+        const QString datasourcesFolder = home(u"analyzer1"_s) + u"/repository/conf/datasources/"_s;
         QVERIFY(QFile::copy(datasourcesFolder + u"master-datasources.xml"_s,
                             datasourcesFolder + u"old-datasources.xml"_s));
         const CliRun run = runApply();
@@ -241,7 +254,7 @@ private slots:
         QCOMPARE(run.err.count("old-datasources.xml"), 1);
         for (const NodePlan &node : std::as_const(m_plan.nodes))
             QCOMPARE(readFile(node.home + axis2XmlPath).value().contains("by hand"),
-                     node.id == u"indexer2"_s);
+                     node.id == u"indexer1"_s);
     }
 
     void import_takes_the_roles_from_the_last_deployment()
@@ -269,22 +282,15 @@ private slots:
     {
         const QByteArray planWithoutVault = readFile(planFile()).value();
         QCOMPARE(runApply().exitCode, int(ExitDone));
-        const test::FolderSnapshot snapshotWithoutVault =
-            test::withoutModificationTimes(test::snapshotTree(installationsFolder()));
+        const test::FolderSnapshot snapshotWithoutVault = installedContents();
         m_plan.cluster.usesSecureVault = true;
         QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
         QCOMPARE(runApply().exitCode, int(ExitDone));
-        QVERIFY(!test::firstDifference(
-                     test::withoutModificationTimes(test::snapshotTree(installationsFolder())),
-                     snapshotWithoutVault)
-                     .isEmpty());
+        QVERIFY(!test::firstDifference(installedContents(), snapshotWithoutVault).isEmpty());
         QVERIFY_OK(writeFile(planFile(), planWithoutVault, kPublicFileMode));
         const CliRun run = runApply();
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
-        QCOMPARE(test::firstDifference(
-                     test::withoutModificationTimes(test::snapshotTree(installationsFolder())),
-                     snapshotWithoutVault),
-                 QString());
+        QCOMPARE(test::firstDifference(installedContents(), snapshotWithoutVault), QString());
     }
 
     void no_node_is_restored_if_one_backup_is_damaged()
@@ -295,8 +301,8 @@ private slots:
             backupFolders(u"dashboard"_s).first() + u"/files/repository/conf/carbon.xml"_s;
         QVERIFY_OK(writeFile(backupCopy, {}, kPublicFileMode));
         const CliRun run = runRestore({});
-        QCOMPARE(run.exitCode, int(ExitFailure));
-        QVERIFY2(run.err.contains(backupCopy.toUtf8() + ": is damaged"), run.err.constData());
+        QCOMPARE(run.exitCode, int(ExitIssuesFound));
+        QVERIFY2(run.out.contains(backupCopy.toUtf8() + " is damaged"), run.out.constData());
         QCOMPARE(test::firstDifference(
                      test::withoutModificationTimes(test::snapshotTree(installationsFolder())),
                      test::withoutModificationTimes(snapshotBefore)),
@@ -336,9 +342,6 @@ private slots:
             QVERIFY(backupCopy.exists());
             QCOMPARE(backupCopy.permission(QFile::ReadGroup | QFile::ReadOther), false);
         }
-        QVERIFY(!readFile(backupFolders(u"receiver1"_s).first() + u"/plan.dasplan"_s)
-                     .value()
-                     .contains("secret"));
     }
 
     void owner_and_group_are_preserved()
@@ -406,8 +409,85 @@ private slots:
             u"%1/%2@%3"_s.arg(lock).arg(::getpid()).arg(QSysInfo::machineHostName());
         QVERIFY_OK(writeFile(entry, {}, kPublicFileMode));
         const CliRun run = runApply();
-        QCOMPARE(run.exitCode, int(ExitFailure));
-        QVERIFY2(run.err.contains("another das-setup"), run.err.constData());
+        QCOMPARE(run.exitCode, int(ExitIssuesFound));
+        QVERIFY2(run.out.contains("is deploying to"), run.out.constData());
+        QCOMPARE(
+            test::firstDifference(test::snapshotTree(installationsFolder()), m_filesAtTestStart),
+            QString());
+    }
+
+    void lock_of_another_deployment_is_respected()
+    {
+        const QString lock = home(u"indexer1"_s) + u"/das-setup-backup/deployment-lock"_s;
+        QVERIFY(QDir().mkpath(lock));
+        QVERIFY_OK(writeFile(lock + u"/other"_s, "ann@laptop\n", kPublicFileMode));
+        QStringList arguments{u"deploy"_s, u"--local"_s, planFile(), u"--yes"_s};
+        const CliRun refusedRun = runCliCommand(arguments);
+        QVERIFY2(refusedRun.exitCode == ExitUsage && refusedRun.err.contains("ann@laptop"),
+                 refusedRun.err.constData());
+        QCOMPARE(
+            test::firstDifference(test::snapshotTree(installationsFolder()), m_filesAtTestStart),
+            QString());
+        QCOMPARE(runCliCommand(arguments << u"--take-over"_s).exitCode, int(ExitDone));
+        QVERIFY(!QFileInfo::exists(lock));
+    }
+
+    void dry_run_lists_the_files_and_changes_nothing()
+    {
+        const CliRun run = runCliCommand({u"deploy"_s, u"--local"_s, planFile(), u"--dry-run"_s});
+        QVERIFY2(run.exitCode == ExitDone && run.out.contains(home(u"receiver1"_s).toUtf8() +
+                                                              "/repository/conf/carbon.xml\n"),
+                 (run.out + run.err).constData());
+        QCOMPARE(
+            test::firstDifference(test::snapshotTree(installationsFolder()), m_filesAtTestStart),
+            QString());
+        QVERIFY(!QFileInfo::exists(home(u"receiver1"_s) + u"/das-setup-backup"_s));
+    }
+
+    void options_for_hosts_are_refused()
+    {
+        for (const QString &command : {u"deploy"_s, u"undo"_s}) {
+            for (const QString &option : {u"--no-databases"_s, u"--new-keys"_s, u"--user=admin"_s,
+                                          u"--owner=wso2"_s, u"--close-event-ports"_s})
+                QVERIFY(runCliCommand({command, u"--local"_s, planFile(), option})
+                            .err.contains("cannot be used with --local"));
+        }
+    }
+
+    void written_folder_is_managed_by_its_own_script_after_it_was_moved()
+    {
+        m_plan.spark.symbolicLink = path(u"link"_s);
+        QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
+        QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile(), u"--node"_s, u"analyzer1"_s})
+                     .exitCode,
+                 int(ExitDone));
+        QVERIFY(!QFileInfo(path(u"link"_s)).isSymLink());
+        QVERIFY(QDir().rename(home(u"analyzer1"_s), path(u"on its host"_s)));
+        QCOMPARE(QProcess::execute(u"sh"_s, {path(u"on its host/das-setup/node.sh"_s), u"undo"_s}),
+                 0);
+        QCOMPARE(test::firstDifference(test::snapshotTree(path(u"on its host"_s)),
+                                       initialFilesOfNode(u"analyzer1"_s)),
+                 QString());
+    }
+
+    /// Version 2.0 wrote neither a record nor a history, and gave all backups of a deployment one
+    /// name.
+    void backups_of_version_2_0_are_undone_one_deployment_at_a_time()
+    {
+        const QStringList nodes{u"receiver1"_s, u"receiver2"_s};
+        for (const QString &node : nodes) {
+            QCOMPARE(
+                runCliCommand({u"deploy"_s, u"--local"_s, planFile(), u"--node"_s, node}).exitCode,
+                int(ExitDone));
+            QDir backups(home(node) + u"/das-setup-backup"_s);
+            QVERIFY(QFile::remove(backupFolders(node).first() + u"/deployment"_s) &&
+                    backups.remove(u"history"_s));
+            QVERIFY(backups.rename(backupFolders(node).first(),
+                                   u"20260101T100000Z-10"_s + node.back()));
+        }
+        QCOMPARE(runRestore({}).out.count("restored  "), 1);
+        QVERIFY(test::snapshotTree(home(u"receiver1"_s)) != initialFilesOfNode(u"receiver1"_s));
+        QCOMPARE(runRestore({}).exitCode, int(ExitDone));
         QCOMPARE(
             test::firstDifference(test::snapshotTree(installationsFolder()), m_filesAtTestStart),
             QString());
@@ -415,11 +495,11 @@ private slots:
 
     void changing_a_running_server_requires_the_yes_option()
     {
-        const test::StandInServer server(home(u"analyzer2"_s));
+        const test::StandInServer server(home(u"analyzer1"_s));
         m_filesAtTestStart = test::snapshotTree(installationsFolder());
         const CliRun refusedRun = runApply();
         QCOMPARE(refusedRun.exitCode, int(ExitUsage));
-        QVERIFY2(refusedRun.err.contains("running server") && refusedRun.err.contains("--yes"),
+        QVERIFY2(refusedRun.err.contains("server is running") && refusedRun.err.contains("--yes"),
                  refusedRun.err.constData());
         QCOMPARE(
             test::firstDifference(test::snapshotTree(installationsFolder()), m_filesAtTestStart),
@@ -506,7 +586,7 @@ private:
     {
         const QDir folder(home(node) + u"/das-setup-backup"_s);
         QStringList paths;
-        for (const QString &name : folder.entryList(QDir::Dirs | QDir::NoDotAndDotDot))
+        for (const QString &name : folder.entryList({u"*Z-*"_s}, QDir::Dirs))
             paths.append(folder.filePath(name));
         return paths;
     }
@@ -528,8 +608,8 @@ private:
     test::FolderSnapshot m_filesAtTestStart;
 };
 
-const test::Registration<TestApplyCommand> registration;
+const test::Registration<TestLocalDeployment> registration;
 
-} // namespace das::tst_applycommand
+} // namespace das::tst_localdeployment
 
-#include "tst_applycommand.moc"
+#include "tst_localdeployment.moc"

@@ -1,4 +1,4 @@
-#include "apply/folderownerscope.h"
+#include "home/folderownerscope.h"
 
 #include <QFile>
 
@@ -76,11 +76,7 @@ FolderOwnerScope::FolderOwnerScope(const QStringList &homes)
     const QList<gid_t> ownerGroups = groupsOfFolderOwner(*folderStat);
     setCurrentThreadGroupIds(ownerGroups);
     m_previousPrimaryGroup = gid_t(::setfsgid(ownerGroups.first()));
-    // setfsuid() and setfsgid() do not report errors, so read the IDs back (by passing -1) to check
-    // that the switch to the owner succeeded.
-    std::ignore = ::setfsuid(folderStat->st_uid);
-    m_hasUserSwitchFailed = uid_t(::setfsuid(uid_t(-1))) != folderStat->st_uid ||
-                            gid_t(::setfsgid(gid_t(-1))) != ownerGroups.first();
+    std::ignore = ::setfsuid(folderStat->st_uid); // The function reports no errors.
 }
 
 FolderOwnerScope::~FolderOwnerScope()

@@ -1,0 +1,170 @@
+#include "cli/commands.h"
+
+#include "change/lastdeployment.h"
+#include "change/linediff.h"
+#include "cli/rundeployment.h"
+#include "deploy/localfolders.h"
+#include "export/ansible.h"
+#include "support/text.h"
+
+#include <QFileInfo>
+#include <QJsonObject>
+
+namespace das {
+
+namespace {
+
+QString backupStateName(BackupState state)
+{
+    switch (state) {
+    case BackupState::Interrupted:
+        return u"interrupted"_s;
+    case BackupState::Applied:
+        return u"applied"_s;
+    case BackupState::Restored:
+        break;
+    }
+    return u"restored"_s;
+}
+
+QJsonObject backupToJson(const BackupSet &backup)
+{
+    QJsonArray files;
+    for (const BackupFileRecord &file : backup.files)
+        files.append(file.path);
+    return {{u"home"_s, backup.home},
+            {u"backup"_s, backup.folder()},
+            {u"state"_s, backupStateName(backup.state)},
+            {u"files"_s, files}};
+}
+
+void printBackupList(const QStringList &homes, CommandContext &context)
+{
+    for (const QString &home : homes) {
+        const Result<QList<BackupSet>> backups = listBackups(home);
+        if (!backups)
+            return context.reportError(ExitFailure, backups.error());
+        for (const BackupSet &backup : *backups)
+            context.printListItem(Text::tr("%1  %2  %n files", nullptr, int(backup.files.size()))
+                                      .arg(backupStateName(backup.state), backup.folder()),
+                                  backupToJson(backup));
+    }
+    context.printJsonItems();
+}
+
+/// Prints what an undo would change in each file that was edited after the last deployment.
+void printEditedFiles(const QStringList &homes, const CommandContext &context)
+{
+    for (const BackupSet &backup : lastDeployment(homes).value_or(LocalDeployment()).sets) {
+        for (const FileToRestore &file : filesToRestore(backup).value_or(QList<FileToRestore>())) {
+            if (const Result<FileChange> change = restoredFileChange(backup.home, file);
+                file.isEdited && change)
+                context.printMultilineText(
+                    unifiedDiff(backup.home, *change, PasswordVisibility::Masked).unified);
+        }
+    }
+}
+
+void undoInLocalFolders(DeploymentInput work, CommandContext &context)
+{
+    work.plan.nodes.removeIf(
+        [](const NodePlan &node) { return node.folderOnThisComputer().isEmpty(); });
+    QStringList homes;
+    for (const NodePlan &node : std::as_const(work.plan.nodes))
+        homes.append(node.folderOnThisComputer());
+    for (const QString &home : std::as_const(homes)) {
+        if (!QFileInfo(home).isDir())
+            return context.reportError(
+                ExitUsage,
+                {Text::tr("is not a folder; choose the installation folder of a node"), home});
+    }
+    if (context.hasFlag(u"--list"_s))
+        return printBackupList(homes, context);
+    if (context.hasFlag(u"--remove-restored"_s)) {
+        const Result<QStringList> removedPaths = removeRestoredBackups(work);
+        if (!removedPaths)
+            return context.reportError(ExitFailure, removedPaths.error());
+        for (const QString &path : *removedPaths)
+            context.print(path);
+        return;
+    }
+    runDeployment(work,
+                  {.kind = DeploymentKind::Undo,
+                   .isLocal = true,
+                   .restoresEditedFiles = context.hasFlag(u"--force"_s)},
+                  context);
+    if (context.exitCode == ExitIssuesFound)
+        printEditedFiles(homes, context);
+}
+
+void undoOverSsh(CommandContext &context)
+{
+    if (rejectOptions({u"--list"_s, u"--force"_s, u"--remove-restored"_s, u"--json"_s}, u"SSH"_s,
+                      context))
+        return;
+    const std::optional<DeploymentInput> work = loadValidPlan(context);
+    if (!work)
+        return;
+    if (const Result<> supported = checkSshDeploymentSupport(work->plan); !supported)
+        return context.reportError(ExitUsage, supported.error());
+    runDeployment(*work,
+                  {.kind = DeploymentKind::Undo,
+                   .prepareDatabases = databasePreparationUnlessDeclined(*work, context)},
+                  context);
+}
+
+void runUndo(CommandContext &context)
+{
+    const QStringList arguments = context.optionValues(u"PLAN"_s);
+    const bool isPlanFile = arguments.size() == 1 && QFileInfo(arguments.first()).isFile();
+    if (isPlanFile && !context.hasFlag(u"--local"_s))
+        return undoOverSsh(context);
+    if (rejectOptions(optionsThatNeedHosts(), isPlanFile ? u"--local"_s : u"FOLDER"_s, context))
+        return;
+    if (isPlanFile) {
+        if (const std::optional<DeploymentInput> work =
+                loadSupportedPlan(context.planFile(), context))
+            undoInLocalFolders(*work, context);
+    } else if (const Result<DeploymentInput> work = inputForFolders(arguments)) {
+        undoInLocalFolders(*work, context);
+    } else {
+        context.reportError(ExitUsage, work.error());
+    }
+}
+
+} // namespace
+
+Command undoCommand()
+{
+    const QList<CommandOption> options{
+        {u"PLAN"_s,
+         OptionKind::PositionalList,
+         Text::tr("The plan file, or installation folders on this computer"),
+         {},
+         Completion::file(u"dasplan"_s)},
+        {u"--local"_s, OptionKind::Flag,
+         Text::tr(
+             "Only restores the files in folders on this computer, and stops or starts no server")},
+        {u"--yes"_s, OptionKind::Flag, Text::tr("Does not ask for confirmation")},
+        {u"--list"_s, OptionKind::Flag, Text::tr("Lists the backups only")},
+        {u"--force"_s, OptionKind::Flag,
+         Text::tr("Also replaces files that were edited since. A backup of them is kept")},
+        {u"--remove-restored"_s, OptionKind::Flag,
+         Text::tr("Removes restored backups, which still contain passwords")},
+        {u"--json"_s, OptionKind::Flag,
+         Text::tr("With --list: prints a JSON array of objects with these keys: %1")
+             .arg(u"home, backup, state, files"_s)}};
+    return {u"undo"_s,
+            Text::tr("Undoes the last deployment"),
+            Text::tr("Run it again to undo the deployment before. If files were edited since, it "
+                     "changes nothing. The options --list, --force and --remove-restored are for "
+                     "folders on this computer. Exit code 1: a node failed or is not working "
+                     "afterwards, or files were edited."),
+            {u"das-setup undo orders.dasplan --user admin --owner wso2"_s,
+             u"das-setup undo orders.dasplan --local"_s,
+             u"das-setup undo /srv/receiver1/das --list"_s},
+            options + deploymentOptions(),
+            runUndo};
+}
+
+} // namespace das

@@ -1,0 +1,219 @@
+#include "deploy/phases.h"
+
+#include "deploy/localfolders.h"
+#include "profile/startline.h"
+#include "support/text.h"
+
+#include <QDir>
+#include <QFileInfo>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+QString folderOfNode(const DeploymentRun &run, const QString &node)
+{
+    return run.work.plan.node(node)->folderOnThisComputer();
+}
+
+/// Fails if two nodes have the same folder, even under different paths.
+Result<> checkFoldersDiffer(const DeploymentRun &run)
+{
+    QHash<QString, QString> nodeByFolder;
+    for (const QString &node : run.nodeIds()) {
+        const QFileInfo folder(folderOfNode(run, node));
+        QString &other = nodeByFolder[folder.exists() ? folder.canonicalFilePath()
+                                                      : QDir::cleanPath(folder.filePath())];
+        if (!other.isEmpty())
+            return fail(Text::tr("%1 and %2 have the same installation folder; choose another one")
+                            .arg(other, node),
+                        folder.filePath());
+        other = node;
+    }
+    return {};
+}
+
+/// Returns the steps that restore the files of each interrupted installation.
+StepBatch stepsAfterInterruption(const ClusterState &state)
+{
+    StepBatch steps;
+    for (const NodeState &node : state.nodes) {
+        const QList<AppliedBackup> &backups = node.history.backups;
+        if (!backups.isEmpty() && backups.last().isInterrupted)
+            steps.append(
+                {node.node,
+                 RestoreFiles{backups.size() > 1 ? backups[backups.size() - 2].name : u"-"_s}});
+    }
+    return steps;
+}
+
+PendingChanges pendingChangesInFolder(const DeploymentRun &run, const NodeChanges &changes)
+{
+    const NodePlan &node = *run.work.plan.node(changes.nodeId);
+    const NodeState &state = *run.state.find(node.id);
+    PendingChanges pending{changes};
+    for (const FileChange &file : changes.files)
+        pending.files.append({file.path});
+    const QString startCommand =
+        state.history.backups.value(state.history.backups.size() - 1, {}).startCommand;
+    pending.changesStartCommand =
+        !startCommand.isEmpty() &&
+        startCommand != startCommandLine(*run.work.profile, node, changes.areRolesSetInStartScript);
+    if (!state.currentHome.isEmpty())
+        pending.move = {state.currentHome, node.folderOnThisComputer()};
+    return pending;
+}
+
+QString describeFolderChanges(const PendingChanges &pending, const NodeState &state,
+                              const QString &folder)
+{
+    QStringList phrases;
+    if (pending.move)
+        phrases.append(pending.move->description());
+    if (state.needsProductUnpacked)
+        phrases.append(Text::tr("gets the product pack"));
+    if (!pending.files.isEmpty())
+        phrases.append(Text::tr("gets %n changed files in %1", nullptr, int(pending.files.size()))
+                           .arg(folder));
+    if (pending.changesStartCommand)
+        phrases.append(Text::tr("gets another start command"));
+    return phrases.join(u"; "_s);
+}
+
+void warnIfServerRuns(DeploymentRun &run, const QString &node)
+{
+    if (run.state.find(node)->isRunning())
+        run.progressForNode(node).warnings.append(
+            Text::tr("Its server is running, and reads the changed files when it restarts"));
+}
+
+} // namespace
+
+Result<> inspectFolders(DeploymentRun &run)
+{
+    run.result.nodes.removeIf(
+        [&run](const NodeProgress &node) { return run.skippedNodes.contains(node.node); });
+    if (!run.isUndo()) {
+        for (const NodeSource &source : localNodeSources(run.work, run.nodeIds())) {
+            if (const std::optional<FolderMove> move = localFolderMove(source, run.work.plan))
+                run.inspector.setPreviousInstallationFolder(source.node.id, move->from);
+        }
+    }
+    return checkFoldersDiffer(run).map([&run] { run.inspect(run.nodeIds()); });
+}
+
+Result<> recoverInterruptedFolders(DeploymentRun &run)
+{
+    const StepBatch steps = stepsAfterInterruption(run.state);
+    if (run.options.kind == DeploymentKind::DryRun) {
+        for (const NodeStep &step : steps)
+            run.fail(step.node, {Text::tr("An earlier deployment was interrupted"),
+                                 Text::tr("Deploy again, or undo that deployment")});
+        return {};
+    }
+    if (steps.isEmpty() || !run.confirmTakeOver())
+        return {};
+    run.clusterStateWhenScheduled = run.state;
+    run.schedule = {.batches = {steps}};
+    runBatches(run);
+    unlockNodes(run, false);
+    if (!run.canContinue())
+        return {};
+    run.lockedNodes.clear();
+    for (const NodeStep &step : steps) {
+        NodeProgress &progress = run.progressForNode(step.node);
+        progress.step = DeploymentStep::Reached;
+        progress.warnings.append(
+            Text::tr("Its files were restored after an interrupted deployment"));
+    }
+    run.inspect(run.nodeIds());
+    return {};
+}
+
+Result<> scheduleFolderChanges(DeploymentRun &run)
+{
+    DeploymentChangeCalculator calculator(run.work);
+    QStringList changingNodes;
+    QList<PlannedActionMessage> messages;
+    for (const NodeSource &source : localNodeSources(run.work, run.nodeIds())) {
+        const QString &node = source.node.id;
+        const NodeState &state = *run.state.find(node);
+        const Result<NodeChanges> changes = calculator.changesFor(source);
+        if (!changes)
+            return tl::unexpected(changes.error());
+        if (state.needsProductUnpacked && !QFileInfo(run.work.source).isFile())
+            run.fail(node,
+                     {Text::tr("%1 does not contain the product").arg(folderOfNode(run, node)),
+                      Text::tr("Unpack the product pack there, or choose its zip")});
+        const PendingChanges pending = pendingChangesInFolder(run, *changes);
+        const QString description = describeFolderChanges(pending, state, folderOfNode(run, node));
+        messages.append({node, 0, description.isEmpty() ? Text::tr("is up to date") : description});
+        NodeProgress &progress = run.progressForNode(node);
+        progress.warnings += changes->notes;
+        if (description.isEmpty())
+            continue;
+        changingNodes.append(node);
+        run.pending.insert(node, pending);
+        warnIfServerRuns(run, node);
+        for (const FileChange &file : changes->files)
+            progress.details.append(folderOfNode(run, node) + u'/' + file.path);
+    }
+    run.schedule = scheduleFileInstallation(run.state, changingNodes);
+    run.schedule.plannedActionMessages = messages;
+    return {};
+}
+
+Result<> checkFolders(DeploymentRun &run)
+{
+    constexpr int kExitCodeHasChanges = 1;
+    QList<NodeCommandLine> checks;
+    for (const PendingChanges &pending : std::as_const(run.pending))
+        checks.append({pending.bundle.nodeId, {u"install"_s, u"--check"_s}, &pending.bundle});
+    const QList<NodeOutput> outputs = run.inspector.run(checks);
+    for (qsizetype i = 0; i < checks.size(); ++i) {
+        const std::optional<NodeFailure> &failure = outputs[i].failure;
+        if (failure && outputs[i].exitCode != kExitCodeHasChanges)
+            run.fail(checks[i].node, *failure);
+    }
+    return {};
+}
+
+Result<> installInFolders(DeploymentRun &run)
+{
+    // This is one phase, so that a late request to stop cannot leave a complete deployment
+    // unrecorded.
+    return changeNodes(run).and_then([&run] {
+        return run.result.outcome == DeploymentResult::Outcome::Done
+                   ? recordDeploymentAndUnlockNodes(run)
+                   : Result<>();
+    });
+}
+
+Result<> scheduleFolderUndo(DeploymentRun &run)
+{
+    for (const NodeState &node : std::as_const(run.state.nodes)) {
+        // Nothing may change in a folder that the user has not named.
+        if (!node.currentHome.isEmpty())
+            run.fail(node.node, {Text::tr("The node has moved to %1").arg(node.currentHome),
+                                 Text::tr("To undo a deployment there, name that folder")});
+    }
+    run.schedule = scheduleFileUndo(run.state);
+    if (run.schedule.batches.isEmpty())
+        run.result.warning = Text::tr("Nothing to restore");
+    for (const NodeStep &step : run.schedule.batches.value(0)) {
+        const QString restoreTo = backupNameToRestoreTo(step.action);
+        QStringList &paths = run.progressForNode(step.node).details;
+        for (const AppliedBackup &backup : run.state.find(step.node)->history.backups) {
+            for (const BackupFileRecord &file :
+                 backup.name > restoreTo ? backup.files : QList<BackupFileRecord>())
+                paths.append(folderOfNode(run, step.node) + u'/' + file.path);
+        }
+        paths.removeDuplicates();
+        warnIfServerRuns(run, step.node);
+    }
+    return {};
+}
+
+} // namespace das

@@ -1,0 +1,204 @@
+#include "cli/cli.h"
+#include "plan/planjson.h"
+#include "support/clirun.h"
+#include "support/fileio.h"
+#include "support/resultmacros.h"
+#include "support/samplehomes.h"
+#include "support/serverprocess.h"
+#include "support/testmain.h"
+#include "support/treesnapshot.h"
+
+#include <QDir>
+#include <QProcess>
+#include <QStorageInfo>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <sched.h>
+#include <sys/mount.h>
+
+using namespace Qt::StringLiterals;
+
+namespace das::tst_localfaults {
+
+namespace {
+
+/// A wrapper for mv, which is the program that makes each change visible. It counts its calls, and
+/// kills every process of the namespace at the call whose number is in the file "limit".
+const QByteArray kKillingMv = R"sh(#!/bin/sh
+folder=${0%/mv}
+echo >>"$folder/calls"
+[ "$(wc -l <"$folder/calls")" -lt "$(cat "$folder/limit")" ] || kill -KILL -1
+exec /bin/mv "$@"
+)sh";
+
+} // namespace
+
+/// Runs `deploy --local` and `undo` on two folders, with kills and on real file systems that are
+/// full, read-only or separate from each other. tst_applyfaults has the faults of a single folder.
+class TestLocalFaults : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+    ClusterPlan m_plan;
+    QByteArray m_mountPoint;
+
+    QString path(const QString &name) const { return m_folder->filePath(name); }
+    QStringList arguments(const QString &command) const
+    {
+        return {command, test::samplePlanPath(m_folder->path()), u"--local"_s};
+    }
+    test::CliRun run(const QString &command) const
+    {
+        return test::runCliCommand(arguments(command));
+    }
+    test::FolderSnapshot files() const
+    {
+        return test::withoutModificationTimes(test::snapshotTree(path(u"homes"_s)));
+    }
+
+    /// Moves the contents of `folder` to a file system of its own.
+    void mountTmpfs(const QString &folder)
+    {
+        m_mountPoint = folder.toLocal8Bit();
+        QVERIFY(QDir().rename(folder, path(u"contents"_s)) && QDir().mkpath(folder));
+        QCOMPARE(::mount("none", m_mountPoint.constData(), "tmpfs", 0, "size=2m,mode=755"), 0);
+        QCOMPARE(QProcess::execute(u"cp"_s, {u"-a"_s, path(u"contents/."_s), folder}), 0);
+    }
+
+    /// Runs `command`, and kills it with all its processes at the call `limit` of mv. Returns false
+    /// if the command has ended before that call.
+    bool runUntilKilled(const QString &command, int limit) const
+    {
+        QDir().mkpath(path(u"bin"_s));
+        QFile::remove(path(u"bin/calls"_s));
+        if (!writeFile(path(u"bin/mv"_s), kKillingMv, kPrivateFileMode | QFile::ExeOwner) ||
+            !writeFile(path(u"bin/limit"_s), QByteArray::number(limit), kPrivateFileMode))
+            qFatal("cannot write the wrapper for mv");
+        QProcess process;
+        process.start(u"unshare"_s, QStringList{u"--pid"_s, u"--fork"_s, u"--mount-proc"_s, u"sh"_s,
+                                                u"-c"_s, uR"(PATH=$0:$PATH; "$@"; exit)"_s,
+                                                path(u"bin"_s), QStringLiteral(DAS_SETUP_PROGRAM)} +
+                                        arguments(command));
+        process.waitForFinished(-1);
+        // The lock of the files names a process of the namespace, whose number can be in use here.
+        for (const NodePlan &node : m_plan.nodes) {
+            QDir lock(node.home + u"/das-setup-backup/lock"_s);
+            for (const QString &holder : lock.entryList(QDir::Files))
+                lock.rename(holder, u"4194304@"_s + holder.section(u'@', 1));
+        }
+        return process.exitCode() != 0;
+    }
+
+private slots:
+    void initTestCase()
+    {
+        // A private mount namespace hides the mounts of this test from other processes.
+        if (::unshare(CLONE_NEWNS) != 0 ||
+            ::mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0)
+            DAS_SKIP_UNPRIVILEGED("no right to mount");
+        qputenv("DAS_SETUP_MYSQL_PASSWORD", "db-secret");
+        qputenv("DAS_SETUP_SVN_PASSWORD", "svn-secret");
+    }
+
+    void init()
+    {
+        m_folder = std::make_unique<QTemporaryDir>();
+        m_plan = test::samplePlanWithHomes(m_folder->path());
+        m_plan.nodes.resize(2);
+        m_plan.nodes[0].roles = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
+        m_plan.pattern = Pattern::Custom;
+        m_plan.spark = {};
+        QVERIFY_OK(
+            writeFile(test::samplePlanPath(m_folder->path()), planToJson(m_plan), kPublicFileMode));
+    }
+
+    void cleanup() { ::umount(m_mountPoint.constData()); }
+
+    void folders_are_whole_once_a_command_has_followed_a_kill_data()
+    {
+        QTest::addColumn<QString>("killed");
+        QTest::addColumn<QString>("next");
+        QTest::newRow("deploy, then deploy") << u"deploy"_s << u"deploy"_s;
+        QTest::newRow("deploy, then undo") << u"deploy"_s << u"undo"_s;
+        QTest::newRow("undo, then undo") << u"undo"_s << u"undo"_s;
+        QTest::newRow("undo, then deploy") << u"undo"_s << u"deploy"_s;
+    }
+    void folders_are_whole_once_a_command_has_followed_a_kill()
+    {
+        QFETCH(const QString, killed);
+        QFETCH(const QString, next);
+        // The copy of node.sh is not a part of the configuration.
+        const auto configuration = [this] {
+            test::FolderSnapshot tree = files();
+            tree.removeIf([](test::FolderSnapshot::iterator entry) {
+                return entry.key().contains("/das-setup"_L1);
+            });
+            return tree;
+        };
+        const test::FolderSnapshot oldFiles = configuration();
+        QCOMPARE(run(u"deploy"_s).exitCode, int(ExitDone));
+        const test::FolderSnapshot newFiles = configuration();
+        int killCount = 0;
+        for (int limit = 1;; limit += 3, ++killCount) {
+            QCOMPARE(run(killed == "deploy"_L1 ? u"undo"_s : u"deploy"_s).exitCode, int(ExitDone));
+            if (!runUntilKilled(killed, limit))
+                break;
+            const test::CliRun nextRun = run(next);
+            QVERIFY2(nextRun.exitCode == ExitDone, (nextRun.out + nextRun.err).constData());
+            QCOMPARE(
+                test::firstDifference(configuration(), next == "deploy"_L1 ? newFiles : oldFiles),
+                QString());
+        }
+        QVERIFY(killCount > 3);
+    }
+
+    void full_disk_leaves_every_folder_unchanged_data()
+    {
+        QTest::addColumn<qsizetype>("room");
+        for (const qsizetype room : {0, 4, 16, 40, 80})
+            QTest::addRow("%d KiB left", int(room)) << room;
+    }
+    void full_disk_leaves_every_folder_unchanged()
+    {
+        QFETCH(const qsizetype, room);
+        const QString home = m_plan.nodes.last().home;
+        mountTmpfs(home);
+        QVERIFY_OK(writeFile(home + u"/filler"_s,
+                             QByteArray(QStorageInfo(home).bytesAvailable() - room * 1024, 'x'),
+                             kPublicFileMode));
+        const test::FolderSnapshot before = files();
+        const test::CliRun failedRun = run(u"deploy"_s);
+        QVERIFY2(failedRun.exitCode == ExitIssuesFound &&
+                     failedRun.out.contains("failed      receiver2") &&
+                     failedRun.out.contains("space"),
+                 (failedRun.out + failedRun.err).constData());
+        QCOMPARE(test::firstDifference(files(), before), QString());
+    }
+
+    void read_only_folder_is_refused_before_any_folder_is_written()
+    {
+        mountTmpfs(m_plan.nodes.last().home);
+        QCOMPARE(
+            ::mount("none", m_mountPoint.constData(), nullptr, MS_REMOUNT | MS_RDONLY, nullptr), 0);
+        const test::CliRun refusedRun = run(u"deploy"_s);
+        QVERIFY2(refusedRun.out.contains("read-only file system"),
+                 (refusedRun.out + refusedRun.err).constData());
+        QVERIFY(!QFileInfo::exists(m_plan.nodes.first().home + u"/das-setup-backup"_s));
+    }
+
+    void subfolder_on_another_file_system_is_written_and_restored()
+    {
+        mountTmpfs(m_plan.nodes.last().home + u"/repository/conf"_s);
+        const test::FolderSnapshot before = files();
+        QCOMPARE(run(u"deploy"_s).exitCode, int(ExitDone));
+        QCOMPARE(run(u"undo"_s).exitCode, int(ExitDone));
+        QCOMPARE(test::firstDifference(files(), before), QString());
+    }
+};
+
+const test::Registration<TestLocalFaults> registration;
+
+} // namespace das::tst_localfaults
+
+#include "tst_localfaults.moc"

@@ -1,0 +1,34 @@
+#pragma once
+
+#include "cluster/clustertasks.h"
+#include "deploy/deployment.h"
+
+namespace das {
+
+/// Runs a deployment or an undo in folders on this computer. It calls deploy() in a worker thread,
+/// and shows its questions about another deployment and about running servers as dialogs.
+class FolderRun : public QObject {
+    Q_OBJECT
+
+public:
+    FolderRun(PlanSession &session, const PlanPage &page, QObject *parent);
+
+    /// Starts the run. `options.confirmChanges` is called in the worker thread. It must return
+    /// whether the run would do what the user has seen.
+    void start(const DeploymentInput &work, const DeploymentOptions &options);
+    bool isRunning() const { return m_isRunning; }
+
+signals:
+    /// Emitted when the run has ended. `problem` is empty if the run is complete, or if the user
+    /// has stopped or declined it.
+    void finished(const das::DeploymentResult &result, const QString &problem);
+
+private:
+    bool confirmRunningServers(ClusterTask &task, const QStringList &nodes) const;
+
+    bool m_isRunning = false;
+    /// This member is declared last so that its worker thread ends before the others are destroyed.
+    ClusterTasks m_tasks;
+};
+
+} // namespace das
