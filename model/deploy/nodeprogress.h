@@ -37,7 +37,9 @@ struct NodeProgress {
     QString remedy = {};        ///< The advice for correcting the failure. It may be empty.
     QStringList details = {};   ///< The end of the server's log, or the results of the host check.
     QStringList warnings = {};  ///< The warnings of the host check. They are not translated.
-    QString newHostKey = {};    ///< The fingerprint of a host key that the user has not trusted.
+    QString suitableJava =
+        {};                  ///< A JDK that the host check proposes in place of an unsuitable one.
+    QString newHostKey = {}; ///< The fingerprint of a host key that the user has not trusted.
 
     bool isBusy() const { return !activity.isEmpty(); }
     bool hasNewHostKey() const { return !newHostKey.isEmpty(); }

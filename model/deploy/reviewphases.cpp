@@ -173,6 +173,8 @@ void showCheckResults(NodeProgress &progress, const QList<KeyValueLine> &lines)
     for (const auto &[key, value] : lines) {
         if (key == "failed"_L1)
             progress.details.append(key.leftJustified(9) + value);
+        else if (key == "suitable_java"_L1)
+            progress.suitableJava = value;
         else if (key == "system"_L1)
             facts.append(value);
         else if (key == "java"_L1)

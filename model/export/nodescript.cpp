@@ -298,7 +298,8 @@ QString NodeScripts::nodeShellVariables(const NodePlan &node, const NodeChanges 
     QStringList endpointsOfEarlierStartingNodes;
     for (const NodePlan &other : m_firstNodesInStartOrder) {
         if (other.id != node.id && node.id != m_firstNodesInStartOrder.first().id)
-            endpointsOfEarlierStartingNodes.append(other.ip + u' ' + QString::number(other.port));
+            endpointsOfEarlierStartingNodes.append(other.ip + u' ' + QString::number(other.port) +
+                                                   u' ' + other.id);
     }
     QStringList eventReceiverPorts;
     for (const EffectivePort &port : m_ports.portsOpenedBy(node)) {

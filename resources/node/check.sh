@@ -8,23 +8,61 @@ passed() { print_result ok "$*"; }
 warned() { print_result warning "$*"; }
 failed() { print_result failed "$*"; }
 
-check_java() {
-    java=$java_home/bin/java
-    if [ -z "$java_home" ]; then
-        failed "Java is missing: install a JDK, or set JAVA_HOME for this user"
+# Succeeds if FOLDER contains a Java that the product supports. Sets `version` to its version. Otherwise, sets `java_problem`.
+is_suitable_java() { # FOLDER
+    java=$1/bin/java
+    if [ -z "$1" ]; then
+        java_problem="Java is missing"
     elif [ ! -f "$java" ]; then
-        failed "$java is missing: install a JDK, or set JAVA_HOME for this user"
+        java_problem="$java is missing"
     elif ! java_output=$("$java" -version 2>&1); then
-        failed "$java cannot be run by $(id -un): set JAVA_HOME to another JDK"
+        java_problem="$java cannot be run by $(id -un)"
     else
-        version=$(say "$java_output" | sed -n 's/.* version "\([^"]*\)".*/\1/p')
+        version=${java_output#* version \"} && version=${version%%\"*}
         for accepted in $java_versions; do
             case $version in
-            "$accepted" | "$accepted"[._-]*) report java "$version" && passed "Java $version" && return ;;
+            "$accepted" | "$accepted"[._-]*) return 0 ;;
             esac
         done
-        failed "$java is version $version, but the server needs $(say "$java_versions" | sed 's/ / or /g'): set JAVA_HOME to such a JDK"
+        java_problem="$java is version $version, but the server needs $(say "$java_versions" | sed 's/ / or /g')"
     fi
+    return 1
+}
+
+# Prints the first of the usual folders that contains a suitable Java. A program of another user than root is not run.
+print_suitable_java() (
+    for folder in /usr/lib/jvm/* /usr/lib64/jvm/* /usr/java/* /opt/* /opt/java/* /opt/jdk/* /usr/local/*; do
+        [ -x "$folder/bin/java" ] || continue
+        [ -n "$(find -L "$folder/bin/java" -user 0 -o -user "$(id -u)")" ] || continue
+        ! is_suitable_java "$folder" || { say "$folder" && return; }
+    done
+)
+
+check_java() {
+    if is_suitable_java "$java_home"; then
+        report java "$version"
+        passed "Java $version"
+        return
+    fi
+    suitable_java=$(print_suitable_java)
+    [ -z "$suitable_java" ] || report suitable_java "$suitable_java"
+    if [ -z "$suitable_java" ]; then
+        failed "$java_problem: install a suitable JDK, and set JAVA_HOME for this user, or javaHome in the plan"
+    elif [ -n "$porcelain" ]; then
+        failed "$java_problem: set javaHome in the plan to $suitable_java, which has a suitable version"
+    else
+        failed "$java_problem: use $suitable_java, by adding --java-home $suitable_java to each command"
+    fi
+}
+
+# Refuses to start a server with a Java that it cannot run on. A deployment has checked that already.
+require_suitable_java() {
+    [ -z "$deployment" ] || return 0
+    java_result=$(call_as_owner check_java)
+    case $java_result in
+    *failed=*) refuse "${java_result#*failed=}" ;;
+    failed*) refuse "$(say "$java_result" | sed 's/^failed *//')" ;;
+    esac
 }
 
 print_free_megabytes() { # FOLDER

@@ -342,15 +342,18 @@ wait_for_first_node() {
     if [ -n "$run_id$is_for_deployment" ] || [ -z "$earlier_members" ] || as_owner test -e "$log_file" || is_earlier_member_up; then
         return 0
     fi
-    note "$node starts for the first time. It waits up to ten minutes for the first node of the cluster."
+    note "$node starts for the first time, so another node of the cluster must run first: $(say "$earlier_members" | awk '
+        { printf "%s%s (%s:%s)", (NR > 1 ? " or " : ""), $3, $1, $2 }')."
+    note "Start that node now, or press Ctrl-C and start this one later. After ten minutes, $node starts anyway."
     deadline=$(($(date +%s) + 600))
     until is_earlier_member_up || [ "$(date +%s)" -ge "$deadline" ]; do
         sleep 1
     done
+    note "$node starts now."
 }
 
 is_earlier_member_up() {
-    say "$earlier_members" | while read -r member_host member_port; do
+    say "$earlier_members" | while read -r member_host member_port _; do
         connect "$member_host" "$member_port"
     done | grep -q -x -e open -e untested
 }
@@ -365,6 +368,7 @@ write_index_id() {
 run_start() {
     find_home
     require_startable
+    require_suitable_java
     if is_first_commit_pending && can_start_alone; then
         start_goal=
         note "$node starts, and makes the first commit to Subversion. This can take several minutes. Start no other node until then."
@@ -373,6 +377,7 @@ run_start() {
     fi
     [ -z "$index_id" ] || [ -z "$index_id_files" ] || call_as_owner write_index_id || exit 2
     use_existing_service
+    [ -n "$porcelain" ] || [ -n "$(server_process)" ] || say "Waiting for the log to say that the server has started, for up to $timeout s: $log_file"
     run_job service start
     [ -n "$porcelain" ] || say "$node is running."
 }
@@ -389,6 +394,7 @@ run_stop() {
 run_restart() {
     find_home
     require_startable
+    require_suitable_java
     use_existing_service
     run_job ${closes_event_ports:+close} stop ${file_action:+"$file_action"} hosts service start
     [ -n "$porcelain" ] || say "$node is running."

@@ -24,6 +24,8 @@ Options:
   --close-event-ports
                    With restart: a firewall rule keeps clients away until the receiver stores events. Only root can do this.
   --from FOLDER    For an update: the node's current installation folder, unless it is in the same parent folder as DAS_HOME.
+  --java-home FOLDER
+                   The JDK that runs the server, in place of the plan's and of JAVA_HOME.
   --install        With restart: installs the bundle while the server is stopped.
   --force          With undo: also restores files that were edited, and keeps a copy of them.
   --print          With service: prints the unit instead of installing it.

@@ -339,11 +339,12 @@ private slots:
         QProcess start;
         start.start(u"sh"_s, m_fixture->arguments(u"start"_s));
         QVERIFY(start.waitForReadyRead());
-        QVERIFY2(start.readAll().contains("for the first node"), "it did not wait");
+        QVERIFY2(start.readAll().contains("another node of the cluster must run first"),
+                 "it did not wait");
         QVERIFY(firstNodeServer.listen(QHostAddress::LocalHost,
                                        quint16(m_fixture->plan.nodes[1].port)));
         QVERIFY(start.waitForFinished());
-        QCOMPARE(start.readAll(), QByteArray("receiver's 1 is running.\n"));
+        QVERIFY(start.readAll().endsWith("wso2carbon.log\nreceiver's 1 is running.\n"));
     }
 
     /// The host check must accept a missing installation folder if the deployment that follows will

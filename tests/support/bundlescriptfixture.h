@@ -108,8 +108,12 @@ struct BundleScriptFixture {
 
     /// Adds a fake start script that writes its user ID to the file "started-as". The simulated
     /// server logs a successful start, and runs until it is stopped or "started-as" is deleted.
+    /// JAVA_HOME is set to a stand-in that reports a suitable version.
     void addFakeStartScript() const
     {
+        createFile(folder.filePath(QStringLiteral("jdk/bin/java")),
+                   "#!/bin/sh\necho 'openjdk version \"1.8.0_292\"' >&2\n", 0755);
+        qputenv("JAVA_HOME", QFile::encodeName(folder.filePath(QStringLiteral("jdk"))));
         createFile(home + QStringLiteral("/bin/wso2server.sh"),
                    "[ ! -e wso2carbon.pid ] || exit 1\n"
                    "id -u >started-as\n"

@@ -103,9 +103,9 @@ QString NodeCheckRun::reasonNotReady() const
         return tr("The nodes could not be checked");
     if (hasUnknownHostKeys())
         return tr("Compare and trust the host keys");
-    return countUnreachableNodes() > 0
-               ? tr("Cannot sign in to %n nodes", nullptr, countUnreachableNodes())
-               : QString();
+    if (countUnreachableNodes() > 0)
+        return tr("Cannot sign in to %n nodes", nullptr, countUnreachableNodes());
+    return proposedJavaFolders().isEmpty() ? QString() : tr("Choose another Java folder");
 }
 
 int NodeCheckRun::countUnreachableNodes() const
@@ -140,6 +140,13 @@ DeployMessage NodeCheckRun::message() const
              tr("Select a node and press Enter for details."), tr("Chec&k again"),
              count < m_nodes.size() ? tr("Skip th&ose nodes") : QString()},
             m_nodes);
+    if (const QMap<QString, QString> proposals = proposedJavaFolders(); !proposals.isEmpty())
+        return {u"error"_s,
+                tr("%n nodes would start with a Java that does not fit", nullptr,
+                   int(proposals.size())),
+                tr("A suitable JDK was found on each of their hosts, such as %1.")
+                    .arg(proposals.first()),
+                tr("&Use that JDK")};
     if (const int count = countNodesNotReady(); count > 0)
         return {u"warning"_s, tr("%n nodes have issues", nullptr, count),
                 tr("Select a node and press Enter for details."), tr("Chec&k again")};
@@ -150,6 +157,16 @@ DeployMessage NodeCheckRun::message() const
                     tr("Select a node and press Enter for details."),
                 tr("Chec&k again")};
     return allNodesReadyMessage();
+}
+
+QMap<QString, QString> NodeCheckRun::proposedJavaFolders() const
+{
+    QMap<QString, QString> folders;
+    for (const NodeProgress &node : m_nodes) {
+        if (!node.suitableJava.isEmpty())
+            folders.insert(node.node, node.suitableJava);
+    }
+    return folders;
 }
 
 DeployMessage NodeCheckRun::allNodesReadyMessage() const

@@ -39,7 +39,10 @@ public:
     /// Returns the number of nodes that can be reached over SSH but have failed the readiness
     /// check. The user must fix these hosts, because the deployment cannot.
     int countNodesNotReady() const;
+    int countUnreachableNodes() const;
     DeployMessage message() const;
+    /// Returns the JDK that the check proposes for each node whose Java is unsuitable, by node ID.
+    QMap<QString, QString> proposedJavaFolders() const;
 
     /// Skips the nodes that cannot be reached, and makes the next update() check again.
     void skipUnreachableNodes();
@@ -59,7 +62,6 @@ signals:
     void changed();
 
 private:
-    int countUnreachableNodes() const;
     DeployMessage allNodesReadyMessage() const;
 
     ClusterPlan m_plan;

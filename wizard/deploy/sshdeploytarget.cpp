@@ -45,6 +45,17 @@ DeployMessage withDiagnosis(DeployMessage message, const DeploymentResult &resul
     return message;
 }
 
+/// Stores `folders`, which are keyed by node ID, in the plan: once for the cluster if all nodes
+/// have the same one, and otherwise for each node.
+void useJavaFolders(ClusterPlan &plan, const QMap<QString, QString> &folders)
+{
+    const bool isSameEverywhere = folders.values().count(folders.first()) == plan.nodes.size();
+    if (isSameEverywhere)
+        plan.cluster.javaHome = folders.first();
+    for (NodePlan &node : plan.nodes)
+        node.javaHome = isSameEverywhere ? QString() : folders.value(node.id, node.javaHome);
+}
+
 QString prefixPathWithNodeId(const QString &node, const QString &path)
 {
     return node + u": "_s + path;
@@ -157,6 +168,11 @@ void SshDeployTarget::handleFixButtonClick()
     if (m_nodeCheck->hasUnknownHostKeys()) {
         m_nodeCheck->trustNewHostKeys();
     } else if (canCheckNodes()) {
+        if (const QMap<QString, QString> folders = m_nodeCheck->proposedJavaFolders();
+            !folders.isEmpty() && m_nodeCheck->countUnreachableNodes() == 0)
+            session().update(tr("change of the Java folder"), [&folders](ClusterPlan &changed) {
+                useJavaFolders(changed, folders);
+            });
         m_nodeCheck->requestCheck();
     }
     emit deploymentResultOutdated();

@@ -14,6 +14,7 @@ namespace das {
 
 namespace {
 
+const QString kJavaHomeKey = u"cluster/javaHome"_s;
 const QString kSshPortKey = u"ssh/port"_s;
 
 /// Maps the path of each SSH text setting, such as "ssh/user", to its member of SshPlan.
@@ -137,15 +138,21 @@ void SshFields::addOwnerAndOptionFields()
                                 "computer must reach the database server."));
     auto *grid = qobject_cast<QGridLayout *>(layout());
     grid->addWidget(m_createDatabasesCheckBox, 2, 2, 1, 4, Qt::AlignLeft);
-    m_closeEventPortsCheckBox = new QCheckBox(SshDeployTarget::tr(
-        "Close the event &ports with a firewall rule while a receiver restarts"));
+    addLineEdit(
+        3, 0,
+        {kJavaHomeKey, u"javaHomeEdit"_s, SshDeployTarget::tr("Java ho&me"),
+         SshDeployTarget::tr("the Java of that user"),
+         SshDeployTarget::tr("The folder of the JDK on the hosts, which contains bin/java. Leave "
+                             "it empty to use the Java of the user who runs the servers.")});
+    m_closeEventPortsCheckBox =
+        new QCheckBox(SshDeployTarget::tr("Close the event &ports while a receiver restarts"));
     m_closeEventPortsCheckBox->setObjectName(u"sshDeployEventPortsCheck"_s);
-    setHelp(
-        *m_closeEventPortsCheckBox,
-        SshDeployTarget::tr("A restarting receiver accepts events and loses them. This temporary "
-                            "rule keeps clients away until it stores events again. It needs "
-                            "root, and nft or iptables on the host."));
-    grid->addWidget(m_closeEventPortsCheckBox, 3, 1, 1, 5, Qt::AlignLeft);
+    setHelp(*m_closeEventPortsCheckBox,
+            SshDeployTarget::tr(
+                "A restarting receiver accepts events and loses them. A temporary firewall "
+                "rule keeps clients away until it stores events again. It needs "
+                "root, and nft or iptables on the host."));
+    grid->addWidget(m_closeEventPortsCheckBox, 3, 2, 1, 4, Qt::AlignLeft);
 }
 
 void SshFields::load()
@@ -156,6 +163,9 @@ void SshFields::load()
         if (m_lineEditBySettingPath[key]->text().trimmed() != ssh.*member)
             m_lineEditBySettingPath[key]->setText(ssh.*member);
     }
+    if (QLineEdit *java = m_lineEditBySettingPath[kJavaHomeKey];
+        java->text().trimmed() != m_session.plan().cluster.javaHome)
+        java->setText(m_session.plan().cluster.javaHome);
     if (QLineEdit *port = m_lineEditBySettingPath[kSshPortKey]; port->text().toInt() != ssh.port)
         port->setText(ssh.port == 0 ? QString() : QString::number(ssh.port));
 }
@@ -166,6 +176,8 @@ void SshFields::store(const QString &planKey)
     const auto change = [&](ClusterPlan &plan) {
         if (planKey == kSshPortKey)
             plan.ssh.port = text.toInt();
+        else if (planKey == kJavaHomeKey)
+            plan.cluster.javaHome = text;
         else
             plan.ssh.*sshMembersBySettingPath().value(planKey) = text;
     };
