@@ -56,6 +56,8 @@ struct NodeState {
     /// True if the product zip must still be unpacked into the installation folder that the plan
     /// names.
     bool needsProductUnpacked = false;
+    /// True if an undo was killed while it deleted the installation folder.
+    bool isHalfDeleted = false;
     /// True if the hosts file, the symbolic links and the service are as the plan needs them.
     bool isHostPrepared = false;
     /// True if the node's working copy has artifacts that are in the Subversion repository.

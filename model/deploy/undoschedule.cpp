@@ -95,10 +95,18 @@ struct NodesByUndoAction {
 NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState &state)
 {
     const QHash<QString, QList<AppliedBackup>> backupsToRestoreByNode = backupsToRestore(state);
+    // An undo that was killed while it deleted a folder is finished first, and nothing else is
+    // undone.
+    const bool finishesDeletion = std::ranges::any_of(state.nodes, &NodeState::isHalfDeleted);
     NodesByUndoAction nodes;
     for (const QString &node : builder.nodesInStartOrder()) {
         const QList<AppliedBackup> backups = backupsToRestoreByNode.value(node);
-        if (backups.isEmpty()) {
+        if (builder.nodeStateByName(node).isHalfDeleted) {
+            nodes.restoreTo[node] = u"-"_s;
+            nodes.nodesToStop.append(node);
+            continue;
+        }
+        if (backups.isEmpty() || finishesDeletion) {
             builder.describeUntouchedServer(node, Text::tr("does not change"));
             continue;
         }

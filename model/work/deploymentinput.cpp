@@ -168,6 +168,7 @@ bool isMissingOrEmpty(const QString &folder)
     const QStringList names =
         QDir(folder).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot);
     return !info.exists() || QFileInfo::exists(backupFolder(folder) + u"/pack.ready"_s) ||
+           QFileInfo::exists(backupFolder(folder) + u"/deleting"_s) ||
            (info.isDir() && names.filter(ignoredName).size() == names.size());
 }
 

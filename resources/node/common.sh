@@ -97,7 +97,13 @@ set_home() { # FOLDER
 
 # Succeeds if the installation folder contains nothing, apart from what DAS Setup or the file system has put there.
 is_home_empty() {
-    ! as_owner ls -A -- "$home" | grep -q -v -x -e 'das-setup-.*' -e 'lost+found' || as_owner test -d "$backups/pack.ready"
+    ! as_owner ls -A -- "$home" | grep -q -v -x -e 'das-setup-.*' -e 'lost+found' || is_home_incomplete
+}
+
+# Succeeds if the product is only partly in the installation folder, because its unpacking or its deletion was interrupted.
+is_home_incomplete() {
+    # shellcheck disable=SC2166 # A single call of test saves a change of the user.
+    as_owner test -d "$backups/pack.ready" -o -e "$backups/deleting"
 }
 
 # Sets `home` to the installation folder that was given on the command line, and finds its owner. Sets `is_missing` if no product
@@ -112,7 +118,7 @@ locate_folder() {
     resolved=$(CDPATH='' cd -- "$folder_argument" && pwd -P) || refuse "$folder_argument cannot be opened: run this as its owner or as root"
     set_home "$resolved"
     find_owner
-    if found_version=$(as_owner head -n 1 -- "$home/bin/version.txt" 2>/dev/null) && as_owner test ! -d "$backups/pack.ready"; then
+    if found_version=$(as_owner head -n 1 -- "$home/bin/version.txt" 2>/dev/null) && ! is_home_incomplete; then
         is_missing=
         check_version
     elif ! is_home_empty; then

@@ -21,6 +21,8 @@ read_record() { # BACKUP KEY
 
 print_record() {
     previous_server=${stopped_server:-$(server_instance)} # A restart stops the server before it installs the files.
+    # A restart that was killed has left its server stopped, but an undo must still start it again.
+    [ -n "$previous_server" ] || [ ! -f "$backups/job/server" ] || read -r previous_server <"$backups/job/server"
     printf '%s\n' "own=$identity" "id=$deployment" "run=$run_id" "start=$start_command" "server=$previous_server" "restart=$needs_restart" \
         "roles=$roles"
 }

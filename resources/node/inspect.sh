@@ -142,6 +142,8 @@ run_inspect() {
         call_as_owner print_folder_state || exit
         ! is_host_prepared || report prepared yes
         report_artifact_state
+    elif [ -d "$home" ] && as_owner test -e "$backups/deleting"; then
+        report half_deleted yes
     fi
     report_if_installed
 }

@@ -1,7 +1,8 @@
 # The commands "start", "stop" and "restart". Each runs as a detached job, so a lost connection never leaves a server stopped.
 # If a server does not start with its new files, the job restores the previous files and starts it again.
 #
-# das-setup-backup/job/ has the ID of the last job, its process and its output. A caller that repeats the same --job after a lost
+# das-setup-backup/job/ has the ID of the last job, its process and its output. While a job changes files, it also has the
+# server that the job has stopped. A caller that repeats the same --job after a lost
 # connection waits for that job instead of starting another one. The last line of the output is "ended=CODE":
 #     0  all steps are done    1  the server runs again as before    2  nothing was changed    3  a step has failed
 
@@ -200,7 +201,7 @@ end_job() {
     code=$?
     open_event_ports
     release_applications
-    delete_reserve_file
+    as_owner rm -f -- "$reserve" "${reserve%/*}/server"
     say "ended=$code"
 }
 
@@ -221,6 +222,7 @@ PROCESS
         stop)
             stopped_server=$(server_instance)
             [ -z "$stopped_server" ] || was_stopped=1
+            [ -z "$file_action" ] || say "$stopped_server" | as_owner tee -- "$backups/job/server" >/dev/null
             stop_server || exit 3
             ;;
         install)
@@ -384,7 +386,10 @@ run_start() {
 
 run_stop() {
     locate_home
-    [ -z "$is_missing" ] || [ -z "$is_for_deployment" ] || exit 0
+    if [ -n "$is_missing" ] && [ -n "$is_for_deployment" ]; then
+        [ "$file_action" != undo ] || ! as_owner test -e "$backups/deleting" || remove_unpacked_home || exit 3
+        exit 0
+    fi
     find_home
     run_job stop ${releases_shards:+release} ${file_action:+"$file_action"}
     [ "$file_action" != undo ] || remove_from_host || exit 3

@@ -3,6 +3,7 @@
 # The pack is unpacked in das-setup-backup/pack, which is renamed to pack.ready when it is complete. Its entries are then moved up.
 # A run that is interrupted therefore never leaves a folder that looks complete. This also works if the folder is a mount point.
 # das-setup-backup/unpacked contains a checksum of the pack's files, followed by the folders that were created for it.
+# das-setup-backup/deleting exists while the folder is being deleted again.
 
 # Runs a command as the owner of FOLDER.
 as_owner_of() ( # FOLDER COMMAND...
@@ -43,6 +44,7 @@ checksum_of_pack() {
 # Unpacks the product pack into the installation folder. The pack is read as a tar archive from file descriptor 4.
 extract_pack() { # CREATED-FOLDERS
     umask 022
+    [ ! -e "$backups/deleting" ] || { delete_product && rm -f -- "$backups/deleting"; } || return 1
     if [ ! -d "$backups/pack.ready" ]; then
         rm -rf -- "$backups/pack"
         (umask 077 && mkdir -p -- "$backups") && printf 'incomplete\n%s' "$1" >"$backups/unpacked" && mkdir -- "$backups/pack" &&
@@ -88,7 +90,13 @@ unpack_home() {
 delete_unchanged_pack() {
     read -r pack_checksum <"$backups/unpacked"
     [ "$pack_checksum" = incomplete ] || [ "$pack_checksum" = "$(checksum_of_pack)" ] || return 1
-    find "$home/." ! -name . -prune ! -name lost+found ! -name 'das-setup-removed.*' -exec rm -rf -- {} +
+    # The marks of an incomplete folder come first and go last, so that the next run finishes a deletion that was killed.
+    sed '1s/.*/incomplete/' "$backups/unpacked" >"$backups/unpacked.tmp" && mv -f -- "$backups/unpacked.tmp" "$backups/unpacked" &&
+        : >"$backups/deleting" && delete_product && rm -rf -- "$backups"
+}
+
+delete_product() {
+    find "$home/." ! -name . -prune ! -name lost+found ! -name 'das-setup-*' -exec rm -rf -- {} +
 }
 
 move_contents_to() { # FOLDER

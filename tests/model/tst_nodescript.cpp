@@ -109,6 +109,48 @@ private slots:
                  qPrintable(m_lastRun.output));
     }
 
+    void killed_deletion_of_a_folder_is_finished_by_the_next_undo()
+    {
+        // Only root may kill all processes of the script.
+        const QString options = createPack() + u" --owner root"_s;
+        m_fixture->home = m_fixture->folder.filePath(u"das"_s);
+        VERIFY_EXIT(0, u"install"_s, options);
+        // This rm deletes a part of the product, and then kills the script.
+        const QString rm = m_fixture->folder.filePath(u"shell/rm"_s);
+        BundleScriptFixture::createFile(
+            rm,
+            "#!/bin/dash\ncase $* in */./bin*) /bin/rm -rf \"${3%/*}/bin\"; kill -KILL 0 ;; "
+            "esac\nexec /bin/rm \"$@\"\n",
+            0755);
+        QFETCH_GLOBAL(const QStringList, shell);
+        m_fixture->run(shell, u"stop"_s, {u"--undo"_s}, {}, [] { ::setsid(); });
+        QVERIFY(QFile::remove(rm));
+        QVERIFY(QFileInfo::exists(m_fixture->home + u"/repository"_s));
+        VERIFY_EXIT(0, u"stop"_s, u"--undo --for-deployment"_s);
+        QCOMPARE(QDir(m_fixture->folder.path()).entryList({u"das"_s, u"das.*"_s}), QStringList());
+    }
+
+    void server_that_a_killed_restart_has_stopped_counts_as_running_before()
+    {
+        BundleScriptFixture::createFile(m_fixture->home + u"/das-setup-backup/job/server"_s,
+                                        "12:34\n");
+        m_fixture->chownInstallationFolder(kDaemonUid);
+        VERIFY_EXIT(0, u"install"_s);
+        const QDir backups(m_fixture->home + u"/das-setup-backup"_s);
+        const QString record =
+            backups.filePath(backups.entryList({u"*Z-*"_s}).first() + u"/deployment"_s);
+        QVERIFY(readFile(record)->contains("\nserver=12:34\n"));
+    }
+
+    void pack_that_is_cut_off_between_two_files_is_refused()
+    {
+        QVERIFY(QFile::remove(m_fixture->home + u"/bin/version.txt"_s));
+        const QString options = createPack();
+        m_fixture->home = m_fixture->folder.filePath(u"das"_s);
+        VERIFY_EXIT(2, u"install"_s, options);
+        QVERIFY(!QFileInfo::exists(m_fixture->home));
+    }
+
     void damaged_pack_leaves_no_folder()
     {
         const QString options = createPack();
