@@ -54,9 +54,9 @@ switch_links() {
 # Locks the installation folder against other runs of this script and of das-setup, until this shell ends. The lock is the folder
 # das-setup-backup/lock, in which a file named PROCESS@HOST identifies the holder.
 lock_files() {
-    first_link=$(find "$backups" -type l 2>/dev/null | head -n 1)
-    if [ -n "$first_link" ]; then
-        refuse "nothing was changed: $first_link must not be a symbolic link: remove it"
+    found_links=$(find "$backups" -type l 2>/dev/null)
+    if [ -n "$found_links" ]; then
+        refuse "nothing was changed: ${found_links%%"$newline"*} must not be a symbolic link: remove it"
     fi
     lock=$backups/lock
     holder=$$@$(uname -n)
@@ -141,6 +141,16 @@ each_backup_file() { # COMMAND
     done <"$backup/list"
 }
 
+# Calls remember_hashes for the files that the backup $backup lists, with PREFIX before each path and SUFFIX after it.
+hash_backup_files() { # PREFIX [SUFFIX]
+    path_prefix=$1 path_suffix=${2:-}
+    set --
+    while read -r _ _ listed_path; do
+        [ ! -f "$path_prefix$listed_path$path_suffix" ] || set -- "$@" "$path_prefix$listed_path$path_suffix"
+    done <"$backup/list"
+    remember_hashes "$@"
+}
+
 # Finds the original of the file PATH, that is, its newest version that DAS Setup did not write. Sets `original` to the location
 # of that version, which may be in a backup. Also sets `current_hash` to the file's current hash, and `is_deployed` to 1 if a
 # deployment wrote its current content.
@@ -171,7 +181,9 @@ track_original_in_backup() { # BEFORE AFTER PATH
 switch_files() { # SIDE
     side=$1
     trap '' HUP INT TERM # The switch takes only a moment, and must not be interrupted.
-    each_backup_file unstage_file && each_backup_file stage_file && flush_to_disk && each_backup_file place_file || return 1
+    each_backup_file unstage_file && hash_backup_files "$home/" && each_backup_file stage_file || return 1
+    hash_backup_files "$home/" "$staging_suffix" && each_backup_file verify_staged_file && flush_to_disk || return 1
+    hash_backup_files "$home/" && each_backup_file place_file && forget_hashes || return 1
     switch_links || return 1
     if [ "$side" = files ] && [ -f "$backup/folders" ]; then
         sort -r "$backup/folders" | while IFS= read -r folder; do
@@ -200,11 +212,16 @@ stage_file() { # BEFORE AFTER PATH
     [ "$side" = written ] || set -- "$2" "$1" "$3"
     find_target_file "$3" && find_if_pending "$@" || return
     if [ "$is_pending" = 1 ] && [ "$2" != - ]; then
-        make_folder "${staged%/*}" && copy_file "$backup/$side/$3" "$staged" || return 1
-        if ! has_hash "$staged" "$2"; then
-            print_error "$backup/$side/$3 is damaged"
-            return 1
-        fi
+        make_folder "${staged%/*}" && copy_file "$backup/$side/$3" "$staged"
+    fi
+}
+
+verify_staged_file() { # BEFORE AFTER PATH
+    [ "$side" = written ] || set -- "$2" "$1" "$3"
+    find_target_file "$3" || return 1
+    if [ -e "$staged" ] && ! has_hash "$staged" "$2"; then
+        print_error "$backup/$side/$3 is damaged"
+        return 1
     fi
 }
 

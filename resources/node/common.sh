@@ -49,10 +49,23 @@ hash_of_input() {
     printf '%s\n' "${hash%% *}"
 }
 
+# Hashes many files with one process, where find_hash would start one for each. find_hash uses these results until the next call of
+# this function or of forget_hashes, so the files must not be changed before that.
+remember_hashes() { # FILE...
+    known_hashes=$newline$($hash_command "$@" 2>/dev/null </dev/null)$newline
+}
+
+forget_hashes() {
+    known_hashes=
+}
+forget_hashes
+
 # Sets `hash` to the SHA-256 hash of a file, or to - if the file does not exist.
 find_hash() { # FILE
-    hash=-
-    [ ! -f "$1" ] || hash=$($hash_command <"$1")
+    case $known_hashes in
+    *"  $1$newline"*) hash=${known_hashes%%"  $1$newline"*} && hash=${hash##*"$newline"} ;;
+    *) if [ -f "$1" ]; then hash=$($hash_command <"$1"); else hash=-; fi ;;
+    esac
     hash=${hash%% *}
 }
 

@@ -236,9 +236,7 @@ prepare_file() { # MODE BEFORE AFTER PATH SOURCE
     saved=$new_backup/files/$4
     written=$new_backup/written/$4
     [ -d "${saved%/*}" ] || mkdir -p -- "${saved%/*}" "${written%/*}" || return 1
-    if [ "$current_hash" != - ]; then
-        copy_file "$home/$4" "$saved" && has_hash "$saved" "$current_hash" || return 1
-    fi
+    [ "$current_hash" = - ] || copy_file "$home/$4" "$saved" || return 1
     [ "$3" = - ] || write_copy "$1" "$written" "$5" || return 1
     folder=$4
     while [ "$folder" != "${folder%/*}" ]; do
@@ -270,9 +268,26 @@ write_copy() { # MODE COPY SOURCE
 # renamed to its final name.
 prepare_backup() {
     new_backup=$backups/new
-    rm -rf -- "$new_backup"
+    [ ! -e "$new_backup" ] || rm -rf -- "$new_backup"
     mkdir -- "$new_backup" "$new_backup/bundle" && touch -- "$new_backup/open" "$new_backup/list" "$new_backup/folders" && print_record >"$new_backup/deployment" &&
-        each_file receive_file && each_link prepare_link && each_target prepare_file && rm -rf -- "$new_backup/bundle" && flush_to_disk
+        each_file receive_file && each_link prepare_link && each_target prepare_file && rm -rf -- "$new_backup/bundle" || return 1
+    backup=$new_backup
+    hash_backup_files "$backup/files/" && each_backup_file is_saved_completely && flush_to_disk
+}
+
+is_saved_completely() { # BEFORE AFTER PATH
+    has_hash "$backup/files/$3" "$1"
+}
+
+# Calls remember_hashes for the files in the installation folder that the bundle replaces.
+hash_replaced_files() {
+    set --
+    while read -r _ _ _ file_path; do
+        [ ! -f "$home/$file_path" ] || set -- "$@" "$home/$file_path"
+    done <<FILES
+$file_table
+FILES
+    remember_hashes "$@"
 }
 
 # Sets `pending_changes` to a description of what installing the bundle would change. Exits with an error if the bundle cannot be
@@ -285,6 +300,7 @@ find_pending() {
         pending_changes="$pending_changes  the installation folder: $planned_home gets the settings, node ID, index and applications of $home$newline"
     fi
     find_backups
+    hash_replaced_files
     each_target verify_target
     each_link verify_link
     if [ "$is_edited" = 1 ]; then
@@ -304,7 +320,7 @@ list_pending() {
 # Leaves this script in the installation folder, so that its commands work after the bundle is deleted.
 keep_script_copy() {
     copy=$home/das-setup/node.sh
-    [ "$(cat -- "$copy" 2>/dev/null)" != "$das_script" ] || return 0
+    [ ! -f "$copy" ] || [ "$(cat -- "$copy" 2>/dev/null)" != "$das_script" ] || return 0
     mkdir -p -- "${copy%/*}" && printf '%s\n' "$das_script" >"$copy$staging_suffix" && mv -f -- "$copy$staging_suffix" "$copy" && return
     rm -f -- "$copy$staging_suffix"
     rmdir -- "${copy%/*}" 2>/dev/null

@@ -3,6 +3,7 @@
 # Prints the process ID of the server, if it runs. The file wso2carbon.pid outlives the server, and another process can get its
 # number (facts: launcher, process id). That process can be a Spark executor of the same folder (facts: spark, executors).
 server_process() {
+    [ -n "$become" ] || [ -f "$server_home/wso2carbon.pid" ] || return 0
     process=$(as_owner head -n 1 -- "$server_home/wso2carbon.pid" 2>/dev/null | tr -c -d 0-9)
     [ -n "$process" ] && [ -d "/proc/$process" ] || return 0
     ! grep -q -s CoarseGrainedExecutorBackend "/proc/$process/cmdline" || return 0

@@ -44,6 +44,7 @@ verify_unedited() { # BEFORE AFTER PATH
 
 refuse_edited_files() {
     is_edited=0
+    hash_backup_files "$home/"
     each_backup_file verify_unedited
     if [ "$is_edited" = 1 ] && [ -z "$is_forced" ]; then
         refuse "nothing was changed in $home; --force restores the files and keeps a backup of the edited ones"
@@ -58,7 +59,7 @@ verify_saved_copy() { # BEFORE AFTER PATH
 list_restorable() {
     has_backup_to_restore || { note "$node: no backup to restore in $home" && exit 0; }
     refuse_edited_files
-    [ -z "$is_check_only" ] || each_backup_file verify_saved_copy
+    [ -z "$is_check_only" ] || { hash_backup_files "$backup/files/" && each_backup_file verify_saved_copy; }
     note "$node: $home can be restored from $backup"
     exit 1
 }
