@@ -20,11 +20,11 @@ set(sources
     plan/planjsonwriter.cpp
     plan/planvalues.cpp
     plan/sampleplan.cpp
+    plan/secrets.cpp
+    plan/secretsfile.cpp
     plan/settings.cpp
     plan/sparklinks.cpp
     plan/sshvalues.cpp
-    plan/secrets.cpp
-    plan/secretsfile.cpp
     document/ciphertext.cpp
     document/jsonedit.cpp
     document/planedit.cpp
@@ -44,7 +44,6 @@ set(sources
     document/xmlvalue.cpp
     profile/databasefacts.cpp
     profile/expand.cpp
-    profile/templatevariables.cpp
     profile/ports.cpp
     profile/productfacts.cpp
     profile/productprofile.cpp
@@ -53,103 +52,102 @@ set(sources
     profile/purging.cpp
     profile/startline.cpp
     profile/strictxmlreader.cpp
+    profile/templatevariables.cpp
+    pack/applications.cpp
+    pack/backups.cpp
+    pack/deployedfiles.cpp
+    pack/folderownerscope.cpp
+    pack/home.cpp
     pack/jardownloads.cpp
     pack/jars.cpp
-    pack/missingdrivers.cpp
-    pack/packarchive.cpp
-    pack/packproduct.cpp
-    pack/packsource.cpp
     pack/keystore.cpp
     pack/keystoreinspection.cpp
     pack/keytool.cpp
-    pack/packinspection.cpp
-    pack/snapshot.cpp
+    pack/missingdrivers.cpp
+    pack/packarchive.cpp
     pack/packfiles.cpp
+    pack/packinspection.cpp
+    pack/packproduct.cpp
+    pack/packsource.cpp
+    pack/previoushome.cpp
+    pack/snapshot.cpp
     pack/unpack.cpp
     pack/ziparchive.cpp
     pack/zippack.cpp
-    home/applications.cpp
-    home/backups.cpp
-    home/deployedfiles.cpp
-    home/folderownerscope.cpp
-    home/home.cpp
-    home/previoushome.cpp
     change/adminpassword.cpp
     change/cipheraliases.cpp
     change/clusterkey.cpp
     change/computechanges.cpp
+    change/deploymentinput.cpp
     change/fileeditor.cpp
     change/homechanges.cpp
+    change/keptsnapshots.cpp
+    change/keypair.cpp
     change/lastdeployment.cpp
     change/leftbehind.cpp
     change/linediff.cpp
+    change/nodepasswords.cpp
     change/peerfiles.cpp
-    work/deploymentinput.cpp
-    work/keptsnapshots.cpp
-    work/keypair.cpp
-    work/nodepasswords.cpp
-    work/planpaths.cpp
-    validate/clusterrules.cpp
-    validate/connectionrules.cpp
-    validate/databaserules.cpp
-    validate/jarrules.cpp
-    validate/keystorerules.cpp
-    validate/noderules.cpp
-    validate/packrules.cpp
-    validate/stockrules.cpp
-    validate/portrules.cpp
-    validate/ruletools.cpp
-    validate/sparkrules.cpp
-    validate/sshrules.cpp
-    validate/storerules.cpp
-    validate/syncrules.cpp
-    validate/textrules.cpp
-    validate/validate.cpp
-    topology/cards.cpp
-    topology/diagrampage.cpp
-    topology/groupgrid.cpp
-    topology/groups.cpp
-    topology/portsummary.cpp
-    topology/primitives.cpp
-    topology/services.cpp
-    topology/textmeasure.cpp
-    topology/topologycolours.cpp
-    topology/topologylayout.cpp
-    topology/topologystate.cpp
-    topology/topologysvg.cpp
-    export/ansible.cpp
-    export/ansiblevars.cpp
-    export/runbooksteps.cpp
-    export/bundle.cpp
-    export/clientsteps.cpp
-    export/clusterfiles.cpp
-    export/connections.cpp
-    export/databasescript.cpp
-    export/databasesql.cpp
-    export/nodefiles.cpp
-    export/nodereadme.cpp
-    export/nodescript.cpp
-    export/report.cpp
-    export/runbook.cpp
-    export/samplepackzip.cpp
-    export/snapshotscript.cpp
-    export/stagedfolder.cpp
-    export/vaultsteps.cpp
-    export/wholepack.cpp
-    export/zipcopy.cpp
-    export/zipentries.cpp
-    export/zipwriter.cpp
-    verify/clusterlinks.cpp
-    verify/clusterverdict.cpp
-    verify/indexchecks.cpp
-    verify/knownerrors.cpp
-    verify/logfacts.cpp
-    verify/loggederror.cpp
-    verify/logreader.cpp
-    verify/memberchecks.cpp
-    verify/nodelog.cpp
-    verify/rolechecks.cpp
-    verify/startchecks.cpp
+    change/planpaths.cpp
+    rules/clusterrules.cpp
+    rules/connectionrules.cpp
+    rules/databaserules.cpp
+    rules/jarrules.cpp
+    rules/keystorerules.cpp
+    rules/noderules.cpp
+    rules/packrules.cpp
+    rules/portrules.cpp
+    rules/ruletools.cpp
+    rules/sparkrules.cpp
+    rules/sshrules.cpp
+    rules/stockrules.cpp
+    rules/storerules.cpp
+    rules/syncrules.cpp
+    rules/textrules.cpp
+    rules/validate.cpp
+    drawing/cards.cpp
+    drawing/diagrampage.cpp
+    drawing/groupgrid.cpp
+    drawing/groups.cpp
+    drawing/portsummary.cpp
+    drawing/primitives.cpp
+    drawing/services.cpp
+    drawing/textmeasure.cpp
+    drawing/topologycolours.cpp
+    drawing/topologylayout.cpp
+    drawing/topologystate.cpp
+    drawing/topologysvg.cpp
+    bundle/ansible.cpp
+    bundle/ansiblevars.cpp
+    bundle/bundle.cpp
+    bundle/clientsteps.cpp
+    bundle/clusterfiles.cpp
+    bundle/connections.cpp
+    bundle/databasescript.cpp
+    bundle/databasesql.cpp
+    bundle/nodefiles.cpp
+    bundle/nodereadme.cpp
+    bundle/nodescript.cpp
+    bundle/report.cpp
+    bundle/runbook.cpp
+    bundle/runbooksteps.cpp
+    bundle/samplepackzip.cpp
+    bundle/snapshotscript.cpp
+    bundle/stagedfolder.cpp
+    bundle/vaultsteps.cpp
+    bundle/wholepack.cpp
+    bundle/zipcopy.cpp
+    bundle/zipentries.cpp
+    bundle/zipwriter.cpp
+    network/blockingsocket.cpp
+    network/http.cpp
+    transport/hostshell.cpp
+    transport/localtransport.cpp
+    transport/processcalls.cpp
+    transport/runfolder.cpp
+    transport/sshconfig.cpp
+    transport/sshrefusal.cpp
+    transport/sshtransport.cpp
     import/applicationchecks.cpp
     import/differences.cpp
     import/filesettings.cpp
@@ -158,46 +156,51 @@ set(sources
     import/homedatabases.cpp
     import/homemembers.cpp
     import/homepurging.cpp
-    import/importedhome.cpp
     import/homeroles.cpp
     import/homesettings.cpp
+    import/importedhome.cpp
     import/importhomes.cpp
     import/peercomparison.cpp
     import/remainingchanges.cpp
-    network/blockingsocket.cpp
-    network/http.cpp
-    remote/localtransport.cpp
-    remote/remoteimport.cpp
-    remote/hostshell.cpp
-    remote/runfolder.cpp
-    remote/sshconfig.cpp
-    remote/processcalls.cpp
-    remote/sshrefusal.cpp
-    remote/sshtransport.cpp
+    import/remoteimport.cpp
     cluster/clusterinspector.cpp
     cluster/clustermonitor.cpp
     cluster/clusterstate.cpp
     cluster/diagnosis.cpp
     cluster/diagnosismarks.cpp
     cluster/eventclient.cpp
-    cluster/testeventstep.cpp
-    cluster/testeventrecorder.cpp
     cluster/hostchecks.cpp
     cluster/nodehistory.cpp
     cluster/remotelog.cpp
     cluster/serverconnection.cpp
     cluster/testevent.cpp
+    cluster/testeventrecorder.cpp
+    cluster/testeventstep.cpp
     cluster/teststream.cpp
+    cluster/logs/clusterlinks.cpp
+    cluster/logs/clusterverdict.cpp
+    cluster/logs/indexchecks.cpp
+    cluster/logs/knownerrors.cpp
+    cluster/logs/logfacts.cpp
+    cluster/logs/loggederror.cpp
+    cluster/logs/logreader.cpp
+    cluster/logs/memberchecks.cpp
+    cluster/logs/nodelog.cpp
+    cluster/logs/rolechecks.cpp
+    cluster/logs/startchecks.cpp
+    deploy/batches.cpp
+    deploy/changephases.cpp
     deploy/changereview.cpp
     deploy/deployment.cpp
     deploy/deploymentrecords.cpp
     deploy/deploymentrun.cpp
-    deploy/indexowners.cpp
     deploy/folderphases.cpp
+    deploy/indexowners.cpp
     deploy/localfolders.cpp
     deploy/nodeprogress.cpp
     deploy/pendingchanges.cpp
     deploy/progressmarks.cpp
+    deploy/reviewphases.cpp
     deploy/risk.cpp
     deploy/runidentity.cpp
     deploy/schedule.cpp
@@ -205,9 +208,6 @@ set(sources
     deploy/serverphases.cpp
     deploy/serverschedule.cpp
     deploy/undoschedule.cpp
-    deploy/batches.cpp
-    deploy/changephases.cpp
-    deploy/reviewphases.cpp
 )
 
 # Each folder becomes a library das_<folder> that links the libraries of the folders listed before it.
@@ -237,12 +237,11 @@ set(DAS_MODEL_FOLDERS ${folders} PARENT_SCOPE)
 
 target_link_libraries(das_support PRIVATE das_translations)
 target_link_libraries(das_profile PRIVATE das_resources Qt6::Xml)
-target_link_libraries(das_verify PRIVATE Qt6::Xml)
 target_link_libraries(das_pack PUBLIC PkgConfig::LIBZIP PRIVATE PkgConfig::LIBARCHIVE)
 target_link_libraries(das_change PRIVATE pugixml::pugixml)
-target_link_libraries(das_export PRIVATE yaml-cpp)
+target_link_libraries(das_bundle PRIVATE yaml-cpp)
 target_link_libraries(das_network PRIVATE Qt6::Network)
-target_link_libraries(das_cluster PRIVATE Qt6::Network)
+target_link_libraries(das_cluster PRIVATE Qt6::Network Qt6::Xml)
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 15)
     # The diff library dtl 1.20 has an error in a template function that is never called. GCC reports it since version 15.
@@ -257,5 +256,5 @@ if(DAS_SANITIZE MATCHES "undefined")
 endif()
 
 add_subdirectory(keyring)
-add_subdirectory(probe)
+add_subdirectory(services)
 add_subdirectory(sandbox)

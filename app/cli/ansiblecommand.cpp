@@ -1,7 +1,7 @@
+#include "bundle/ansible.h"
 #include "cli/acceptrisks.h"
 #include "cli/commands.h"
 #include "cli/fetchjars.h"
-#include "export/ansible.h"
 #include "support/text.h"
 
 namespace das {

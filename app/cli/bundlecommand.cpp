@@ -1,12 +1,12 @@
 #include "cli/commands.h"
 
+#include "bundle/bundle.h"
+#include "bundle/wholepack.h"
 #include "change/computechanges.h"
 #include "cli/acceptrisks.h"
 #include "cli/fetchjars.h"
 #include "cli/interruption.h"
 #include "cli/secretsource.h"
-#include "export/bundle.h"
-#include "export/wholepack.h"
 #include "support/text.h"
 
 #include <QDir>

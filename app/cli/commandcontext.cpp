@@ -1,14 +1,14 @@
 #include "cli/commandcontext.h"
 
+#include "change/planpaths.h"
 #include "pack/jardownloads.h"
 #include "plan/planjson.h"
 #include "profile/profilecatalog.h"
+#include "rules/validate.h"
 #include "support/fileio.h"
 #include "support/oneline.h"
 #include "support/shellquote.h"
 #include "support/text.h"
-#include "validate/validate.h"
-#include "work/planpaths.h"
 
 #include <QFileInfo>
 #include <QJsonDocument>

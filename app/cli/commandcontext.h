@@ -3,15 +3,15 @@
 /// \file
 /// Provides the helpers that all subcommands of das-setup share: access to the parsed arguments,
 /// output, error reporting, and loading of the plan file.
+#include "change/deploymentinput.h"
 #include "cli/cli.h"
 #include "pack/packinspection.h"
 #include "pack/packsource.h"
 #include "plan/clusterplan.h"
 #include "plan/secrets.h"
 #include "profile/productprofile.h"
+#include "rules/validate.h"
 #include "support/result.h"
-#include "validate/validate.h"
-#include "work/deploymentinput.h"
 
 #include <QHash>
 #include <QJsonArray>

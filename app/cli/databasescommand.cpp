@@ -1,11 +1,11 @@
+#include "bundle/databasescript.h"
+#include "bundle/databasesql.h"
 #include "cli/commands.h"
 #include "cli/secretsource.h"
-#include "export/databasescript.h"
-#include "export/databasesql.h"
 #include "plan/databases.h"
 #include "plan/databaseservers.h"
-#include "probe/databases/preparation.h"
-#include "probe/preparedatabases.h"
+#include "services/databases/preparation.h"
+#include "services/preparedatabases.h"
 #include "support/text.h"
 
 namespace das {

@@ -1,8 +1,8 @@
 #include "cli/commands.h"
 
+#include "drawing/topologylayout.h"
+#include "drawing/topologysvg.h"
 #include "support/text.h"
-#include "topology/topologylayout.h"
-#include "topology/topologysvg.h"
 
 #include <QFileInfo>
 

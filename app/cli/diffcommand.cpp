@@ -5,7 +5,7 @@
 #include "change/linediff.h"
 #include "cli/secretsource.h"
 #include "deploy/changereview.h"
-#include "home/deployedfiles.h"
+#include "pack/deployedfiles.h"
 #include "support/text.h"
 
 #include <QFileInfo>

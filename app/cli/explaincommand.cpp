@@ -1,7 +1,7 @@
 #include "cli/commands.h"
 
+#include "rules/rulefacts.h"
 #include "support/text.h"
-#include "validate/rulefacts.h"
 
 #include <QJsonObject>
 

@@ -1,10 +1,10 @@
 #include "cli/commands.h"
 
+#include "change/keptsnapshots.h"
 #include "cli/secretsource.h"
+#include "import/remoteimport.h"
 #include "plan/planjson.h"
-#include "remote/remoteimport.h"
 #include "support/text.h"
-#include "work/keptsnapshots.h"
 
 #include <QDir>
 #include <QJsonObject>

@@ -1,11 +1,11 @@
 #include "cli/commands.h"
 
+#include "change/keypair.h"
 #include "cli/secretsource.h"
 #include "pack/keytool.h"
 #include "plan/planjson.h"
 #include "support/fileio.h"
 #include "support/text.h"
-#include "work/keypair.h"
 
 #include <QDir>
 #include <QFileInfo>

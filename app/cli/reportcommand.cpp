@@ -1,6 +1,6 @@
 #include "cli/commands.h"
 
-#include "export/report.h"
+#include "bundle/report.h"
 #include "support/text.h"
 
 #include <QDateTime>

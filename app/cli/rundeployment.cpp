@@ -1,11 +1,11 @@
 #include "cli/rundeployment.h"
 
+#include "bundle/clientsteps.h"
 #include "cli/acceptrisks.h"
 #include "cli/interruption.h"
 #include "cli/signin.h"
 #include "cli/statusreport.h"
-#include "export/clientsteps.h"
-#include "probe/preparedatabases.h"
+#include "services/preparedatabases.h"
 #include "support/text.h"
 
 #include <algorithm>

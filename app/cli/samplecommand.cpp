@@ -1,6 +1,6 @@
 #include "cli/commands.h"
 
-#include "export/samplepackzip.h"
+#include "bundle/samplepackzip.h"
 #include "pack/packsource.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"

@@ -1,13 +1,13 @@
 #include "cli/secretsource.h"
 
 #include "change/computechanges.h"
+#include "change/nodepasswords.h"
 #include "deploy/deploymentrecords.h"
 #include "keyring/keyring.h"
 #include "keyring/keyringkeys.h"
 #include "plan/databases.h"
 #include "plan/secretsfile.h"
 #include "support/text.h"
-#include "work/nodepasswords.h"
 
 #include <QEventLoop>
 #include <QTimer>

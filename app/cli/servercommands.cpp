@@ -1,9 +1,9 @@
 #include "cli/commands.h"
 
+#include "bundle/ansible.h"
 #include "cli/rundeployment.h"
 #include "cli/signin.h"
 #include "cluster/clustermonitor.h"
-#include "export/ansible.h"
 #include "support/text.h"
 
 namespace das {

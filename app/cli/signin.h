@@ -6,7 +6,7 @@
 
 #include "cli/command.h"
 #include "cli/commandcontext.h"
-#include "remote/sshtransport.h"
+#include "transport/sshtransport.h"
 
 namespace das {
 

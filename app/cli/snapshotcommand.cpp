@@ -1,6 +1,6 @@
 #include "cli/commands.h"
 
-#include "export/nodescript.h"
+#include "bundle/nodescript.h"
 #include "profile/profilecatalog.h"
 #include "support/text.h"
 

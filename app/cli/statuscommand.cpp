@@ -5,8 +5,8 @@
 #include "cli/statusevent.h"
 #include "cli/statusreport.h"
 #include "cluster/clustermonitor.h"
+#include "cluster/logs/nodelog.h"
 #include "support/text.h"
-#include "verify/nodelog.h"
 
 #include <QDeadlineTimer>
 #include <QThread>

@@ -1,8 +1,8 @@
 #include "cli/commands.h"
 #include "cli/secretsource.h"
 #include "plan/databases.h"
-#include "probe/probecatalog.h"
-#include "probe/proberunner.h"
+#include "services/probecatalog.h"
+#include "services/proberunner.h"
 #include "support/text.h"
 
 #include <QJsonObject>

@@ -1,10 +1,10 @@
 #include "cli/commands.h"
 
+#include "bundle/ansible.h"
 #include "change/lastdeployment.h"
 #include "change/linediff.h"
 #include "cli/rundeployment.h"
 #include "deploy/localfolders.h"
-#include "export/ansible.h"
 #include "support/text.h"
 
 #include <QFileInfo>

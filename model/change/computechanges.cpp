@@ -5,7 +5,7 @@
 #include "change/leftbehind.h"
 #include "change/peerfiles.h"
 #include "document/secretvalues.h"
-#include "home/home.h"
+#include "pack/home.h"
 #include "pack/jars.h"
 #include "pack/packfiles.h"
 #include "pack/packinspection.h"

@@ -1,7 +1,7 @@
 #include "change/homechanges.h"
 
 #include "change/clusterkey.h"
-#include "home/deployedfiles.h"
+#include "pack/deployedfiles.h"
 #include "pack/packfiles.h"
 
 #include <QFileInfo>

@@ -1,6 +1,6 @@
 #include "change/lastdeployment.h"
 
-#include "home/folderownerscope.h"
+#include "pack/folderownerscope.h"
 #include "support/fileio.h"
 #include "support/literals.h"
 

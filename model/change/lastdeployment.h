@@ -1,7 +1,7 @@
 #pragma once
 
 #include "change/nodechanges.h"
-#include "home/backups.h"
+#include "pack/backups.h"
 
 #include <QDateTime>
 

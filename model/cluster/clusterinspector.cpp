@@ -1,8 +1,8 @@
 #include "cluster/clusterinspector.h"
 
-#include "remote/localtransport.h"
 #include "support/oneline.h"
 #include "support/text.h"
+#include "transport/localtransport.h"
 
 #include <QScopedValueRollback>
 

@@ -1,10 +1,10 @@
 #pragma once
 
+#include "bundle/nodescript.h"
+#include "change/deploymentinput.h"
 #include "cluster/clusterstate.h"
 #include "cluster/remotelog.h"
-#include "export/nodescript.h"
-#include "remote/sshtransport.h"
-#include "work/deploymentinput.h"
+#include "transport/sshtransport.h"
 
 namespace das {
 

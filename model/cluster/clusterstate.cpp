@@ -1,7 +1,7 @@
 #include "cluster/clusterstate.h"
 
+#include "rules/validate.h"
 #include "support/text.h"
-#include "validate/validate.h"
 
 #include <algorithm>
 

@@ -4,11 +4,11 @@
 /// Declares the data that ClusterInspector collects from the nodes of a cluster. The status report
 /// and the deployment schedule are computed from this data alone, without contacting a host again.
 
+#include "cluster/logs/logfacts.h"
 #include "cluster/nodehistory.h"
 #include "pack/keystore.h"
 #include "pack/snapshot.h"
 #include "plan/clusterplan.h"
-#include "verify/logfacts.h"
 
 #include <QDateTime>
 #include <QSet>

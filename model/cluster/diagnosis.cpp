@@ -1,8 +1,8 @@
 #include "cluster/diagnosis.h"
 
 #include "cluster/hostchecks.h"
+#include "cluster/logs/clusterverdict.h"
 #include "support/text.h"
-#include "verify/clusterverdict.h"
 
 #include <algorithm>
 

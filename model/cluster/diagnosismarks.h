@@ -6,7 +6,7 @@
 
 #include "cluster/diagnosis.h"
 #include "cluster/testevent.h"
-#include "topology/topologystate.h"
+#include "drawing/topologystate.h"
 
 namespace das {
 

@@ -1,8 +1,8 @@
 #include "cluster/hostchecks.h"
 
+#include "change/keypair.h"
 #include "profile/ports.h"
 #include "support/text.h"
-#include "work/keypair.h"
 
 #include <algorithm>
 

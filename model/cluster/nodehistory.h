@@ -1,6 +1,6 @@
 #pragma once
 
-#include "home/backups.h"
+#include "pack/backups.h"
 
 #include <QHash>
 #include <QStringList>

@@ -1,7 +1,7 @@
 #include "deploy/deploymentrun.h"
 
+#include "cluster/logs/clusterverdict.h"
 #include "support/text.h"
-#include "verify/clusterverdict.h"
 
 #include <algorithm>
 

@@ -1,10 +1,10 @@
 #include "deploy/phases.h"
 
+#include "cluster/logs/clusterverdict.h"
+#include "cluster/logs/knownerrors.h"
 #include "pack/packarchive.h"
 #include "support/fileio.h"
 #include "support/text.h"
-#include "verify/clusterverdict.h"
-#include "verify/knownerrors.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #include "deploy/changereview.h"
 
 #include "deploy/localfolders.h"
-#include "home/backups.h"
+#include "pack/backups.h"
 
 #include <QFileInfo>
 

@@ -4,9 +4,9 @@
 /// Computes the changes that a deployment would make, without contacting any host. The `diff`
 /// command and the Review page both show this list.
 
+#include "change/deploymentinput.h"
 #include "deploy/deploymentrecords.h"
-#include "home/previoushome.h"
-#include "work/deploymentinput.h"
+#include "pack/previoushome.h"
 
 namespace das {
 

@@ -4,11 +4,11 @@
 /// Deploys a plan, undoes the last deployment, and starts and stops servers. The command line and
 /// the window both call deploy(). deployment.cpp lists the phases of each kind of run.
 
+#include "change/deploymentinput.h"
 #include "cluster/diagnosis.h"
 #include "deploy/nodeprogress.h"
 #include "deploy/risk.h"
-#include "remote/sshtransport.h"
-#include "work/deploymentinput.h"
+#include "transport/sshtransport.h"
 
 #include <functional>
 

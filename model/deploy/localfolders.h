@@ -3,8 +3,8 @@
 /// \file
 /// Prepares the input for a run of deploy() in installation folders on this computer.
 
-#include "home/previoushome.h"
-#include "work/deploymentinput.h"
+#include "change/deploymentinput.h"
+#include "pack/previoushome.h"
 
 namespace das {
 

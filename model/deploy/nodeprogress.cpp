@@ -1,9 +1,9 @@
 #include "deploy/nodeprogress.h"
 
+#include "cluster/logs/nodelog.h"
+#include "cluster/logs/verdictchecks.h"
 #include "deploy/schedule.h"
 #include "profile/startline.h"
-#include "verify/nodelog.h"
-#include "verify/verdictchecks.h"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "change/deploymentinput.h"
 #include "cluster/clusterstate.h"
-#include "home/previoushome.h"
-#include "work/deploymentinput.h"
+#include "pack/previoushome.h"
 
 namespace das {
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "deploy/nodeprogress.h"
-#include "topology/topologystate.h"
+#include "drawing/topologystate.h"
 
 namespace das {
 

@@ -1,8 +1,8 @@
 #include "import/importedhome.h"
 
 #include "plan/hostnames.h"
+#include "rules/ruletools.h"
 #include "support/text.h"
-#include "validate/ruletools.h"
 
 #include <algorithm>
 

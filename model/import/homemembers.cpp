@@ -1,7 +1,7 @@
 #include "import/importedhome.h"
 
+#include "rules/ruletools.h"
 #include "support/text.h"
-#include "validate/ruletools.h"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "home/applications.h"
-#include "home/home.h"
 #include "import/importhomes.h"
+#include "pack/applications.h"
+#include "pack/home.h"
 #include "pack/packinspection.h"
 #include "pack/snapshot.h"
 

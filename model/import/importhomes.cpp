@@ -1,12 +1,12 @@
 #include "import/importhomes.h"
 
-#include "home/backups.h"
 #include "import/importedhome.h"
+#include "pack/backups.h"
 #include "pack/packproduct.h"
 #include "plan/planjson.h"
+#include "rules/validate.h"
 #include "support/fileio.h"
 #include "support/text.h"
-#include "validate/validate.h"
 
 #include <QDir>
 #include <QFileInfo>

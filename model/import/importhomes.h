@@ -4,7 +4,7 @@
 /// Builds a plan from the installation folders of an existing cluster.
 ///
 /// Call openInstallations() and then importHomes(). The callers are the `import` command, the
-/// wizard's start page and the import over SSH in model/remote.
+/// wizard's start page and the import over SSH in model/transport.
 #include "pack/packsource.h"
 #include "plan/issue.h"
 #include "profile/productprofile.h"

@@ -1,7 +1,7 @@
 #include "import/importedhome.h"
 
+#include "bundle/snapshotscript.h"
 #include "change/peerfiles.h"
-#include "export/snapshotscript.h"
 #include "import/filesettings.h"
 #include "plan/databases.h"
 #include "support/text.h"

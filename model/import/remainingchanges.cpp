@@ -1,9 +1,9 @@
 #include "import/importedhome.h"
 
+#include "change/nodepasswords.h"
 #include "document/secretvalues.h"
-#include "home/backups.h"
+#include "pack/backups.h"
 #include "support/text.h"
-#include "work/nodepasswords.h"
 
 #include <QFileInfo>
 

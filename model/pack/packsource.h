@@ -3,7 +3,7 @@
 /// \file
 /// Provides read-only access to a product pack or installation folder, whether it is a zip, a
 /// folder or a snapshot (a single-file copy of a node's configuration). change/, import/ and
-/// export/ read the product's files through PackSource.
+/// bundle/ read the product's files through PackSource.
 
 #include "support/result.h"
 

@@ -48,7 +48,7 @@ enum class KeyPresence : quint8 {
 ///
 /// To add a shared database:
 /// 1. Add a member to the struct Databases and a row to sharedDatabases().
-/// 2. In home/home.cpp, detect which datasource an installation uses for the new database.
+/// 2. In pack/home.cpp, detect which datasource an installation uses for the new database.
 struct SharedDatabase {
     /// The key that identifies the database, such as "registry". It is used in the plan file and in
     /// the template variables of product profiles.

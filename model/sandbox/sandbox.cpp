@@ -1,21 +1,21 @@
 #include "sandbox/sandbox.h"
 
-#include "export/nodefiles.h"
-#include "export/samplepackzip.h"
+#include "bundle/nodefiles.h"
+#include "bundle/samplepackzip.h"
 #include "pack/jardownloads.h"
 #include "pack/packproduct.h"
 #include "pack/unpack.h"
 #include "plan/planjson.h"
 #include "plan/secretsfile.h"
-#include "probe/databases/preparation.h"
-#include "probe/preparedatabases.h"
 #include "profile/profilecatalog.h"
 #include "profile/startline.h"
+#include "rules/validate.h"
 #include "sandbox/sandboxplan.h"
 #include "sandbox/sandboxservers.h"
+#include "services/databases/preparation.h"
+#include "services/preparedatabases.h"
 #include "support/fileio.h"
 #include "support/text.h"
-#include "validate/validate.h"
 
 #include <QDir>
 #include <QJsonDocument>

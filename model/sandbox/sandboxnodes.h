@@ -1,7 +1,7 @@
 #pragma once
 
+#include "change/deploymentinput.h"
 #include "support/progresscallbacks.h"
-#include "work/deploymentinput.h"
 
 #include <QProcess>
 

@@ -1,7 +1,7 @@
 #include "sandbox/sandboxplan.h"
 
 #include "plan/sampleplan.h"
-#include "probe/hosts/localports.h"
+#include "services/hosts/localports.h"
 
 #include <QFileInfo>
 #include <QTcpServer>

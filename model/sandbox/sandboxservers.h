@@ -1,7 +1,7 @@
 #pragma once
 
+#include "change/deploymentinput.h"
 #include "sandbox/localserver.h"
-#include "work/deploymentinput.h"
 
 namespace das {
 

@@ -1,6 +1,6 @@
 # These functions manage the backups, and replace files in one transaction. They run as the owner of the installation folder.
 #
-# das-setup-backup/ has a folder TIME-N for each change of the files. model/home/backups.cpp reads them too:
+# das-setup-backup/ has a folder TIME-N for each change of the files. model/pack/backups.cpp reads them too:
 #     list          a line "BEFORE AFTER PATH" for each file, with SHA-256 hashes, or - for a file that does not exist
 #     files/PATH    the file as it was
 #     written/PATH  the file as it was written

@@ -1,6 +1,6 @@
 # Masks a configuration file for a snapshot, and restores the masked text afterwards.
 #
-# A value leaves the node only if its place is listed in `masking_rules` (see model/export/snapshotscript.cpp) and its shape
+# A value leaves the node only if its place is listed in `masking_rules` (see model/bundle/snapshotscript.cpp) and its shape
 # is harmless. All other text is replaced by placeholders of the form __kept_TAG_NUMBER__, and line breaks are preserved.
 # Masking a masked file must give the same placeholders again, because `with_secrets again` compares the two.
 # shellcheck disable=SC2016 # The quoted texts are awk programs.

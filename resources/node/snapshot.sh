@@ -86,7 +86,7 @@ snapshot_print_file() { # PATH
 }
 
 # Prints "SHA256 PATH" for each deployed application. The hash is replaced by - for web applications, and for files whose hash
-# would help an attacker to guess a secret in them. model/home/applications.cpp lists the same files.
+# would help an attacker to guess a secret in them. model/pack/applications.cpp lists the same files.
 snapshot_list_applications() {
     case $configuration in
     */analytics/conf) server=${configuration%conf} ;;

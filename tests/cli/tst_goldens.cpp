@@ -1,5 +1,5 @@
+#include "bundle/samplepackzip.h"
 #include "cli/cli.h"
-#include "export/samplepackzip.h"
 #include "pack/packsource.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"

@@ -1,5 +1,5 @@
+#include "bundle/nodescript.h"
 #include "cli/cli.h"
-#include "export/nodescript.h"
 #include "pack/keystoreinspection.h"
 #include "pack/snapshot.h"
 #include "plan/planjson.h"

@@ -2,7 +2,7 @@
 #include "fuzz.h"
 #include "plan/planjson.h"
 #include "profile/profilecatalog.h"
-#include "validate/validate.h"
+#include "rules/validate.h"
 
 using namespace das;
 using namespace Qt::StringLiterals;

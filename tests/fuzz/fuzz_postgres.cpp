@@ -1,6 +1,6 @@
 // Fuzzes the parser for the first response of a PostgreSQL server.
 #include "fuzz.h"
-#include "probe/postgresql/postgressignin.h"
+#include "services/postgresql/postgressignin.h"
 
 using namespace das;
 using namespace Qt::StringLiterals;

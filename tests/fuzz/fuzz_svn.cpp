@@ -1,8 +1,8 @@
 // Fuzzes the parsers for the URL of a Subversion repository and for the first response of its
 // server.
 #include "fuzz.h"
-#include "probe/clockdifference.h"
-#include "probe/svn/svnhandshake.h"
+#include "services/clockdifference.h"
+#include "services/svn/svnhandshake.h"
 
 using namespace das;
 using namespace Qt::StringLiterals;

@@ -1,6 +1,6 @@
+#include "bundle/ansible.h"
+#include "bundle/ansiblevars.h"
 #include "change/computechanges.h"
-#include "export/ansible.h"
-#include "export/ansiblevars.h"
 #include "pack/packsource.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"

@@ -1,5 +1,5 @@
-#include "export/clientsteps.h"
-#include "export/runbook.h"
+#include "bundle/clientsteps.h"
+#include "bundle/runbook.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/faultserver.h"

@@ -1,4 +1,4 @@
-#include "probe/clockdifference.h"
+#include "services/clockdifference.h"
 
 #include "support/testmain.h"
 

@@ -1,8 +1,8 @@
+#include "cluster/logs/clusterverdict.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/logcluster.h"
 #include "support/testmain.h"
-#include "verify/clusterverdict.h"
 
 #include <QSet>
 #include <QTest>

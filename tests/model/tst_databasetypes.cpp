@@ -1,15 +1,15 @@
-#include "export/databasescript.h"
-#include "export/databasesql.h"
+#include "bundle/databasescript.h"
+#include "bundle/databasesql.h"
 #include "plan/databases.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
+#include "rules/validate.h"
 #include "support/editedhomes.h"
 #include "support/overlaypack.h"
 #include "support/resultmacros.h"
 #include "support/stock.h"
 #include "support/testmain.h"
-#include "validate/validate.h"
 
 #include <QTest>
 

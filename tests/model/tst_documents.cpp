@@ -1,9 +1,9 @@
 #include "plan/planjson.h"
 #include "plan/planvalues.h"
 #include "profile/profilecatalog.h"
+#include "rules/validate.h"
 #include "support/stock.h"
 #include "support/testmain.h"
-#include "validate/validate.h"
 
 #include <QDirIterator>
 #include <QFile>

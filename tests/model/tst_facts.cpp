@@ -1,8 +1,8 @@
 #include "profile/productfacts.h"
+#include "rules/rulefacts.h"
+#include "rules/validate.h"
 #include "support/stock.h"
 #include "support/testmain.h"
-#include "validate/rulefacts.h"
-#include "validate/validate.h"
 
 #include <QDirIterator>
 #include <QFile>

@@ -1,5 +1,5 @@
+#include "bundle/bundle.h"
 #include "change/computechanges.h"
-#include "export/bundle.h"
 #include "pack/packsource.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"

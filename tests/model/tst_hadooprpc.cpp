@@ -1,4 +1,4 @@
-#include "probe/hadoop/hadooprpc.h"
+#include "services/hadoop/hadooprpc.h"
 #include "support/hbasedata.h"
 #include "support/testmain.h"
 

@@ -1,4 +1,4 @@
-#include "probe/hadoop/hbaseznodes.h"
+#include "services/hadoop/hbaseznodes.h"
 #include "support/hbasedata.h"
 #include "support/testmain.h"
 

@@ -1,9 +1,10 @@
+#include "bundle/ansiblevars.h"
+#include "bundle/bundle.h"
+#include "bundle/nodefiles.h"
 #include "change/computechanges.h"
 #include "document/planedit.h"
-#include "export/ansiblevars.h"
-#include "export/bundle.h"
-#include "export/nodefiles.h"
 #include "profile/profilecatalog.h"
+#include "rules/validate.h"
 #include "support/fileio.h"
 #include "support/hostilevalues.h"
 #include "support/oneline.h"
@@ -11,7 +12,6 @@
 #include "support/serverprocess.h"
 #include "support/stock.h"
 #include "support/testmain.h"
-#include "validate/validate.h"
 
 #include <QDir>
 #include <QJsonArray>

@@ -1,8 +1,8 @@
-#include "probe/probecatalog.h"
+#include "services/probecatalog.h"
 
-#include "probe/hosts/localports.h"
-#include "probe/proberunner.h"
 #include "profile/profilecatalog.h"
+#include "services/hosts/localports.h"
+#include "services/proberunner.h"
 #include "support/networksandbox.h"
 #include "support/proberun.h"
 #include "support/serverprocess.h"

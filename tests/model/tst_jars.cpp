@@ -1,16 +1,16 @@
+#include "bundle/bundle.h"
+#include "bundle/zipwriter.h"
 #include "change/computechanges.h"
-#include "export/bundle.h"
-#include "export/zipwriter.h"
 #include "pack/jardownloads.h"
 #include "pack/jars.h"
 #include "pack/missingdrivers.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
+#include "rules/validate.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/standinpack.h"
 #include "support/testmain.h"
-#include "validate/validate.h"
 
 #include <QScopeGuard>
 #include <QTest>

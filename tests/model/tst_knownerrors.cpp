@@ -1,9 +1,9 @@
+#include "cluster/logs/knownerrors.h"
+#include "cluster/logs/logfacts.h"
+#include "cluster/logs/nodelog.h"
 #include "support/logcluster.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
-#include "verify/knownerrors.h"
-#include "verify/logfacts.h"
-#include "verify/nodelog.h"
 
 #include <QSet>
 #include <QTest>

@@ -1,6 +1,6 @@
+#include "cluster/logs/logreader.h"
 #include "support/logcluster.h"
 #include "support/testmain.h"
-#include "verify/logreader.h"
 
 #include <QRegularExpression>
 #include <QTest>

@@ -1,7 +1,7 @@
-#include "probe/mysql/mysqlgrants.h"
-#include "probe/mysql/mysqlgreeting.h"
-#include "probe/mysql/mysqlsignin.h"
-#include "probe/mysql/mysqltls.h"
+#include "services/mysql/mysqlgrants.h"
+#include "services/mysql/mysqlgreeting.h"
+#include "services/mysql/mysqlsignin.h"
+#include "services/mysql/mysqltls.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 

@@ -1,7 +1,7 @@
 #include "plan/sampleplan.h"
-#include "probe/mysql/mysqlserver.h"
-#include "probe/mysql/mysqltls.h"
 #include "profile/profilecatalog.h"
+#include "services/mysql/mysqlserver.h"
+#include "services/mysql/mysqltls.h"
 #include "support/testmain.h"
 
 #include <QTest>

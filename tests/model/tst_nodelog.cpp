@@ -1,10 +1,10 @@
+#include "cluster/logs/nodelog.h"
 #include "support/fileio.h"
 #include "support/logcluster.h"
 #include "support/resultmacros.h"
 #include "support/sanitizers.h"
 #include "support/stock.h"
 #include "support/testmain.h"
-#include "verify/nodelog.h"
 
 #include <QDir>
 #include <QDirIterator>

@@ -3,6 +3,7 @@
 #include "pack/packsource.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
+#include "rules/validate.h"
 #include "support/fileio.h"
 #include "support/guideplan.h"
 #include "support/overlaypack.h"
@@ -11,7 +12,6 @@
 #include "support/standinserver.h"
 #include "support/stock.h"
 #include "support/testmain.h"
-#include "validate/validate.h"
 
 #include <QSet>
 #include <QTemporaryDir>

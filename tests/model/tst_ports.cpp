@@ -3,12 +3,12 @@
 #include "plan/sampleplan.h"
 #include "profile/ports.h"
 #include "profile/profilecatalog.h"
+#include "rules/validate.h"
 #include "support/clirun.h"
 #include "support/exhaustive.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
-#include "validate/validate.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

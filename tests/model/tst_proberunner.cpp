@@ -1,5 +1,5 @@
-#include "probe/proberunner.h"
-#include "probe/probesocket.h"
+#include "services/proberunner.h"
+#include "services/probesocket.h"
 #include "support/faultserver.h"
 #include "support/hangguard.h"
 #include "support/testmain.h"

@@ -1,4 +1,4 @@
-#include "probe/probesocket.h"
+#include "services/probesocket.h"
 #include "support/faultserver.h"
 #include "support/hangguard.h"
 #include "support/testmain.h"

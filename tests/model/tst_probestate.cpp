@@ -1,9 +1,9 @@
-#include "probe/probestate.h"
+#include "services/probestate.h"
 
+#include "drawing/services.h"
 #include "plan/sampleplan.h"
-#include "probe/probescope.h"
+#include "services/probescope.h"
 #include "support/testmain.h"
-#include "topology/services.h"
 
 #include <QTest>
 

@@ -1,6 +1,6 @@
-#include "remote/localtransport.h"
-#include "remote/processcalls.h"
 #include "support/testmain.h"
+#include "transport/localtransport.h"
+#include "transport/processcalls.h"
 
 #include <QTest>
 

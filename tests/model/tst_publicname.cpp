@@ -1,4 +1,4 @@
-#include "export/nodefiles.h"
+#include "bundle/nodefiles.h"
 #include "support/editedhomes.h"
 #include "support/guideplan.h"
 #include "support/resultmacros.h"

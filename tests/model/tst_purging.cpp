@@ -1,4 +1,4 @@
-#include "export/runbook.h"
+#include "bundle/runbook.h"
 #include "profile/purging.h"
 #include "support/editedhomes.h"
 #include "support/guideplan.h"

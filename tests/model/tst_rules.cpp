@@ -2,8 +2,8 @@
 #include "plan/planvalues.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
+#include "rules/validate.h"
 #include "support/testmain.h"
-#include "validate/validate.h"
 
 #include <QSet>
 #include <QTest>

@@ -1,6 +1,6 @@
-#include "remote/runfolder.h"
 #include "support/fileio.h"
 #include "support/testmain.h"
+#include "transport/runfolder.h"
 
 #include <QDir>
 #include <QTest>

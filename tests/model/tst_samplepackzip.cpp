@@ -1,4 +1,4 @@
-#include "export/samplepackzip.h"
+#include "bundle/samplepackzip.h"
 #include "pack/packproduct.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"

@@ -1,7 +1,7 @@
-#include "remote/sshconfig.h"
-#include "remote/sshrefusal.h"
 #include "support/fileio.h"
 #include "support/testmain.h"
+#include "transport/sshconfig.h"
+#include "transport/sshrefusal.h"
 
 #include <QTemporaryDir>
 #include <QTest>

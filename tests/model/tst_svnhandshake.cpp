@@ -1,4 +1,4 @@
-#include "probe/svn/svnhandshake.h"
+#include "services/svn/svnhandshake.h"
 
 #include "support/testmain.h"
 

@@ -1,9 +1,9 @@
+#include "drawing/services.h"
+#include "drawing/textmeasure.h"
+#include "drawing/topologylayout.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/testmain.h"
-#include "topology/services.h"
-#include "topology/textmeasure.h"
-#include "topology/topologylayout.h"
 
 #include <QSet>
 #include <QTest>

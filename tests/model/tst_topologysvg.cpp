@@ -1,8 +1,8 @@
+#include "drawing/topologylayout.h"
+#include "drawing/topologysvg.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/testmain.h"
-#include "topology/topologylayout.h"
-#include "topology/topologysvg.h"
 
 #include <QProcess>
 #include <QStandardPaths>

@@ -1,7 +1,7 @@
 // Tests that the translations in translations/*.ts are consistent with their source texts.
 // packaging/release.sh checks that they are complete.
-#include "export/bundle.h"
-#include "export/databasesql.h"
+#include "bundle/bundle.h"
+#include "bundle/databasesql.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/languages.h"

@@ -1,5 +1,5 @@
-#include "export/bundle.h"
-#include "export/zipwriter.h"
+#include "bundle/bundle.h"
+#include "bundle/zipwriter.h"
 #include "pack/unpack.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"

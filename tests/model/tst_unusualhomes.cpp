@@ -1,12 +1,12 @@
-#include "export/ansible.h"
+#include "bundle/ansible.h"
 #include "pack/packproduct.h"
 #include "plan/planjson.h"
+#include "rules/validate.h"
 #include "support/editedhomes.h"
 #include "support/exhaustive.h"
 #include "support/guideplan.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
-#include "validate/validate.h"
 
 #include <QTest>
 

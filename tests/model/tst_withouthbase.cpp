@@ -1,13 +1,13 @@
+#include "bundle/databasesql.h"
 #include "change/computechanges.h"
-#include "export/databasesql.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
+#include "rules/validate.h"
 #include "support/overlaypack.h"
 #include "support/resultmacros.h"
 #include "support/stock.h"
 #include "support/testmain.h"
 #include "support/valuetable.h"
-#include "validate/validate.h"
 
 #include <QTest>
 

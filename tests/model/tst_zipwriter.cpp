@@ -1,4 +1,4 @@
-#include "export/zipwriter.h"
+#include "bundle/zipwriter.h"
 #include "pack/packsource.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"

@@ -1,4 +1,4 @@
-#include "probe/hadoop/zookeeperhandshake.h"
+#include "services/hadoop/zookeeperhandshake.h"
 
 #include "support/testmain.h"
 

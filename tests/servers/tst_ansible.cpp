@@ -1,5 +1,5 @@
+#include "bundle/ansiblevars.h"
 #include "change/computechanges.h"
-#include "export/ansiblevars.h"
 #include "plan/planjson.h"
 #include "profile/profilecatalog.h"
 #include "support/clirun.h"

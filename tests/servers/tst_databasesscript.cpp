@@ -1,5 +1,5 @@
-#include "export/bundle.h"
-#include "export/databasesql.h"
+#include "bundle/bundle.h"
+#include "bundle/databasesql.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/fileio.h"

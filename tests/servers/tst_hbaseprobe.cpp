@@ -1,5 +1,5 @@
-#include "probe/probecatalog.h"
-#include "probe/proberunner.h"
+#include "services/probecatalog.h"
+#include "services/proberunner.h"
 #include "support/faultrows.h"
 #include "support/hangguard.h"
 #include "support/hbasedata.h"

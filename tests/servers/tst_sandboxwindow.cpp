@@ -1,6 +1,6 @@
 #include "connections/connectiontests.h"
-#include "probe/hosts/localports.h"
-#include "probe/probecatalog.h"
+#include "services/hosts/localports.h"
+#include "services/probecatalog.h"
 #include "session/sandboxrun.h"
 #include "session/startplan.h"
 #include "steps/stepstatus.h"

@@ -1,5 +1,5 @@
-#include "export/nodefiles.h"
-#include "export/nodescript.h"
+#include "bundle/nodefiles.h"
+#include "bundle/nodescript.h"
 #include "pack/packsource.h"
 #include "plan/clusterplan.h"
 #include "profile/profilecatalog.h"

@@ -1,8 +1,8 @@
-#include "remote/sshtransport.h"
 #include "support/fileio.h"
 #include "support/sshserver.h"
 #include "support/sshwrapper.h"
 #include "support/testmain.h"
+#include "transport/sshtransport.h"
 
 #include <QDeadlineTimer>
 #include <QScopeGuard>

@@ -1,4 +1,4 @@
-#include "probe/probecatalog.h"
+#include "services/probecatalog.h"
 #include "support/faultserver.h"
 #include "support/hangguard.h"
 #include "support/proberun.h"

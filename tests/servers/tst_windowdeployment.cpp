@@ -1,7 +1,8 @@
+#include "change/keptsnapshots.h"
+#include "import/remoteimport.h"
 #include "page/dialogs.h"
 #include "page/planpage.h"
 #include "plan/sampleplan.h"
-#include "remote/remoteimport.h"
 #include "review/plannedchanges.h"
 #include "support/fileio.h"
 #include "support/keyboarduser.h"
@@ -15,7 +16,6 @@
 #include "support/standinjava.h"
 #include "support/testmain.h"
 #include "support/treesnapshot.h"
-#include "work/keptsnapshots.h"
 
 #include <QApplication>
 #include <QCheckBox>

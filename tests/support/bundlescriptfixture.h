@@ -1,6 +1,6 @@
 #pragma once
 
-#include "export/bundle.h"
+#include "bundle/bundle.h"
 #include "profile/profilecatalog.h"
 #include "support/fileio.h"
 #include "support/treesnapshot.h"

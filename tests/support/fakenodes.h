@@ -1,7 +1,7 @@
 #pragma once
 
+#include "change/deploymentinput.h"
 #include "cluster/nodehistory.h"
-#include "work/deploymentinput.h"
 
 #include <QTemporaryDir>
 

@@ -1,6 +1,6 @@
 #include "support/logcluster.h"
 
-#include "verify/nodelog.h"
+#include "cluster/logs/nodelog.h"
 
 #include <QDateTime>
 

@@ -1,6 +1,6 @@
 #include "support/packzip.h"
 
-#include "export/samplepackzip.h"
+#include "bundle/samplepackzip.h"
 #include "support/stock.h"
 
 #include <QJsonArray>

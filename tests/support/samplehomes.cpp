@@ -1,11 +1,11 @@
 #include "support/samplehomes.h"
 
+#include "change/deploymentinput.h"
 #include "pack/packsource.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/fileio.h"
-#include "work/deploymentinput.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,6 +1,6 @@
 #include "support/sshcluster.h"
 
-#include "export/connections.h"
+#include "bundle/connections.h"
 #include "plan/planjson.h"
 #include "profile/profilecatalog.h"
 #include "support/clirun.h"

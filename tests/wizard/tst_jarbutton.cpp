@@ -1,4 +1,4 @@
-#include "export/zipwriter.h"
+#include "bundle/zipwriter.h"
 #include "plan/sampleplan.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"

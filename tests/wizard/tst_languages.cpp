@@ -1,7 +1,7 @@
 // Checks the window in every language: each text can be translated, no text is clipped, and no
 // shortcut key is used twice on a page.
+#include "bundle/samplepackzip.h"
 #include "connections/connectiontests.h"
-#include "export/samplepackzip.h"
 #include "page/planpage.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"

@@ -1,12 +1,12 @@
-#include "export/nodefiles.h"
-#include "export/nodereadme.h"
-#include "export/runbook.h"
+#include "bundle/nodefiles.h"
+#include "bundle/nodereadme.h"
+#include "bundle/runbook.h"
 #include "pack/packsource.h"
 #include "profile/profilecatalog.h"
+#include "rules/validate.h"
 #include "support/hostilevalues.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
-#include "validate/validate.h"
 
 #include <QApplication>
 #include <QFileInfo>

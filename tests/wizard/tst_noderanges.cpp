@@ -3,8 +3,8 @@
 #include "plan/sampleplan.h"
 #include "profile/ports.h"
 #include "profile/profilecatalog.h"
+#include "rules/validate.h"
 #include "support/testmain.h"
-#include "validate/validate.h"
 
 #include <QTest>
 

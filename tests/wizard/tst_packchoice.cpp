@@ -1,4 +1,4 @@
-#include "export/samplepackzip.h"
+#include "bundle/samplepackzip.h"
 #include "pack/packsource.h"
 #include "page/planpage.h"
 #include "plan/sampleplan.h"

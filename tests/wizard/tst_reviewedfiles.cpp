@@ -1,5 +1,5 @@
+#include "bundle/samplepackzip.h"
 #include "connections/connectiontests.h"
-#include "export/samplepackzip.h"
 #include "import/importhomes.h"
 #include "page/planpage.h"
 #include "review/plannedchanges.h"

@@ -1,13 +1,13 @@
 #include "connections/connectiontests.h"
 #include "diagram/diagramview.h"
+#include "drawing/topologystate.h"
 #include "page/planpage.h"
 #include "plan/sampleplan.h"
-#include "probe/probesocket.h"
+#include "services/probesocket.h"
 #include "support/faultserver.h"
 #include "support/scriptedprobes.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
-#include "topology/topologystate.h"
 #include "widgets/elidedlabel.h"
 
 #include <QApplication>

@@ -1,6 +1,6 @@
+#include "drawing/topologylayout.h"
 #include "plan/sampleplan.h"
 #include "support/wizarddriver.h"
-#include "topology/topologylayout.h"
 
 #include "diagram/diagramview.h"
 #include "page/planpage.h"

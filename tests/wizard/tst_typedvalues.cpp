@@ -1,4 +1,4 @@
-#include "export/samplepackzip.h"
+#include "bundle/samplepackzip.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "steps/stepstatus.h"

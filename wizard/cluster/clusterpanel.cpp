@@ -1,10 +1,10 @@
 #include "cluster/clusterpanel.h"
 
+#include "bundle/clientsteps.h"
 #include "cluster/diagnosismarks.h"
-#include "export/clientsteps.h"
+#include "drawing/primitives.h"
 #include "session/plansession.h"
 #include "steps/stepstatus.h"
-#include "topology/primitives.h"
 #include "widgets/controls.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/fieldhelp.h"

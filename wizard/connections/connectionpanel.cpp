@@ -4,7 +4,7 @@
 #include "connections/connectionstatus.h"
 #include "look/icons.h"
 #include "plan/databases.h"
-#include "probe/databases/databasefixes.h"
+#include "services/databases/databasefixes.h"
 #include "session/plansession.h"
 #include "widgets/controls.h"
 #include "widgets/form.h"

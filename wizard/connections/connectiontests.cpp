@@ -1,8 +1,8 @@
 #include "connections/connectiontests.h"
 
-#include "probe/databases/databasefixes.h"
-#include "probe/probecatalog.h"
-#include "probe/probestate.h"
+#include "services/databases/databasefixes.h"
+#include "services/probecatalog.h"
+#include "services/probestate.h"
 #include "session/plansession.h"
 
 #include <algorithm>

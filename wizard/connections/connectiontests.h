@@ -4,8 +4,8 @@
 /// Runs the connection tests (probes) for the wizard and keeps their results. The pages show the
 /// results through ConnectionPanel; the Review page and the main window also use them.
 
-#include "probe/proberunner.h"
-#include "probe/probescope.h"
+#include "services/proberunner.h"
+#include "services/probescope.h"
 
 #include <QDateTime>
 #include <QFutureWatcher>

@@ -1,7 +1,7 @@
 #include "databases/databasecreation.h"
 
-#include "probe/databases/preparation.h"
-#include "probe/preparedatabases.h"
+#include "services/databases/preparation.h"
+#include "services/preparedatabases.h"
 #include "session/plansession.h"
 
 #include <QtConcurrentRun>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "probe/probe.h"
+#include "services/probe.h"
 #include "support/progresscallbacks.h"
 #include "support/result.h"
 

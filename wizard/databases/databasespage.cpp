@@ -8,7 +8,7 @@
 #include "databases/serverrows.h"
 #include "databases/sqlview.h"
 #include "look/icons.h"
-#include "probe/probe.h"
+#include "services/probe.h"
 #include "support/text.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"

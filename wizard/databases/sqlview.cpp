@@ -1,6 +1,6 @@
 #include "databases/sqlview.h"
 
-#include "export/databasesql.h"
+#include "bundle/databasesql.h"
 #include "session/plansession.h"
 #include "widgets/controls.h"
 #include "widgets/screenreader.h"

@@ -1,6 +1,6 @@
 #include "deploy/bundlestarget.h"
 
-#include "export/bundle.h"
+#include "bundle/bundle.h"
 #include "product/jarbutton.h"
 #include "review/plannedchanges.h"
 #include "support/fileio.h"

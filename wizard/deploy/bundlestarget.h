@@ -1,8 +1,8 @@
 #pragma once
 
+#include "bundle/stagedfolder.h"
 #include "deploy/deploymodel.h"
 #include "deploy/deploytarget.h"
-#include "export/stagedfolder.h"
 
 class QCheckBox;
 class QLineEdit;

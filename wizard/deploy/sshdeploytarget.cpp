@@ -1,16 +1,16 @@
 #include "deploy/sshdeploytarget.h"
 
+#include "bundle/ansible.h"
 #include "cluster/diagnosismarks.h"
 #include "deploy/nodecheckrun.h"
 #include "deploy/nodeprogressmodel.h"
 #include "deploy/progressmarks.h"
 #include "diagram/diagramview.h"
-#include "export/ansible.h"
-#include "probe/preparedatabases.h"
+#include "drawing/topologylayout.h"
 #include "review/changesjob.h"
 #include "review/plannedchanges.h"
+#include "services/preparedatabases.h"
 #include "support/text.h"
-#include "topology/topologylayout.h"
 #include "widgets/plantable.h"
 
 #include <QtConcurrent>

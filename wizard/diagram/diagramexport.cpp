@@ -1,9 +1,9 @@
 #include "diagram/diagramexport.h"
 
+#include "bundle/report.h"
 #include "diagram/diagrampainter.h"
-#include "export/report.h"
-#include "topology/topologylayout.h"
-#include "topology/topologysvg.h"
+#include "drawing/topologylayout.h"
+#include "drawing/topologysvg.h"
 
 #include <QBuffer>
 #include <QFont>

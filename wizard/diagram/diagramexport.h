@@ -1,7 +1,7 @@
 #pragma once
 
-#include "export/report.h"
-#include "topology/diagrampage.h"
+#include "bundle/report.h"
+#include "drawing/diagrampage.h"
 
 #include <QFont>
 

@@ -1,8 +1,8 @@
 #include "diagram/diagrampainter.h"
 
+#include "drawing/primitives.h"
 #include "look/appstyle.h"
 #include "look/icons.h"
-#include "topology/primitives.h"
 
 #include <QFontMetricsF>
 #include <QPainter>

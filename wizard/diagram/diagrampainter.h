@@ -1,6 +1,6 @@
 #pragma once
 
-#include "topology/topologydiagram.h"
+#include "drawing/topologydiagram.h"
 
 #include <QColor>
 #include <QFont>

@@ -2,7 +2,7 @@
 
 #include "diagram/accessiblediagram.h"
 #include "diagram/diagrampainter.h"
-#include "topology/primitives.h"
+#include "drawing/primitives.h"
 #include "widgets/controls.h"
 #include "widgets/stateicon.h"
 

@@ -5,13 +5,13 @@
 #include "diagram/diagramtoolbar.h"
 #include "diagram/diagramview.h"
 #include "diagram/selectionpanel.h"
+#include "drawing/portsummary.h"
+#include "drawing/topologylayout.h"
 #include "page/planpage.h"
 #include "plan/databases.h"
-#include "probe/probestate.h"
 #include "profile/ports.h"
+#include "services/probestate.h"
 #include "support/fileio.h"
-#include "topology/portsummary.h"
-#include "topology/topologylayout.h"
 #include "widgets/controls.h"
 
 #include <QApplication>

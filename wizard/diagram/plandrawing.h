@@ -2,7 +2,7 @@
 
 #include "connections/connectiontests.h"
 #include "diagram/diagramexport.h"
-#include "topology/services.h"
+#include "drawing/services.h"
 
 #include <QWidget>
 

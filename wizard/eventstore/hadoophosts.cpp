@@ -1,8 +1,8 @@
 #include "eventstore/hadoophosts.h"
 
 #include "profile/productprofile.h"
+#include "rules/ruletools.h"
 #include "support/text.h"
-#include "validate/ruletools.h"
 
 #include <QRegularExpression>
 #include <QUrl>

@@ -2,8 +2,8 @@
 
 #include "nodes/suggestions.h"
 #include "profile/ports.h"
+#include "rules/ruletools.h"
 #include "support/text.h"
-#include "validate/ruletools.h"
 
 #include <QHash>
 #include <QRegularExpression>

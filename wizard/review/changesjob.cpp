@@ -1,8 +1,8 @@
 #include "review/changesjob.h"
 
+#include "change/planpaths.h"
 #include "document/secretvalues.h"
 #include "session/plansession.h"
-#include "work/planpaths.h"
 
 #include <QFileInfo>
 #include <QtConcurrentRun>

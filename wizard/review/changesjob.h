@@ -1,9 +1,9 @@
 #pragma once
 
 #include "change/linediff.h"
+#include "change/nodepasswords.h"
 #include "deploy/changereview.h"
 #include "support/result.h"
-#include "work/nodepasswords.h"
 
 #include <QFuture>
 #include <QList>

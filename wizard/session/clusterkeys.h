@@ -1,7 +1,7 @@
 #pragma once
 
+#include "change/keypair.h"
 #include "pack/keystoreinspection.h"
-#include "work/keypair.h"
 
 #include <QFutureWatcher>
 #include <QTimer>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "remote/sshaccess.h"
 #include "session/plansession.h"
+#include "transport/sshaccess.h"
 
 #include <QObject>
 

@@ -2,7 +2,7 @@
 
 #include "plan/databases.h"
 #include "profile/profilecatalog.h"
-#include "validate/ruletools.h"
+#include "rules/ruletools.h"
 
 #include <algorithm>
 

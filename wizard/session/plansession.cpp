@@ -1,5 +1,8 @@
 #include "session/plansession.h"
 
+#include "change/keptsnapshots.h"
+#include "change/keypair.h"
+#include "change/planpaths.h"
 #include "pack/keystoreinspection.h"
 #include "pack/keytool.h"
 #include "pack/snapshot.h"
@@ -7,13 +10,10 @@
 #include "plan/planjson.h"
 #include "plan/planvalues.h"
 #include "profile/profilecatalog.h"
+#include "rules/validate.h"
 #include "session/derivedvalues.h"
 #include "session/recentplans.h"
 #include "support/fileio.h"
-#include "validate/validate.h"
-#include "work/keptsnapshots.h"
-#include "work/keypair.h"
-#include "work/planpaths.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -1,12 +1,12 @@
 #include "start/readclusterpopover.h"
 
+#include "change/keptsnapshots.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/pathlist.h"
 #include "widgets/screenreader.h"
 #include "widgets/secondarylabel.h"
 #include "widgets/stateicon.h"
-#include "work/keptsnapshots.h"
 
 #include <QDir>
 #include <QDragEnterEvent>

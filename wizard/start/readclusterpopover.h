@@ -1,6 +1,6 @@
 #pragma once
 
-#include "remote/remoteimport.h"
+#include "import/remoteimport.h"
 #include "widgets/popover.h"
 
 #include <QFutureWatcher>

@@ -1,6 +1,6 @@
 #include "start/startpage.h"
 
-#include "export/samplepackzip.h"
+#include "bundle/samplepackzip.h"
 #include "pack/jardownloads.h"
 #include "plan/planvalues.h"
 #include "plan/sampleplan.h"

@@ -1,7 +1,7 @@
 #include "widgets/whybutton.h"
 
+#include "rules/rulefacts.h"
 #include "support/literals.h"
-#include "validate/rulefacts.h"
 #include "widgets/textviewer.h"
 
 #include <QTextBrowser>

@@ -1,0 +1,202 @@
+#include "bundle/bundle.h"
+
+#include "bundle/databasesql.h"
+#include "bundle/stagedfolder.h"
+#include "bundle/wholepack.h"
+#include "bundle/zipcopy.h"
+#include "bundle/zipwriter.h"
+#include "pack/previoushome.h"
+#include "support/fileio.h"
+#include "support/text.h"
+
+#include <QHash>
+#include <QLocale>
+#include <QStorageInfo>
+
+#include <atomic>
+#include <future>
+#include <optional>
+#include <utility>
+
+namespace das {
+
+namespace {
+
+const QString kClusterFolderName = u"cluster"_s;
+
+/// Returns the temporary path to which each node's bundle (NODE.zip) is written, in the order of
+/// the nodes. Fails if a node's name is not a valid file name or is not unique.
+Result<QStringList> temporaryBundlePaths(StagedFolder &stage, const ClusterPlan &plan)
+{
+    QStringList paths;
+    for (const NodePlan &node : plan.nodes) {
+        if (node.id.isEmpty() || node.id.startsWith(u'.') || node.id.contains(u'/'))
+            return fail(Text::tr("\"%1\" is not a valid node name; use letters, digits and -")
+                            .arg(node.id));
+        const QString name = node.id + u".zip"_s;
+        if (stage.isStaged(name))
+            return fail(Text::tr("duplicate node name \"%1\"; rename one").arg(node.id));
+        paths.append(stage.stage(name));
+    }
+    return paths;
+}
+
+/// Fails if the disk has no room for one copy of the product pack per node. Copying takes a long
+/// time, so the space is checked before it starts.
+Result<> checkFreeDiskSpace(const StagedFolder &stage, const ProductPackZip &pack, qsizetype nodes)
+{
+    const qint64 requiredBytes = pack.size * nodes;
+    const QStorageInfo outputVolume(stage.target());
+    if (!outputVolume.isValid() || outputVolume.bytesAvailable() >= requiredBytes)
+        return {};
+    const QLocale locale = QLocale::c();
+    return fail(
+        Text::tr("not enough disk space: %1 free, %3 needed for %2 whole packs; free some, or "
+                 "choose another folder")
+            .arg(locale.formattedDataSize(outputVolume.bytesAvailable(), 1,
+                                          QLocale::DataSizeSIFormat),
+                 QString::number(nodes),
+                 locale.formattedDataSize(requiredBytes, 1, QLocale::DataSizeSIFormat)),
+        stage.target());
+}
+
+/// Writes bundles one after another. It keeps the previous zip, so that the jars, which are the
+/// same for all nodes, are compressed only once.
+class BundleWriter {
+public:
+    BundleWriter(const DeploymentInput &work, const std::optional<ProductPackZip> &pack)
+        : m_pack(pack),
+          m_bundles(*work.profile, work.plan)
+    {
+    }
+
+    Result<> write(const NodePlan &node, const NodeChanges &changes, const QString &path,
+                   const CancelCheck &isCancelled)
+    {
+        if (m_pack)
+            return copyZipWithFiles(m_pack->zip,
+                                    m_bundles.filesForNode(node, changes, m_pack->topFolder), path,
+                                    isCancelled);
+        Result<InMemoryZip> zip =
+            createZipInMemory(m_bundles.filesForNode(node, changes), m_previousNodeZip);
+        if (!zip)
+            return tl::unexpected(zip.error());
+        m_previousNodeZip = std::move(*zip);
+        return writeFile(path, m_previousNodeZip.bytes, kPrivateFileMode);
+    }
+
+private:
+    const std::optional<ProductPackZip> &m_pack;
+    NodeBundles m_bundles;
+    InMemoryZip m_previousNodeZip;
+};
+
+/// The data that is still needed after all node bundles have been written. The runbook describes
+/// each node's changes, and the original files are used to verify that the product pack was not
+/// modified during the export.
+struct WrittenBundlesSummary {
+    QList<NodeChanges> changes;               ///< The changes of each node, without their files.
+    QHash<QString, QByteArray> originalFiles; ///< The unmodified file contents, by path.
+
+    void add(NodeChanges node)
+    {
+        for (const FileChange &file : std::as_const(node.files)) {
+            if (!file.isNew)
+                originalFiles.insert(file.path, file.before);
+        }
+        node.files.clear();
+        changes.append(std::move(node));
+    }
+};
+
+QStringList installationMoveNotes(const ClusterPlan &plan)
+{
+    QStringList notes;
+    for (const NodePlan &node : plan.nodes) {
+        if (const std::optional<FolderMove> move = plannedFolderMove(node))
+            notes.append(node.id + u": "_s + move->description());
+    }
+    return notes;
+}
+
+} // namespace
+
+QStringList collectNodeNotes(const QList<NodeChanges> &changes)
+{
+    QStringList notes;
+    for (const NodeChanges &node : changes) {
+        for (const QString &note : node.notes)
+            notes.append(node.nodeId + u": "_s + note);
+    }
+    return notes;
+}
+
+Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &folder,
+                                  const ProgressCallback &progress, BundleKind kind,
+                                  ForeignExportPolicy foreignExportPolicy)
+{
+    std::optional<ProductPackZip> pack;
+    if (kind == BundleKind::WholePack) {
+        for (const NodePlan &node : work.plan.nodes) {
+            if (!node.snapshot.isEmpty())
+                return fail(Text::tr("%1 is installed already; create bundles without the whole "
+                                     "product")
+                                .arg(node.id));
+        }
+        const Result<ProductPackZip> opened = openProductPackZip(work.source);
+        if (!opened)
+            return tl::unexpected(opened.error());
+        pack = *opened;
+    }
+    StagedFolder stage(folder, work, foreignExportPolicy);
+    if (const Result<> ready = stage.check(); !ready)
+        return tl::unexpected(ready.error());
+    const QList<NodePlan> &nodes = work.plan.nodes;
+    const Result<QStringList> paths = temporaryBundlePaths(stage, work.plan);
+    if (!paths)
+        return tl::unexpected(paths.error());
+    if (const Result<> spaceCheck =
+            pack ? checkFreeDiskSpace(stage, *pack, nodes.size()) : Result<>();
+        !spaceCheck)
+        return tl::unexpected(spaceCheck.error());
+
+    // The product pack is copied into the bundles without being unpacked, so a damaged zip would go
+    // unnoticed. Verify its checksums in a second thread while the bundles are written.
+    std::atomic<bool> isIntegrityCheckCancelled = false;
+    std::future<Result<>> packIntegrityFuture;
+    if (pack)
+        packIntegrityFuture = std::async(std::launch::async, [&] {
+            return checkPackIntegrity(
+                *pack, [&isIntegrityCheckCancelled] { return isIntegrityCheckCancelled.load(); });
+        });
+    WrittenBundlesSummary bundlesSummary;
+    BundleWriter writer(work, pack);
+    const auto writeBundle = [&](int index, const NodeChanges &changes,
+                                 const CancelCheck &isCancelled) {
+        bundlesSummary.add(changes);
+        return writer.write(nodes[index], changes, paths->at(index), isCancelled);
+    };
+    const Result<> written = forEachNode(work, nodeSourcesForBundles(work), writeBundle, progress);
+    isIntegrityCheckCancelled = !written;
+    const Result<> packIntegrityResult =
+        packIntegrityFuture.valid() ? packIntegrityFuture.get() : Result<>();
+    if (!written)
+        return tl::unexpected(written.error());
+    if (!packIntegrityResult)
+        return tl::unexpected(packIntegrityResult.error());
+    if (const Result<> unchanged =
+            pack ? checkPackUnchanged(*pack, bundlesSummary.originalFiles) : Result<>();
+        !unchanged)
+        return tl::unexpected(unchanged.error());
+    for (const BundleFile &file :
+         clusterWideFiles(*work.profile, work.plan, bundlesSummary.changes))
+        stage.add(kClusterFolderName + u'/' + file.path, file.bytes, kPublicFileMode);
+    stage.markFilesAsOutdated({}, u"*.zip"_s); // Any other zip is the bundle of a removed node.
+    stage.markFilesAsOutdated(kClusterFolderName + u'/', kCreationSqlFilePattern);
+    return stage.place().map([&](const QStringList &placed) {
+        return ExportResult{placed, installationMoveNotes(work.plan) +
+                                        collectNodeNotes(bundlesSummary.changes)};
+    });
+}
+
+} // namespace das

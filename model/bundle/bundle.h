@@ -1,0 +1,92 @@
+#pragma once
+
+/// \file
+/// Creates the node bundles, one zip for each node, and the folder cluster/ with the runbook. The
+/// command `das-setup bundle` and the wizard call writeBundles().
+
+#include "bundle/connections.h"
+#include "bundle/nodescript.h"
+#include "bundle/stagedfolder.h"
+#include "change/deploymentinput.h"
+#include "change/nodechanges.h"
+#include "plan/clusterplan.h"
+#include "profile/ports.h"
+#include "support/progresscallbacks.h"
+#include "support/result.h"
+
+#include <QByteArray>
+#include <QList>
+#include <QString>
+
+#include <optional>
+
+namespace das {
+
+/// A file of a bundle or of the cluster folder.
+struct BundleFile {
+    QString path;
+    QByteArray bytes;
+    int mode = 0644; ///< The Unix permission bits.
+};
+
+/// Generates the contents of the bundles of one plan: the changed files and the folder das-setup/.
+/// Data that several nodes share is computed once.
+class NodeBundles {
+public:
+    NodeBundles(const ProductProfile &profile, const ClusterPlan &plan,
+                BundlePasswords passwords = BundlePasswords::Included);
+
+    /// Returns the files of the bundle for `node`.
+    ///
+    /// Pass `topFolder` only if the bundle includes the whole product pack. `topFolder` is the
+    /// top-level folder in the pack's zip, or an empty string if the zip has no such folder.
+    QList<BundleFile> filesForNode(const NodePlan &node, const NodeChanges &changes,
+                                   const std::optional<QString> &topFolder = {});
+
+private:
+    const ProductProfile &m_profile;
+    const ClusterPlan &m_plan;
+    QByteArray m_hostsFileLines;
+    NodeScripts m_scripts;
+};
+
+/// Returns the files of a bundle that node.sh installs, at their paths in the bundle.
+QList<BundleFile> bundleFilesToInstall(const NodeChanges &changes);
+
+/// Returns the files of one node's bundle. For several nodes, NodeBundles is faster.
+QList<BundleFile> nodeBundle(const ProductProfile &profile, const ClusterPlan &plan,
+                             const NodePlan &node, const NodeChanges &changes,
+                             const std::optional<QString> &topFolder = {});
+
+/// Returns the files of an export's folder cluster/, such as the runbook and the SQL scripts.
+QList<BundleFile> clusterWideFiles(const ProductProfile &profile, const ClusterPlan &plan,
+                                   const QList<NodeChanges> &changes);
+
+/// The result of an export: the paths of the written files, and notes for the administrator.
+struct ExportResult {
+    QStringList paths;
+    QStringList notes; ///< Each note has the form "NODE: text".
+};
+
+/// Returns the notes of all nodes, each in the form "NODE: text".
+QStringList collectNodeNotes(const QList<NodeChanges> &changes);
+
+/// Selects whether a bundle contains only the changed files or the whole product pack.
+enum class BundleKind : quint8 { ChangedFiles, WholePack };
+
+/// Writes a NODE.zip with mode 0600 for each node, and the folder cluster/, into `folder`. Creates
+/// `folder` if necessary. The files are staged in a hidden folder first, so a failed or cancelled
+/// export leaves nothing behind.
+///
+/// Fails if a node's changes cannot be computed, if a node's name is not a unique and valid file
+/// name, if `folder` cannot be written, or if `progress` cancels the export. By default, it also
+/// fails if `folder` contains the export of another plan.
+///
+/// BundleKind::WholePack also fails if the product pack is not an intact zip, if the disk is too
+/// full, or if a node was imported from an existing installation.
+Result<ExportResult>
+writeBundles(const DeploymentInput &work, const QString &folder,
+             const ProgressCallback &progress = {}, BundleKind kind = BundleKind::ChangedFiles,
+             ForeignExportPolicy foreignExportPolicy = ForeignExportPolicy::Refuse);
+
+} // namespace das

@@ -1,0 +1,408 @@
+#include "bundle/clientsteps.h"
+
+#include "change/keypair.h"
+#include "pack/keystoreinspection.h"
+#include "plan/databases.h"
+#include "profile/ports.h"
+#include "support/text.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <array>
+
+namespace das {
+
+namespace {
+
+/// Returns the node's address and the number of a port, such as "10.0.0.1:7612". `portId` is the ID
+/// of the port in the profile.
+QString nodeAddressWithPort(const ProductProfile &profile, const ClusterPlan &plan,
+                            const NodePlan &node, QLatin1StringView portId)
+{
+    const QList<EffectivePort> ports = effectivePorts(profile, plan, node);
+    const auto found = std::ranges::find(ports, portId, &EffectivePort::id);
+    return node.ip + u':' + QString::number(found == ports.end() ? 0 : found->number);
+}
+
+constexpr QChar kFailoverSeparator = u'|';
+constexpr QChar kLoadBalancingSeparator = u',';
+
+/// Returns the URLs of all event receivers as one group, such as "{tcp://a:7611|tcp://b:7611}".
+/// `separator` selects failover or load balancing.
+///
+/// A publisher sends each event to one receiver of every group. With two groups, "{a},{b}", each
+/// event would be counted twice (facts: clients, receiver urls).
+QString receiverUrlGroup(const ProductProfile &profile, const ClusterPlan &plan,
+                         QLatin1StringView scheme, QLatin1StringView portId,
+                         QChar separator = kFailoverSeparator)
+{
+    QStringList addresses;
+    for (const NodePlan &node : plan.nodesWith(Role::Receiver))
+        addresses.append(scheme + "://"_L1 + nodeAddressWithPort(profile, plan, node, portId));
+    return u'{' + addresses.join(separator) + u'}';
+}
+
+/// Returns the URLs to which clients send events. They work for WSO2 products and for programs that
+/// use WSO2's Java class DataPublisher. Clients need no authentication URLs, because WSO2's class
+/// DataPublisherUtil derives them by adding 100 to each port.
+QString publisherUrls(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    const auto lines = [&](QChar separator) {
+        return u"thrift  %1\nbinary  %2\n"_s.arg(
+            receiverUrlGroup(profile, plan, "tcp"_L1, "thrift"_L1, separator),
+            receiverUrlGroup(profile, plan, "tcp"_L1, "binary"_L1, separator));
+    };
+    if (plan.nodesWith(Role::Receiver).size() == 1)
+        return lines(kFailoverSeparator);
+    return u"# "_s + Text::tr("Load balancing: to all receivers in turn") + u'\n' +
+           lines(kLoadBalancingSeparator) + u"\n# "_s +
+           Text::tr("Failover: to the first receiver that responds") + u'\n' +
+           lines(kFailoverSeparator);
+}
+
+/// Repeats `line`, a line of a load balancer configuration, for each dashboard node. ADDRESS is
+/// replaced by the node's address and HTTPS port, and NUMBER by a counter that starts at 1.
+QString repeatLineForDashboardNodes(const ProductProfile &profile, const ClusterPlan &plan,
+                                    const QString &line)
+{
+    QString lines;
+    int number = 0;
+    for (const NodePlan &node : plan.nodesWith(Role::Dashboard)) {
+        QString lineForNode = line;
+        lineForNode.replace("NUMBER"_L1, QString::number(++number));
+        lines +=
+            lineForNode.replace("ADDRESS"_L1, nodeAddressWithPort(profile, plan, node, "https"_L1));
+    }
+    return lines;
+}
+
+/// A regular expression for the paths that the dashboards need (facts: clients, load balancers).
+const QString kDashboardUrlPathPattern = u"^/(portal|shindig|outputui)(/|$)"_s;
+/// A regular expression for the URL paths of the management console, which the generated load
+/// balancer configuration blocks by default.
+const QString kConsoleUrlPathPattern = u"^/(carbon|fileupload|filedownload)(/|$)"_s;
+/// The service that the portal calls, through the load balancer, to sign a user in.
+const QString kSignInServicePath = u"/services/AuthenticationAdmin"_s;
+/// A regular expression for ".." in a URL, also if percent-encoded. The load balancer must reject
+/// such URLs, because Tomcat could resolve them to a blocked path.
+const QString kPathTraversalPattern = u"([.]|%2e)([.]|%2e)"_s;
+
+/// Returns the addresses of the dashboard nodes, each only once.
+QStringList dashboardAddresses(const ClusterPlan &plan)
+{
+    QStringList addresses;
+    for (const NodePlan &node : plan.nodesWith(Role::Dashboard))
+        addresses.append(node.ip);
+    addresses.removeDuplicates();
+    return addresses;
+}
+
+/// Returns the configuration of nginx. The nodes do not share sessions, so each browser must stay
+/// with its node.
+QString nginxConfiguration(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    static const QRegularExpression ipv4AddressRegex(u"\\A[\\d.]+\\z"_s);
+    QString nodeAllowDirectives;
+    for (const QString &address : dashboardAddresses(plan))
+        nodeAllowDirectives +=
+            address.contains(ipv4AddressRegex)
+                ? u"        allow %1;\n"_s.arg(address)
+                : u"        # Add \"allow\" with the IP address of %1.\n"_s.arg(address);
+    return u"upstream das_dashboards {\n"
+           "    ip_hash;\n"
+           "%1"
+           "}\n"
+           "server {\n"
+           "    listen 443 ssl;\n"
+           "    server_name %2;\n"
+           "    ssl_certificate /etc/nginx/%2.pem;\n"
+           "    ssl_certificate_key /etc/nginx/%2.key;\n"
+           "    proxy_http_version 1.1;\n"
+           "    proxy_set_header Host $host;\n"
+           "    proxy_set_header Upgrade $http_upgrade;\n"
+           "    proxy_set_header Connection \"upgrade\";\n"
+           "    proxy_read_timeout 5m;\n"
+           "    if ($request_uri ~* \"^[^?]*%3\") { return 403; }\n"
+           "    location = / { return 302 /portal/; }\n"
+           "    location ~ %4 { proxy_pass https://das_dashboards; }\n"
+           "    # The portal calls this service to sign a user in.\n"
+           "    location = %5 {\n"
+           "%6"
+           "        deny all;\n"
+           "        proxy_pass https://das_dashboards;\n"
+           "    }\n"
+           "    location ~ %7 {\n"
+           "        # For the management console, add: allow ADMINISTRATOR_IP;\n"
+           "        deny all;\n"
+           "        proxy_pass https://das_dashboards;\n"
+           "    }\n"
+           "    location / { return 403; }\n"
+           "}\n"_s.arg(repeatLineForDashboardNodes(profile, plan, u"    server ADDRESS;\n"_s),
+                       plan.cluster.loadBalancerHostName, kPathTraversalPattern,
+                       kDashboardUrlPathPattern, kSignInServicePath, nodeAllowDirectives,
+                       kConsoleUrlPathPattern);
+}
+
+QString haproxyConfiguration(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    QString nodeAddressAclLines;
+    for (const QString &address : dashboardAddresses(plan))
+        nodeAddressAclLines += u"    acl from_node src %1\n"_s.arg(address);
+    return u"frontend das_https\n"
+           "    mode http\n"
+           "    timeout client 5m\n"
+           "    bind :443 ssl crt /etc/haproxy/%2.pem\n"
+           "    acl parent_folder path_reg -i %3\n"
+           "    acl dashboard path_reg %4\n"
+           "    # The portal calls this service to sign a user in.\n"
+           "    acl sign_in path %5\n"
+           "%6"
+           "    acl console path_reg %7\n"
+           "    acl administrator always_false\n"
+           "    # For the management console, add: acl administrator src ADMINISTRATOR_IP\n"
+           "    http-request redirect location /portal/ if { path / }\n"
+           "    http-request deny if parent_folder\n"
+           "    http-request deny unless dashboard || sign_in from_node || console administrator\n"
+           "    default_backend das_dashboards\n"
+           "backend das_dashboards\n"
+           "    mode http\n"
+           "    balance roundrobin\n"
+           "    cookie DASNODE insert indirect nocache httponly secure\n"
+           "    timeout connect 5s\n"
+           "    timeout server 5m\n"
+           "    timeout tunnel 1h\n"
+           "%1"_s.arg(repeatLineForDashboardNodes(
+                          profile, plan,
+                          u"    server dashboardNUMBER ADDRESS check ssl verify none "
+                          "cookie dashboardNUMBER\n"_s),
+                      plan.cluster.loadBalancerHostName, kPathTraversalPattern,
+                      kDashboardUrlPathPattern, kSignInServicePath, nodeAddressAclLines,
+                      kConsoleUrlPathPattern);
+}
+
+QString apiManagerAnalyticsXml(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    return u"<Enabled>true</Enabled>\n"
+           "<DASServerURL>%1</DASServerURL>\n"
+           "<DASAuthServerURL>%2</DASAuthServerURL>\n"
+           "<DASUsername>${admin.username}</DASUsername>\n"
+           "<DASPassword>${admin.password}</DASPassword>\n"
+           "<DASRestApiURL>%3</DASRestApiURL>\n"_s.arg(
+               receiverUrlGroup(profile, plan, "tcp"_L1, "thrift"_L1),
+               receiverUrlGroup(profile, plan, "ssl"_L1, "thrift.ssl"_L1),
+               "https://"_L1 + nodeAddressWithPort(profile, plan,
+                                                   plan.nodesWith(Role::Receiver).first(),
+                                                   "https"_L1));
+}
+
+/// Returns API Manager's datasource WSO2AM_STATS_DB with the values of the plan, or an empty string
+/// if the plan has no statistics database.
+QString statisticsDatasourceXml(const ProductProfile & /*profile*/, const ClusterPlan &plan)
+{
+    const Database &database = plan.databases.statistics;
+    if (!database.isPlanned())
+        return {};
+    const DatabaseConnection &connection = plan.connectionForDatabase(database);
+    return u"<datasource>\n"
+           "    <name>WSO2AM_STATS_DB</name>\n"
+           "    <description>The statistics that the analytics nodes write</description>\n"
+           "    <jndiConfig>\n"
+           "        <name>jdbc/WSO2AM_STATS_DB</name>\n"
+           "    </jndiConfig>\n"
+           "    <definition type=\"RDBMS\">\n"
+           "        <configuration>\n"
+           "            <url>%1</url>\n"
+           "            <username>%2</username>\n"
+           "            <password>PASSWORD</password>\n"
+           "            <driverClassName>%3</driverClassName>\n"
+           "            <maxActive>50</maxActive>\n"
+           "            <maxWait>60000</maxWait>\n"
+           "            <testOnBorrow>true</testOnBorrow>\n"
+           "            <validationQuery>%4</validationQuery>\n"
+           "            <validationInterval>30000</validationInterval>\n"
+           "            <defaultAutoCommit>false</defaultAutoCommit>\n"
+           "        </configuration>\n"
+           "    </definition>\n"
+           "</datasource>\n"_s.arg(jdbcUrl(plan, database).toHtmlEscaped(),
+                                   effectiveDatabaseUser(plan, database).toHtmlEscaped(),
+                                   connection.driverClass.toHtmlEscaped(),
+                                   connection.type->validationQuery);
+}
+
+QString receiverUrlPropertyXml(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    return u"<property name=\"receiverURL\">%1</property>\n"_s.arg(
+        receiverUrlGroup(profile, plan, "tcp"_L1, "thrift"_L1));
+}
+
+QString loginListenersXml(const ProductProfile & /*profile*/, const ClusterPlan & /*plan*/)
+{
+    QString lines;
+    for (const auto &[name, order] : {std::pair("DASLoginDataPublisherImpl"_L1, "10"_L1),
+                                      std::pair("DASSessionDataPublisherImpl"_L1, "11"_L1)})
+        lines += u"<EventListener "
+                 "type=\"org.wso2.carbon.identity.core.handler.AbstractIdentityMessageHandler\" "
+                 "name=\"org.wso2.carbon.identity.data.publisher.application.authentication.impl."
+                 "%1\" orderId=\"%2\" enable=\"true\"/>\n"_s.arg(name, order);
+    return lines;
+}
+
+QString esbStatisticsProperty(const ProductProfile & /*profile*/, const ClusterPlan & /*plan*/)
+{
+    return u"mediation.flow.statistics.enable=true\n"_s;
+}
+
+/// Describes one setting that a client product needs in order to work with the cluster.
+struct PublisherSetting {
+    QLatin1StringView productIdPrefix; ///< Selects the products by the start of their ID.
+    const char *title;                 ///< The untranslated title of the step.
+    const char *note;                  ///< The untranslated instructions.
+    QString (*text)(const ProductProfile &profile, const ClusterPlan &plan);
+};
+constexpr const char *kSendEventsTitle = QT_TRANSLATE_NOOP("das", "Send events");
+constexpr const char *kSendEventsNote =
+    QT_TRANSLATE_NOOP("das", "Enter one of these URLs as the receiver URL in your event "
+                             "publisher. Also enter the name and password of a user who exists on "
+                             "the nodes.");
+// This title is also used for WSO2 Enterprise Integrator, whose integration server is called the
+// "ESB profile".
+constexpr const char *kEsbEventsTitle = QT_TRANSLATE_NOOP("das", "Send events from the ESB");
+constexpr const char *kEsbEventsNote = QT_TRANSLATE_NOOP(
+    "das", "On every ESB node, replace this property in MessageFlowConfigurationPublisher.xml and "
+           "MessageFlowStatisticsPublisher.xml. Both are in "
+           "repository/deployment/server/eventpublishers. In both files, also enter a user who "
+           "exists on the analytics nodes.");
+constexpr const char *kEsbStatisticsTitle =
+    QT_TRANSLATE_NOOP("das", "Collect statistics in the ESB");
+constexpr std::array kPublisherSettings{
+    PublisherSetting{"wso2das-"_L1, kSendEventsTitle, kSendEventsNote, publisherUrls},
+    PublisherSetting{"wso2ei-"_L1, kSendEventsTitle, kSendEventsNote, publisherUrls},
+    PublisherSetting{"wso2ei-"_L1, kEsbEventsTitle, kEsbEventsNote, receiverUrlPropertyXml},
+    PublisherSetting{"wso2ei-"_L1, kEsbStatisticsTitle,
+                     QT_TRANSLATE_NOOP("das", "On every ESB node, replace this line in "
+                                              "conf/synapse.properties. Then restart the ESB."),
+                     esbStatisticsProperty},
+    PublisherSetting{
+        "wso2am-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Send events from API Manager"),
+        QT_TRANSLATE_NOOP("das", "On every API Manager node, replace these elements of <Analytics> "
+                                 "in repository/conf/api-manager.xml. API Manager's administrator "
+                                 "must exist on the analytics nodes, with the same password."),
+        apiManagerAnalyticsXml},
+    PublisherSetting{
+        "wso2am-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Show statistics in API Manager"),
+        QT_TRANSLATE_NOOP("das", "On every API Manager node, replace this datasource in "
+                                 "repository/conf/datasources/master-datasources.xml. Enter "
+                                 "the database password, then restart API Manager."),
+        statisticsDatasourceXml},
+    PublisherSetting{"wso2is-analytics-"_L1,
+                     QT_TRANSLATE_NOOP("das", "Send events from Identity Server"),
+                     QT_TRANSLATE_NOOP(
+                         "das", "On every Identity Server node, replace this property in "
+                                "IsAnalytics-Publisher-wso2event-AuthenticationData.xml and "
+                                "IsAnalytics-Publisher-wso2event-SessionData.xml. Both are in "
+                                "repository/deployment/server/eventpublishers. In both files, also "
+                                "enter a user who exists on the analytics nodes."),
+                     receiverUrlPropertyXml},
+    PublisherSetting{
+        "wso2is-analytics-"_L1,
+        QT_TRANSLATE_NOOP("das", "Publish sign-ins and sessions from Identity Server"),
+        QT_TRANSLATE_NOOP("das",
+                          "On every Identity Server node, replace these listeners in "
+                          "repository/conf/identity/identity.xml. Then restart Identity Server."),
+        loginListenersXml},
+    PublisherSetting{"wso2esb-analytics-"_L1, kEsbEventsTitle, kEsbEventsNote,
+                     receiverUrlPropertyXml},
+    PublisherSetting{"wso2esb-analytics-"_L1, kEsbStatisticsTitle,
+                     QT_TRANSLATE_NOOP("das",
+                                       "On every ESB node, replace this line in "
+                                       "repository/conf/synapse.properties. Then restart the ESB."),
+                     esbStatisticsProperty},
+};
+
+QString pageUrlOnFirstNode(const QList<NodePlan> &nodes, const ProductProfile &profile,
+                           const ClusterPlan &plan, QLatin1StringView path)
+{
+    return nodes.isEmpty()
+               ? QString()
+               : "https://"_L1 + nodeAddressWithPort(profile, plan, nodes.first(), "https"_L1) +
+                     path;
+}
+
+RunbookStep trustCertificateStep(const ClusterPlan &plan)
+{
+    return {RunbookTopic::Clients,
+            Text::tr("Trust the cluster's certificate"),
+            Text::tr("Publishers sign in over TLS, so they send no events until they trust this "
+                     "certificate. Copy %1 to each publisher, run this command in the folder of "
+                     "its truststore, and restart it. In WSO2's products, the folder is "
+                     "repository/resources/security, and the password is originally wso2carbon.")
+                .arg(kCertificateFileName),
+            {},
+            certificateImportCommand(plan, kCertificateFileName)};
+}
+
+} // namespace
+
+QList<RunbookStep> publisherSetupSteps(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    QList<RunbookStep> steps;
+    if (plan.nodesWith(Role::Receiver).isEmpty())
+        return steps;
+    if (hasKeystoreFile(plan))
+        steps.append(trustCertificateStep(plan));
+    for (const PublisherSetting &row : kPublisherSettings) {
+        if (!profile.id.startsWith(row.productIdPrefix))
+            continue;
+        const QString text = row.text(profile, plan);
+        QString note = Text::tr(row.note);
+        if (text.contains("{tcp:"_L1))
+            note +=
+                u' ' + Text::tr("Keep all addresses in one pair of braces, because with two pairs "
+                                "every event is counted twice. Send events only to receivers. "
+                                "Other nodes acknowledge events too, but then discard them.");
+        steps.append({RunbookTopic::Clients, Text::tr(row.title), note, {}, text});
+    }
+    steps.removeIf([](const RunbookStep &step) { return step.text.isEmpty(); });
+    return steps;
+}
+
+QString consoleUrl(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    // With a load balancer, the server's redirect from "/carbon" to its sign-in page loses the
+    // node's port. So link to the sign-in page directly (facts: clients, public name).
+    return pageUrlOnFirstNode(
+        plan.nodes, profile, plan,
+        plan.cluster.loadBalancerHostName.isEmpty() ? "/carbon"_L1 : "/carbon/admin/login.jsp"_L1);
+}
+
+QString dashboardUrl(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    if (!plan.cluster.loadBalancerHostName.isEmpty())
+        return u"https://%1/portal"_s.arg(plan.cluster.loadBalancerHostName);
+    return pageUrlOnFirstNode(plan.nodesWith(Role::Dashboard), profile, plan, "/portal"_L1);
+}
+
+QList<RunbookStep> loadBalancerSetupSteps(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    if (plan.cluster.loadBalancerHostName.isEmpty() || plan.nodesWith(Role::Dashboard).isEmpty())
+        return {};
+    return {
+        {RunbookTopic::Clients,
+         Text::tr("Load balance the dashboards with nginx"),
+         Text::tr("This publishes the dashboards, but not the management console. The dashboard "
+                  "nodes also connect to %1, so they must resolve that name to the load balancer "
+                  "and trust its certificate. Their management consoles redirect to port 443, so "
+                  "allow the IP addresses of your administrators where the comment in the "
+                  "configuration shows it.")
+             .arg(plan.cluster.loadBalancerHostName),
+         {},
+         nginxConfiguration(profile, plan)},
+        {RunbookTopic::Clients,
+         Text::tr("Alternative: load balance the dashboards with HAProxy"),
+         Text::tr("The certificate file must also contain the private key."),
+         {},
+         haproxyConfiguration(profile, plan)}};
+}
+
+} // namespace das

@@ -1,0 +1,380 @@
+#include "bundle/nodescript.h"
+
+#include "bundle/nodefiles.h"
+#include "bundle/snapshotscript.h"
+#include "change/clusterkey.h"
+#include "change/peerfiles.h"
+#include "pack/applications.h"
+#include "pack/jars.h"
+#include "pack/previoushome.h"
+#include "plan/sparklinks.h"
+#include "profile/startline.h"
+#include "support/fileio.h"
+#include "support/sha256.h"
+#include "support/shellquote.h"
+
+#include <QDir>
+#include <QRegularExpression>
+
+#include <algorithm>
+
+// This function is outside the namespace, because Q_INIT_RESOURCE works only in the global one.
+static void initNodeResources()
+{
+    Q_INIT_RESOURCE(node);
+}
+
+namespace das {
+
+namespace {
+
+// The first lines of every generated script. They turn off ShellCheck's warnings about dollar signs
+// in single quotes and about variables that a subshell changes, which are both intended.
+const QString kScriptHeader =
+    u"#!/bin/sh\n# shellcheck disable=SC2016,SC2030,SC2031\nset -u\nLC_ALL=C\nexport LC_ALL\n"_s;
+
+/// The names of the shell files in resources/node/ that every variant of node.sh includes.
+const QString kCommonShellFileNames =
+    u"output owner common server links hosts backups history pack move check undo service job events subversion status"_s;
+
+/// Before its first start, a node waits until a node that is earlier in the start order responds.
+/// This is the maximum number of earlier nodes that it tries to contact.
+constexpr qsizetype kMaxEarlierNodesToWaitFor = 3;
+
+/// Returns the concatenated contents of shell files in resources/node/. `names` is a
+/// space-separated list of their file names without ".sh".
+QString concatenateShellFiles(const QString &names)
+{
+    initNodeResources();
+    QString text;
+    for (const QString &name : names.split(u' '))
+        text += u'\n' +
+                QString::fromUtf8(readFile(u":/das/node/%1.sh"_s.arg(name)).value_or(QByteArray()));
+    return text;
+}
+
+QString shellAssignment(QLatin1StringView variable, const QString &value)
+{
+    return variable + u'=' + shellQuoted(value) + u'\n';
+}
+
+QString shellFlagAssignment(QLatin1StringView variable, bool isSet)
+{
+    return shellAssignment(variable, isSet ? u"1"_s : u"0"_s);
+}
+
+/// Generates the shell function `name`, which takes a command and runs it once for each of `lines`,
+/// with that line as the arguments.
+QString generateShellForEachFunction(QLatin1StringView name, QLatin1StringView arguments,
+                                     const QStringList &lines)
+{
+    QString table = u"\n"
+                    "# Calls COMMAND once for each line below, with the arguments %2.\n"
+                    "%1() { # COMMAND\n"
+                    "    :\n"_s.arg(name, arguments);
+    for (const QString &line : lines)
+        table += u"    \"$1\" "_s + line + u'\n';
+    return table + u"}\n"_s;
+}
+
+/// Generates the shell function each_planned_link, which tells node.sh which symbolic links Spark
+/// needs on the node.
+QString symlinkListShellFunction(const ClusterPlan &plan, const NodePlan &node)
+{
+    QStringList lines;
+    // Spark needs the server's folder at the same path on all analyzer nodes, which a symbolic link
+    // can provide. Other nodes do not need the link (facts: spark, settings).
+    if (node.roles.testFlag(Role::Analyzer) && !plan.spark.symbolicLink.isEmpty())
+        lines.append(shellQuoted(plan.spark.symbolicLink) + u" server || return 1"_s);
+    for (const QString &home : symlinkPathsForSpark(plan, node))
+        lines.append(shellQuoted(home) + u" home || return 1"_s);
+    return generateShellForEachFunction("each_planned_link"_L1, "LINK KIND"_L1, lines);
+}
+
+QStringList endpointsAsShellArguments(const QList<NetworkEndpoint> &connections, bool mustBeOpen)
+{
+    QStringList lines;
+    for (const NetworkEndpoint &target : connections) {
+        const bool hasHostName = !target.host.isEmpty() && !target.host.contains(u' ');
+        if (target.mustBeOpen == mustBeOpen && hasHostName && !target.port.isEmpty())
+            lines.append(shellQuoted(target.host) + u' ' + shellQuoted(target.port) + u' ' +
+                         shellQuoted(target.purpose));
+    }
+    return lines;
+}
+
+/// Returns one line for each file, with its permissions, its SHA-256 hashes before and after the
+/// change, and its path. The hash of a file that does not exist is "-".
+QString fileHashTableText(const QList<FileChange> &files)
+{
+    QStringList rows;
+    for (const FileChange &file : files)
+        rows.append(u"%1 %2 %3 %4"_s.arg(
+            u"%1"_s.arg(file.mode, 4, 8, QChar(u'0')),
+            file.isNew ? u"-"_s : sha256HexDigest(file.before),
+            !file.isNew && file.after.isEmpty() ? u"-"_s : sha256HexDigest(file.after), file.path));
+    return rows.join(u'\n');
+}
+
+/// Returns checksums that ignore passwords, one row for each file in which a password changes. A
+/// row has the path, the line numbers of the passwords, and the SHA-256 hash of the file with those
+/// passwords removed. install.sh computes the same hash on the node.
+QStringList fileHashesIgnoringPasswords(const QList<FileChange> &files)
+{
+    static const QRegularExpression password(u"\\A([ \\t]*<[A-Za-z]*assword>)[^<]*<"_s);
+    QStringList rows;
+    for (const FileChange &file : files) {
+        if (std::ranges::none_of(file.changes, &Change::secret))
+            continue;
+        QStringList lines = QString::fromLatin1(file.after).split(u'\n');
+        QStringList passwordLineNumbers;
+        for (const Change &change : file.changes) {
+            if (!change.secret || change.line < 1 || change.line > lines.size())
+                continue;
+            lines[change.line - 1].replace(password, u"\\1<"_s);
+            passwordLineNumbers.append(QString::number(change.line));
+        }
+        rows.append(u"%1 '%2' %3"_s.arg(shellQuoted(file.path), passwordLineNumbers.join(u' '),
+                                        sha256HexDigest(lines.join(u'\n').toLatin1())));
+    }
+    return rows;
+}
+
+/// Returns the paths of all files that a deployment can change on a node. `node.sh inspect` reports
+/// the hash of each one.
+QStringList pathsChangedByDeployment(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    QStringList paths;
+    for (const FileEditRules &file : profile.files)
+        paths.append(file.path);
+    if (hasKeystoreFile(plan))
+        paths += deployedKeystorePaths(profile);
+    for (const QString &jar : jarPathsInPlan(plan)) {
+        if (jar.isEmpty())
+            continue;
+        for (const QString &folder : {profile.driverFolder, profile.osgiBundleFolder})
+            paths.append(folder + u'/' + jar.section(u'/', -1));
+    }
+    paths.removeDuplicates();
+    return paths;
+}
+
+QString productShellVariables(const ProductProfile &profile)
+{
+    return shellAssignment("product"_L1, profile.title) +
+           shellAssignment("version_line"_L1, profile.versionLine) +
+           shellAssignment("analytics_folder"_L1, profile.analyticsFolder()) +
+           shellAssignment("configuration"_L1, profile.configuration) +
+           shellAssignment("launcher"_L1, profile.launcher) +
+           shellAssignment("log"_L1, logFile(profile)) +
+           shellAssignment("java_versions"_L1,
+                           profile.traits.needsJava8 ? u"1.8"_s : u"1.7 1.8"_s) +
+           shellAssignment("index_id_files"_L1, profile.traits.indexNodeIdPaths.join(u'\n'));
+}
+
+/// Returns the shell variables that tell node.sh which files and folders to carry over from the old
+/// installation folder to the new one in a product update (facts: files, updated pack).
+QString folderMoveShellVariables(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    const QString server = artifactFolder(profile) + u"/../../../"_s;
+    const QString patchesFolder = QDir::cleanPath(profile.osgiBundleFolder + u"/../patches"_s);
+    const QStringList userAddedPaths{profile.driverFolder, profile.osgiBundleFolder,
+                                     artifactFolder(profile),
+                                     QDir::cleanPath(server + u"repository/tenants"_s)};
+    QStringList settings =
+        pathsCopiedFromTemplateNode(profile) + pathsChangedByDeployment(profile, plan);
+    settings.append(QDir::cleanPath(server + u"password-persist"_s));
+    settings.removeIf([&](const QString &path) {
+        return path == patchesFolder || userAddedPaths.contains(path) ||
+               path.startsWith(profile.configuration + u'/');
+    });
+    settings.removeDuplicates();
+    return shellAssignment("setting_paths"_L1, settings.join(u'\n')) +
+           shellAssignment("addition_paths"_L1, userAddedPaths.join(u'\n')) +
+           shellAssignment("patch_folder"_L1, patchesFolder);
+}
+
+QString clusterShellVariables(const ClusterPlan &plan)
+{
+    return shellAssignment("domain"_L1, plan.cluster.domain) +
+           shellAssignment("plan_timeout"_L1, QString::number(plan.ssh.timeoutSeconds)) +
+           shellAssignment("hosts_lines"_L1, QString::fromUtf8(hostsFileLines(plan)).trimmed()) +
+           shellFlagAssignment("synchronizes"_L1,
+                               plan.deploymentSync.kind == DeploymentSyncKind::Svn) +
+           shellFlagAssignment("mounts_registry"_L1, plan.databases.registry.isPlanned());
+}
+
+/// Returns deployment.sh, with the list of the nodes that it writes into the history.
+QString deploymentShellPart(const ClusterPlan &plan)
+{
+    QStringList nodes;
+    for (const NodePlan &node : plan.nodes)
+        nodes.append(u"node=%1\t%2\t%3"_s.arg(node.id, node.ip, node.home));
+    return u'\n' + shellAssignment("cluster_nodes"_L1, nodes.join(u'\n')) +
+           concatenateShellFiles(u"deployment"_s);
+}
+
+QString inspectionShellVariables(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    return shellAssignment("jar_folders"_L1,
+                           profile.driverFolder + u'\n' + profile.osgiBundleFolder) +
+           shellAssignment("status_files"_L1, pathsChangedByDeployment(profile, plan).join(u'\n'));
+}
+
+} // namespace
+
+NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan,
+                         BundlePasswords passwords)
+    : m_profile(profile),
+      m_plan(plan),
+      m_passwords(passwords),
+      m_ports(plan, &profile),
+      m_serviceEndpoints(externalServiceEndpoints(profile, plan)),
+      m_clusterShellVariables(productShellVariables(profile) +
+                              folderMoveShellVariables(profile, plan) +
+                              clusterShellVariables(plan)),
+      m_deploymentPart(deploymentShellPart(plan))
+{
+    for (const QList<NodePlan> &group : startOrder(plan))
+        m_firstNodesInStartOrder += group;
+    m_firstNodesInStartOrder = m_firstNodesInStartOrder.mid(0, kMaxEarlierNodesToWaitFor + 1);
+}
+
+QByteArray NodeScripts::bundleScript(const NodePlan &node, const NodeChanges &changes) const
+{
+    return script(node, changes, installationParts(changes));
+}
+
+QByteArray NodeScripts::installationScript(const NodePlan &node, const NodeChanges &changes) const
+{
+    return script(node, changes, installationParts(changes) + m_deploymentPart);
+}
+
+QByteArray NodeScripts::controlScript(const NodePlan &node, const NodeChanges &changes) const
+{
+    static const QString code = concatenateShellFiles(u"inspect keystore observe standby stream"_s);
+    return script(node, changes,
+                  m_deploymentPart + inspectionShellVariables(m_profile, m_plan) + code);
+}
+
+/// Returns a variant of node.sh: the variables and functions that describe the node and its
+/// cluster, the common parts, `ownParts`, and the code that runs the command.
+QByteArray NodeScripts::script(const NodePlan &node, const NodeChanges &changes,
+                               const QString &ownParts) const
+{
+    static const QString commonCode = concatenateShellFiles(kCommonShellFileNames);
+    static const QString mainCode = concatenateShellFiles(u"main"_s);
+    const QString text =
+        kScriptHeader + u"# Created by DAS Setup. To see the commands, run: sh node.sh --help\n"_s +
+        nodeShellVariables(node, changes) + m_clusterShellVariables +
+        symlinkListShellFunction(m_plan, node) + portListShellFunctions(node) + commonCode +
+        ownParts + mainCode;
+    return text.toUtf8();
+}
+
+/// Returns the list of the files to install, and the code that installs them.
+QString NodeScripts::installationParts(const NodeChanges &changes) const
+{
+    const bool hasPlaceholders = m_passwords == BundlePasswords::Placeholders;
+    QString text =
+        u"\n# The files to install. Each line has a mode, the hashes before and after the installation, and a path.\n"_s +
+        shellAssignment("bundle_files"_L1,
+                        fileHashTableText(changes.files +
+                                          changes.unchangedFiles.value_or(QList<FileChange>()))) +
+        shellFlagAssignment("has_placeholders"_L1, hasPlaceholders) +
+        shellFlagAssignment("from_snapshot"_L1, changes.unchangedFiles.has_value()) +
+        generateShellForEachFunction("each_with_passwords"_L1, "PATH LINES SHA256"_L1,
+                                     fileHashesIgnoringPasswords(changes.files)) +
+        concatenateShellFiles(u"install"_s);
+    if (hasPlaceholders)
+        text += concatenateShellFiles(u"passwords"_s);
+    if (changes.unchangedFiles)
+        text += secretMaskingShellVariables() + concatenateShellFiles(u"secrets keystore fill"_s);
+    return text;
+}
+
+QString NodeScripts::nodeShellVariables(const NodePlan &node, const NodeChanges &changes) const
+{
+    QStringList endpointsOfEarlierStartingNodes;
+    for (const NodePlan &other : m_firstNodesInStartOrder) {
+        if (other.id != node.id && node.id != m_firstNodesInStartOrder.first().id)
+            endpointsOfEarlierStartingNodes.append(other.ip + u' ' + QString::number(other.port) +
+                                                   u' ' + other.id);
+    }
+    QStringList eventReceiverPorts;
+    for (const EffectivePort &port : m_ports.portsOpenedBy(node)) {
+        if (port.peerKind == "clients"_L1)
+            eventReceiverPorts.append(QString::number(port.number));
+    }
+    const QString &heapSize = node.heapSize.isEmpty() ? m_profile.traits.heapSize : node.heapSize;
+    // During a product update, node.sh searches for the node's old installation folder by its
+    // cluster port. An empty cluster_port disables that search. Set the port only if the plan still
+    // contains this node with the same address and folder.
+    const NodePlan *planned = m_plan.node(node.id);
+    const bool matchesNodeInPlan =
+        planned != nullptr && planned->ip == node.ip && planned->home == node.home;
+    return shellAssignment("node"_L1, node.id) + shellAssignment("address"_L1, node.ip) +
+           shellAssignment("plan_home"_L1, node.home) +
+           shellAssignment("plan_java_home"_L1,
+                           node.javaHome.isEmpty() ? m_plan.cluster.javaHome : node.javaHome) +
+           shellAssignment("cluster_port"_L1,
+                           matchesNodeInPlan ? QString::number(node.port) : QString()) +
+           shellAssignment("snapshot_home"_L1, readSnapshotOrigin(node.snapshot).home) +
+           shellAssignment("identity"_L1,
+                           u"%1\t%2\t%3"_s.arg(m_plan.cluster.domain, node.ip, node.home)) +
+           shellAssignment("roles"_L1, roleNames(node.roles).join(u' ')) +
+           shellAssignment("service"_L1, serviceName(node)) +
+           shellAssignment("start_command"_L1,
+                           startCommandLine(m_profile, node, changes.areRolesSetInStartScript)) +
+           shellAssignment("roleless_command"_L1, startCommandLine(m_profile, NodePlan(), false)) +
+           shellAssignment("event_ports"_L1, eventReceiverPorts.join(u',')) +
+           shellAssignment(
+               "earlier_members"_L1,
+               endpointsOfEarlierStartingNodes.mid(0, kMaxEarlierNodesToWaitFor).join(u'\n')) +
+           shellFlagAssignment("runs_spark"_L1, runsSparkWorker(m_plan, node)) +
+           shellAssignment("heap"_L1, QString::number(heapSizeInMegabytes(heapSize)));
+}
+
+QString NodeScripts::portListShellFunctions(const NodePlan &node) const
+{
+    QStringList listeningPortRows;
+    for (const EffectivePort &port : m_ports.portsOpenedBy(node))
+        listeningPortRows.append(QString::number(port.number) + u' ' +
+                                 shellQuoted(port.description));
+    const QList<NetworkEndpoint> connections =
+        m_serviceEndpoints + peerEndpoints(m_plan, m_ports, node);
+    return generateShellForEachFunction("each_port"_L1, "PORT PURPOSE"_L1, listeningPortRows) +
+           generateShellForEachFunction("each_service"_L1, "HOST PORT PURPOSE"_L1,
+                                        endpointsAsShellArguments(connections, true)) +
+           generateShellForEachFunction("each_peer"_L1, "HOST PORT PURPOSE"_L1,
+                                        endpointsAsShellArguments(connections, false));
+}
+
+InputStream filesForNodeScript(const NodeChanges &changes)
+{
+    QByteArrayList parts;
+    for (const FileChange &file : changes.files)
+        parts += {QByteArray::number(file.after.size()) + '\n', file.after};
+    // A file that need not change is sent without contents.
+    parts.append(
+        QByteArray("0\n").repeated(changes.unchangedFiles ? changes.unchangedFiles->size() : 0));
+    qint64 size = 0;
+    for (const QByteArray &part : std::as_const(parts))
+        size += part.size();
+    return {size, [parts](const InputStream::Receiver &receive) {
+                std::ignore =
+                    std::ranges::all_of(parts, receive); // It stops if the reader has gone.
+                return Result<>();
+            }};
+}
+
+QByteArray snapshotScript(const QList<ProductProfile> &profiles, const QString &usualHome)
+{
+    const QString text = kScriptHeader + snapshotShellVariables(profiles, usualHome) +
+                         secretMaskingShellVariables() +
+                         concatenateShellFiles(u"output owner secrets keystore snapshot"_s) +
+                         u"\nrun_snapshot \"$@\"\n"_s;
+    return text.toUtf8();
+}
+
+} // namespace das

@@ -1,0 +1,228 @@
+#include "cluster/logs/verdictchecks.h"
+
+#include "rules/ruletools.h"
+#include "support/text.h"
+
+#include <QUrl>
+
+namespace das {
+
+namespace {
+
+bool isHaWorker(const LogCheckInput &input)
+{
+    return das::isHaWorker(input.plan, input.node());
+}
+
+bool isAnalyzer(const LogCheckInput &input)
+{
+    return input.node().roles.testFlag(Role::Analyzer);
+}
+
+void checkSparkIsClustered(const LogCheckInput &input)
+{
+    if (isAnalyzer(input) && input.facts().sparkLocalModeLine.isKnown() &&
+        !input.otherNodeIds(isAnalyzer).isEmpty())
+        input.addIssue(input.facts().sparkLocalModeLine.place,
+                       Text::tr("Spark runs only on this node"), configurationMismatchAdvice());
+}
+
+void checkSparkStarted(const LogCheckInput &input)
+{
+    if (!input.logCoversWholeStartup() || !isAnalyzer(input) ||
+        input.facts().sparkLocalModeLine.isKnown() ||
+        input.facts().sparkMasterStartedLine.isKnown() ||
+        input.facts().sparkWorkerStartedLine.isKnown() ||
+        input.facts().sparkClientStartedLine.isKnown())
+        return;
+    input.addIssue(
+        input.facts().started.place, Text::tr("Spark did not start"),
+        Text::tr("Compare its start command with the runbook, and find errors above this line"));
+}
+
+/// Reports that Spark cannot run scripts because no analyzer has started the Spark client. Any
+/// analyzer may be the one that starts it, so the check needs the logs of all running analyzers.
+/// The issue is added only to the first of them.
+void checkSparkClientRuns(const LogCheckInput &input)
+{
+    if (!isAnalyzer(input))
+        return;
+    int sparkMasterCount = 0;
+    for (qsizetype other = 0; other < input.nodes.size(); ++other) {
+        const LogCheckInput analyzerInput = input.forNode(other);
+        if (!isAnalyzer(analyzerInput) || analyzerInput.isDown())
+            continue;
+        if (other < input.index || !analyzerInput.logCoversWholeStartup() ||
+            analyzerInput.facts().sparkClientStartedLine.isKnown() ||
+            analyzerInput.facts().sparkLocalModeLine.isKnown())
+            return;
+        sparkMasterCount += analyzerInput.facts().sparkMasterStartedLine.isKnown() ? 1 : 0;
+    }
+    input.addIssue(input.facts().sparkMasterStartedLine.place,
+                   Text::tr("Spark cannot run scripts; %1 of %2 masters are running")
+                       .arg(sparkMasterCount)
+                       .arg(input.plan.spark.masterCount),
+                   Text::tr("Start at least as many analyzers as carbon.spark.master.count"));
+}
+
+/// Reports a Spark master that uses another IP address than the node's address in the plan. A
+/// typical case is the address of docker0, which is the same on several hosts. Spark then counts
+/// those masters as one, and its workers never start.
+void checkSparkAddress(const LogCheckInput &input)
+{
+    const QString address = QUrl(input.facts().sparkMasterStartedLine.value).host();
+    if (isAnalyzer(input) && isIpv4(address) && isIpv4(input.node().ip) &&
+        address != input.node().ip)
+        input.addIssue(
+            input.facts().sparkMasterStartedLine.place,
+            Text::tr("Spark uses the address %1 instead of %2").arg(address, input.node().ip),
+            input.profile.traits.embeddedSparkMasterValue == "carbon"_L1
+                ? Text::tr("Restart the node with SPARK_LOCAL_IP=%1 before the start command")
+                      .arg(input.node().ip)
+                : Text::tr("Remove the network interface that was added last, such as docker0"));
+}
+
+void checkSparkOnlyOnAnalyzers(const LogCheckInput &input)
+{
+    if (!isAnalyzer(input) && input.facts().sparkMasterStartedLine.isKnown())
+        input.addIssue(input.facts().sparkMasterStartedLine.place,
+                       Text::tr("A Spark master runs, but the node is not an analyzer"),
+                       Text::tr("Restart it with the start command from the runbook"));
+}
+
+void checkHaModeIsOn(const LogCheckInput &input)
+{
+    if (input.facts().eventProcessorStandaloneLine.isKnown() && isHaWorker(input))
+        input.addIssue(
+            input.facts().eventProcessorStandaloneLine.place,
+            Text::tr("Event processing is not in HA mode: every result is published twice"),
+            configurationMismatchAdvice());
+}
+
+void checkHighAvailabilityStarted(const LogCheckInput &input)
+{
+    if (input.logCoversWholeStartup() && !input.facts().haRole.isKnown() &&
+        !input.facts().eventProcessorStandaloneLine.isKnown() && isHaWorker(input))
+        input.addIssue(
+            input.facts().started.place, Text::tr("Event processing did not start in HA mode"),
+            Text::tr("Compare event-processor.xml with the plan (das-setup diff), and find errors "
+                     "above this line"));
+}
+
+void checkSingleActiveReceiver(const LogCheckInput &input)
+{
+    const auto isActive = [](const LogCheckInput &node) {
+        return node.facts().haRole.value == "Active"_L1 && node.membershipGraph.isLive(node.index);
+    };
+    if (!isActive(input))
+        return;
+    if (const QStringList others = input.otherNodeIds(isActive); !others.isEmpty())
+        input.addIssue(input.facts().haRole.place,
+                       Text::tr("%1 is also active: every result is published twice")
+                           .arg(others.join(u", "_s)),
+                       Text::tr("Compare domain and members, then restart one of them"));
+}
+
+/// Reports a high-availability pair of receivers in which neither is active. The issue is added to
+/// the first receiver that is not down.
+void checkActiveReceiverExists(const LogCheckInput &input)
+{
+    const auto isReceiverUp = [](const LogCheckInput &node) {
+        return isHaWorker(node) && !node.isDown();
+    };
+    const auto mayStoreEvents = [&](const LogCheckInput &node) {
+        return isReceiverUp(node) && storesEvents(node.facts());
+    };
+    if (isHaWorker(input) && input.findFirstNode(isReceiverUp) == input.index &&
+        !input.anyNodeMatches(mayStoreEvents))
+        input.addIssue(
+            input.facts().haRole.place,
+            Text::tr("Events are not stored, because no running receiver is the active one"),
+            Text::tr("Compare domain and members, then restart this receiver"));
+}
+
+/// Reports a receiver that has stopped forwarding events to the other receiver of its
+/// high-availability pair (facts: event processing, lost peer address). The check is skipped while
+/// either receiver is down or starting.
+void checkHaPeerConnected(const LogCheckInput &input)
+{
+    const auto isReceiverDownOrStarting = [](const LogCheckInput &node) {
+        return isHaWorker(node) && (node.isDown() || node.isStarting());
+    };
+    if (!isHaWorker(input) ||
+        input.anyNodeMatches(isReceiverDownOrStarting)) // The absent receiver is reported instead.
+        return;
+    for (const auto &[peer, fact] : input.facts().eventSyncConnections.asKeyValueRange()) {
+        if (fact.value == "disconnected"_L1)
+            input.addIssue(
+                fact.place,
+                Text::tr("This receiver no longer passes its events to %1. While it is the "
+                         "standby, those events are lost")
+                    .arg(peer),
+                Text::tr("Start or restart any node. The receivers connect again when a node "
+                         "joins the cluster"));
+    }
+}
+
+void checkEventStoresStarted(const LogCheckInput &input)
+{
+    if (!input.logCoversWholeStartup() || input.facts().eventStoresStartedLine.isKnown())
+        return;
+    const auto isSevereError = [](const LoggedError &error) {
+        return error.known->severity == Severity::Error;
+    };
+    if (std::ranges::none_of(input.facts().errors, isSevereError))
+        input.addIssue(input.facts().started.place, Text::tr("The stores may not be running"),
+                       Text::tr("Find errors above this line"));
+}
+
+void checkRegistryMounted(const LogCheckInput &input)
+{
+    if (input.logCoversWholeStartup() && input.facts().registryStartedLine.isKnown() &&
+        !input.facts().mount.isKnown() && !isStandalone(input.plan))
+        input.addIssue(input.facts().registryStartedLine.place,
+                       Text::tr("The shared registry is not mounted"),
+                       configurationMismatchAdvice());
+}
+
+bool isPlannedSvnCommitNode(const LogCheckInput &input)
+{
+    return input.plan.deploymentSync.kind == DeploymentSyncKind::Svn &&
+           input.node().id == input.plan.deploymentSync.autoCommitNodeId;
+}
+
+void checkOnlyPlannedNodeCommitsToSvn(const LogCheckInput &input)
+{
+    if (input.facts().lastSentSyncRequestLine.isKnown() && !isPlannedSvnCommitNode(input))
+        input.addIssue(input.facts().lastSentSyncRequestLine.place,
+                       Text::tr("It commits artifacts, but only %1 may")
+                           .arg(input.plan.deploymentSync.kind == DeploymentSyncKind::Svn
+                                    ? input.plan.deploymentSync.autoCommitNodeId
+                                    : Text::tr("the node that commits")),
+                       Text::tr("Set AutoCommit to false on this node: das-setup deploy --local"));
+}
+
+constexpr LogCheck kRoleChecks[] = {
+    {"spark.alone", Severity::Error, checkSparkIsClustered},
+    {"spark.missing", Severity::Error, checkSparkStarted},
+    {"spark.unusable", Severity::Error, checkSparkClientRuns},
+    {"spark.address", Severity::Error, checkSparkAddress},
+    {"spark.elsewhere", Severity::Warning, checkSparkOnlyOnAnalyzers},
+    {"ha.single", Severity::Error, checkHaModeIsOn},
+    {"ha.missing", Severity::Error, checkHighAvailabilityStarted},
+    {"ha.two-active", Severity::Error, checkSingleActiveReceiver},
+    {"ha.none-stores", Severity::Error, checkActiveReceiverExists},
+    {"ha.disconnected", Severity::Warning, checkHaPeerConnected},
+    {"store.not-shown", Severity::Warning, checkEventStoresStarted},
+    {"registry.not-mounted", Severity::Warning, checkRegistryMounted},
+    {"sync.other-committer", Severity::Error, checkOnlyPlannedNodeCommitsToSvn},
+};
+
+} // namespace
+
+std::span<const LogCheck> roleChecks()
+{
+    return kRoleChecks;
+}
+
+} // namespace das

@@ -1,0 +1,123 @@
+#include "drawing/textmeasure.h"
+
+#include "support/literals.h"
+#include "support/oneline.h"
+
+#include <QTextBoundaryFinder>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+constexpr qreal kBoldTextWidthFactor = 1.12;
+constexpr char16_t kFirstCombiningMark = 0x0300;
+constexpr char16_t kFirstWideCharacter = 0x1100; // Full-width scripts begin here, with Hangul.
+
+/// Splits `text` into grapheme clusters, so that a letter and its accents stay together.
+QList<QStringView> graphemes(const QString &text)
+{
+    QList<QStringView> graphemeClusters;
+    QTextBoundaryFinder finder(QTextBoundaryFinder::Grapheme, text);
+    qsizetype start = 0;
+    for (qsizetype end = finder.toNextBoundary(); end > 0; end = finder.toNextBoundary()) {
+        graphemeClusters.append(QStringView(text).sliced(start, end - start));
+        start = end;
+    }
+    return graphemeClusters;
+}
+
+/// Returns true for the invisible Unicode marks that isolate the writing direction of a value from
+/// the surrounding text (see languages.h).
+bool isBidiIsolate(QChar character)
+{
+    return character.unicode() == 0x2068 || character.unicode() == 0x2069;
+}
+
+/// Returns the width of an alphabetic character in em, for the regular weight of DejaVu Sans.
+qreal letterWidthInEms(QChar character)
+{
+    if ("ijlI .,:;'/"_L1.contains(character))
+        return 0.31;
+    if ("frt-()[]"_L1.contains(character))
+        return 0.4;
+    if (QStringView(u"mwMW@%…").contains(character))
+        return 0.95;
+    return character.isUpper() ? 0.71 : 0.62;
+}
+
+qreal graphemeWidthInEms(QStringView grapheme, bool bold)
+{
+    if (isBidiIsolate(grapheme.front()))
+        return 0;
+    const char16_t first = grapheme.front().unicode();
+    const bool isPunctuation = first >= 0x2000 && first < 0x2100;
+    const bool isIndic = first >= 0x0900 && first < 0x0e00;
+    if ((first >= kFirstWideCharacter && !isPunctuation) || isIndic)
+        return 1;
+    return letterWidthInEms(grapheme.front()) * (bold ? kBoldTextWidthFactor : 1);
+}
+
+bool isUndrawable(QChar character)
+{
+    return (isControlOrBidiCharacter(character) && !isBidiIsolate(character)) ||
+           character.unicode() >= 0xfffe;
+}
+
+} // namespace
+
+qreal textWidth(const QString &text, qreal pixelSize, bool bold)
+{
+    qreal widthInEms = 0;
+    // Nearly all texts have no combining marks, and do not need the slow search for graphemes.
+    if (std::ranges::all_of(text, [](QChar c) { return c.unicode() < kFirstCombiningMark; })) {
+        for (const QChar &character : text)
+            widthInEms += graphemeWidthInEms({&character, 1}, bold);
+    } else {
+        for (const QStringView grapheme : graphemes(text))
+            widthInEms += graphemeWidthInEms(grapheme, bold);
+    }
+    return widthInEms * pixelSize;
+}
+
+QString elidedMiddle(const QString &text, qreal width, qreal pixelSize, bool bold)
+{
+    if (textWidth(text, pixelSize, bold) <= width)
+        return text;
+    const QList<QStringView> parts = graphemes(text);
+    qreal remainingEms = width / pixelSize - graphemeWidthInEms(u"…", bold);
+    if (remainingEms < 0)
+        return {};
+    QString head;
+    QString textAfterEllipsis;
+    qsizetype first = 0;
+    qsizetype last = parts.size() - 1;
+    // Take characters alternately from the start and the end of the text, for as long as they fit.
+    for (bool atStart = true; first <= last; atStart = !atStart) {
+        const QStringView part = parts[atStart ? first : last];
+        remainingEms -= graphemeWidthInEms(part, bold);
+        if (remainingEms < 0)
+            break;
+        if (atStart) {
+            head += part;
+            ++first;
+        } else {
+            textAfterEllipsis.prepend(part.toString());
+            --last;
+        }
+    }
+    return head + u'…' + textAfterEllipsis;
+}
+
+QString toDrawableText(const QString &text)
+{
+    // The conversion to UTF-8 and back replaces unpaired surrogates with U+FFFD.
+    QString drawableText = QString::fromUtf8(text.simplified().toUtf8());
+    for (QChar &character : drawableText)
+        if (isUndrawable(character))
+            character = QChar::ReplacementCharacter;
+    return drawableText;
+}
+
+} // namespace das

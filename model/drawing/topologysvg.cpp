@@ -1,0 +1,245 @@
+#include "drawing/topologysvg.h"
+
+#include "drawing/textmeasure.h"
+
+#include <QFile>
+#include <QHash>
+#include <QXmlStreamReader>
+#include <QXmlStreamWriter>
+
+static void initializeIcons()
+{
+    Q_INIT_RESOURCE(icons);
+}
+
+namespace das {
+
+namespace {
+
+constexpr qreal kIconViewBoxSize = 16;
+
+QString svgNumber(qreal value)
+{
+    QString text = QString::number(value, 'f', 2);
+    while (text.endsWith(u'0'))
+        text.chop(1);
+    if (text.endsWith(u'.'))
+        text.chop(1);
+    return text == "-0"_L1 ? u"0"_s : text;
+}
+
+QString colour(ColourRole role)
+{
+    if (role == ColourRole::None)
+        return u"none"_s;
+    return u'#' + QString::number(diagramColour(role, kLightPalette), 16).rightJustified(6, u'0');
+}
+
+/// Writes the boxes, arrows, texts and icons of a cluster diagram as SVG.
+class SvgWriter {
+public:
+    explicit SvgWriter(QByteArray &bytes) : m_xml(&bytes)
+    {
+        initializeIcons();
+        m_xml.setAutoFormatting(true);
+        m_xml.setAutoFormattingIndent(1);
+    }
+
+    void writeA4Document(const TopologyDiagram &diagram, const DiagramHeading &title);
+    void writeInlineSvg(const TopologyDiagram &diagram);
+
+private:
+    struct Attribute {
+        QLatin1StringView name;
+        QString value;
+    };
+    using Attributes = QList<Attribute>;
+
+    void writeAttributes(const Attributes &pairs)
+    {
+        for (const auto &[name, value] : pairs)
+            m_xml.writeAttribute(name, value);
+    }
+    void writeEmptyElement(QLatin1StringView name, const Attributes &pairs)
+    {
+        m_xml.writeEmptyElement(name);
+        writeAttributes(pairs);
+    }
+    void writeRect(const QRectF &rect, const Attributes &pairs)
+    {
+        writeEmptyElement("rect"_L1, Attributes{{"x"_L1, svgNumber(rect.x())},
+                                                {"y"_L1, svgNumber(rect.y())},
+                                                {"width"_L1, svgNumber(rect.width())},
+                                                {"height"_L1, svgNumber(rect.height())}} +
+                                         pairs);
+    }
+    void writeSvgStartTag(const QSizeF &size, const Attributes &pairs);
+    void writeDiagram(const TopologyDiagram &diagram, const DiagramPage &page);
+    void writeBox(const DiagramBox &box);
+    void writeArrow(const DiagramArrow &arrow);
+    void writeText(const DiagramText &text);
+    void writeIcon(const DiagramIcon &icon);
+    const QByteArray &cachedIconSvg(const QString &name);
+
+    QXmlStreamWriter m_xml;
+    QHash<QString, QByteArray> m_iconSvgByName;
+};
+
+void SvgWriter::writeA4Document(const TopologyDiagram &diagram, const DiagramHeading &title)
+{
+    m_xml.writeStartDocument();
+    writeSvgStartTag(kDiagramPageSize, {{"width"_L1, u"297mm"_s}, {"height"_L1, u"210mm"_s}});
+    m_xml.writeTextElement("title"_L1, toDrawableText(title.name));
+    m_xml.writeTextElement("desc"_L1,
+                           toDrawableText(title.summary) + u". "_s + diagram.description);
+    writeRect({0, 0, kDiagramPageSize.width(), kDiagramPageSize.height()},
+              {{"fill"_L1, colour(ColourRole::Canvas)}});
+    const DiagramPage page = diagramPage(diagram, title);
+    for (const DiagramText &shape : page.title)
+        writeText(shape);
+    writeDiagram(diagram, page);
+    m_xml.writeEndElement();
+    m_xml.writeEndDocument();
+}
+
+void SvgWriter::writeInlineSvg(const TopologyDiagram &diagram)
+{
+    writeSvgStartTag(diagram.bounds.size(), {{"role"_L1, u"img"_s}});
+    m_xml.writeTextElement("title"_L1, diagram.description);
+    writeDiagram(diagram, {{}, -diagram.bounds.topLeft(), 1});
+    m_xml.writeEndElement();
+}
+
+void SvgWriter::writeSvgStartTag(const QSizeF &size, const Attributes &pairs)
+{
+    m_xml.writeStartElement("svg"_L1);
+    writeAttributes(
+        Attributes{{"xmlns"_L1, u"http://www.w3.org/2000/svg"_s}, {"version"_L1, u"1.1"_s}} +
+        pairs +
+        Attributes{
+            {"viewBox"_L1, u"0 0 %1 %2"_s.arg(svgNumber(size.width()), svgNumber(size.height()))},
+            {"font-family"_L1, u"'Noto Sans', 'DejaVu Sans', sans-serif"_s}});
+}
+
+void SvgWriter::writeDiagram(const TopologyDiagram &diagram, const DiagramPage &page)
+{
+    m_xml.writeStartElement("g"_L1);
+    writeAttributes({{"transform"_L1, u"translate(%1 %2) scale(%3)"_s.arg(
+                                          svgNumber(page.origin.x()), svgNumber(page.origin.y()),
+                                          QString::number(page.scale, 'f', 4))}});
+    for (const DiagramBox &shape : diagram.boxes)
+        writeBox(shape);
+    for (const DiagramArrow &shape : diagram.arrows)
+        writeArrow(shape);
+    for (const DiagramText &shape : diagram.texts)
+        writeText(shape);
+    for (const DiagramIcon &shape : diagram.icons)
+        writeIcon(shape);
+    m_xml.writeEndElement();
+}
+
+void SvgWriter::writeBox(const DiagramBox &box)
+{
+    m_xml.writeStartElement("g"_L1);
+    if (box.kind == BoxKind::Card)
+        m_xml.writeTextElement("title"_L1, box.toolTip());
+    writeRect(box.rect, {{"rx"_L1, svgNumber(box.radius)},
+                         {"fill"_L1, colour(box.fill)},
+                         {"stroke"_L1, colour(box.edge)},
+                         {"stroke-width"_L1, svgNumber(box.edgeWidth)}});
+    m_xml.writeEndElement();
+}
+
+void SvgWriter::writeArrow(const DiagramArrow &arrow)
+{
+    const auto formatPoint = [](QPointF at) {
+        return svgNumber(at.x()) + u',' + svgNumber(at.y());
+    };
+    writeEmptyElement("polyline"_L1, {{"points"_L1, formatPoint(arrow.start) + u' ' +
+                                                        formatPoint(arrow.shaftEnd())},
+                                      {"stroke"_L1, colour(arrow.colour)},
+                                      {"stroke-width"_L1, svgNumber(arrow.width)}});
+    writeEmptyElement("polygon"_L1, {{"points"_L1, u"%1 %2 %3"_s.arg(formatPoint(arrow.head[0]),
+                                                                     formatPoint(arrow.head[1]),
+                                                                     formatPoint(arrow.head[2]))},
+                                     {"fill"_L1, colour(arrow.colour)}});
+}
+
+void SvgWriter::writeText(const DiagramText &text)
+{
+    if (text.text.isEmpty())
+        return;
+    m_xml.writeStartElement("text"_L1);
+    writeAttributes({{"x"_L1, svgNumber(text.baseline.x())},
+                     {"y"_L1, svgNumber(text.baseline.y())},
+                     {"font-size"_L1, svgNumber(text.style.pixelSize)},
+                     {"fill"_L1, colour(text.style.colour)}});
+    if (text.style.bold)
+        m_xml.writeAttribute("font-weight"_L1, "600"_L1);
+    if (text.anchor != TextAnchor::Left)
+        m_xml.writeAttribute("text-anchor"_L1,
+                             text.anchor == TextAnchor::Middle ? "middle"_L1 : "end"_L1);
+    m_xml.writeCharacters(text.text);
+    m_xml.writeEndElement();
+}
+
+/// Writes `icon` by copying the shapes from its SVG resource file. The two placeholder colours in
+/// that file are replaced with the diagram's colours.
+void SvgWriter::writeIcon(const DiagramIcon &icon)
+{
+    m_xml.writeStartElement("g"_L1);
+    writeAttributes(
+        {{"transform"_L1, u"translate(%1 %2) scale(%3)"_s.arg(
+                              svgNumber(icon.rect.x()), svgNumber(icon.rect.y()),
+                              QString::number(icon.rect.width() / kIconViewBoxSize, 'f', 4))}});
+    QXmlStreamReader source(cachedIconSvg(icon.name));
+    source.readNextStartElement();
+    for (int depth = 0; !source.atEnd();) {
+        source.readNext();
+        if (source.isStartElement()) {
+            ++depth;
+            m_xml.writeStartElement(source.name().toString());
+            for (const QXmlStreamAttribute &attribute : source.attributes()) {
+                QString value = attribute.value().toString();
+                if (value == "currentColor"_L1)
+                    value = colour(icon.colour);
+                else if (value == "#ffffff"_L1)
+                    value = colour(ColourRole::Canvas);
+                m_xml.writeAttribute(attribute.name().toString(), value);
+            }
+        } else if (source.isEndElement() && depth-- > 0) {
+            m_xml.writeEndElement();
+        }
+    }
+    m_xml.writeEndElement();
+}
+
+const QByteArray &SvgWriter::cachedIconSvg(const QString &name)
+{
+    auto cachedIcon = m_iconSvgByName.find(name);
+    if (cachedIcon == m_iconSvgByName.end()) {
+        QFile file(u":/das/icons/%1.svg"_s.arg(name));
+        const bool isOpen = file.open(QIODevice::ReadOnly);
+        Q_ASSERT_X(isOpen, "topologySvg", "no such icon");
+        cachedIcon = m_iconSvgByName.insert(name, isOpen ? file.readAll() : QByteArray());
+    }
+    return *cachedIcon;
+}
+
+} // namespace
+
+QByteArray topologySvg(const TopologyDiagram &diagram, const DiagramHeading &title)
+{
+    QByteArray bytes;
+    SvgWriter(bytes).writeA4Document(diagram, title);
+    return bytes;
+}
+
+QByteArray topologyInlineSvg(const TopologyDiagram &diagram)
+{
+    QByteArray bytes;
+    SvgWriter(bytes).writeInlineSvg(diagram);
+    return bytes + '\n';
+}
+
+} // namespace das

@@ -1,0 +1,138 @@
+#include "plan/databases.h"
+#include "profile/templatevariables.h"
+#include "rules/rules.h"
+#include "rules/ruletools.h"
+#include "support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Returns the preferred jar of `kind` among the jars found on this computer, or nullptr if there
+/// is none. SVNKit jars that are not OSGi bundles are skipped.
+const JarInfo *findJarOnThisComputer(const RuleInput &input, JarKind kind)
+{
+    const QList<JarInfo> &jars = input.packs.jars.discoveredJars;
+    const auto matchingJar = std::ranges::find_if(jars, [kind](const JarInfo &jar) {
+        return jar.kind == kind && (jar.isOsgiBundle || kind != JarKind::SvnKit);
+    });
+    return matchingJar == jars.end() ? nullptr : &*matchingJar;
+}
+
+const JarInfo *findDriverOnThisComputer(const RuleInput &input, const DatabaseType &type)
+{
+    if (isMySql(type))
+        return findJarOnThisComputer(input, JarKind::ConnectorJ);
+    const QList<JarInfo> &jars = input.packs.jars.discoveredJars;
+    const auto matchingJar =
+        std::ranges::find(jars, QString(type.recommendedDriver.name), &JarInfo::name);
+    return matchingJar == jars.end() ? nullptr : &*matchingJar;
+}
+
+void checkJarIsMySqlDriver(const RuleInput &input, Issues &issues)
+{
+    for (const DatabaseConnection &connection : input.plan.connections) {
+        const JarInfo jar = input.jar(connection.driverJar);
+        if (isMySql(*connection.type) && jar.wasManifestRead && jar.kind != JarKind::ConnectorJ &&
+            jar.kind != JarKind::MariaDbDriver)
+            issues.add(connectionPlanKey(connection, "driverJar"_L1),
+                       Text::tr("%1 is not a MySQL driver").arg(jar.name()),
+                       Text::tr("It contains another library."),
+                       missingDriverFix(input, connection));
+    }
+}
+
+/// Reports an SVNKit jar that is not an OSGi bundle. The WSO2 server ignores such a jar, so it
+/// cannot synchronize artifacts through Subversion.
+void checkSvnKitIsOsgiBundle(const RuleInput &input, Issues &issues)
+{
+    if (input.plan.deploymentSync.kind != DeploymentSyncKind::Svn)
+        return;
+    for (const QString &path : input.plan.deploymentSync.clientJars) {
+        const JarInfo jar = input.jar(path);
+        if (isSvnKitBundle(path) && jar.wasManifestRead && !jar.isOsgiBundle)
+            issues.add(
+                u"deploymentSync/clientJars"_s,
+                Text::tr("%1 is not an OSGi bundle, so the servers ignore it").arg(jar.name()), {},
+                missingSvnClientFix(input));
+    }
+}
+
+/// Reports jars that cannot be read. Without this rule, the error would appear only when the jars
+/// are copied to a node bundle or an installation folder.
+void checkUnreadableJars(const RuleInput &input, Issues &issues)
+{
+    const auto reportIfUnreadable = [&](const QString &planKey, const QString &path,
+                                        const Fix &fix) {
+        const auto jar = input.packs.jars.jarInfoByPathInPlan.constFind(path);
+        if (!path.isEmpty() && jar != input.packs.jars.jarInfoByPathInPlan.constEnd() &&
+            !jar->wasManifestRead)
+            issues.add(planKey, Text::tr("%1 cannot be read").arg(path),
+                       Text::tr("The file is missing, or not a jar file."), fix);
+    };
+    for (const DatabaseConnection &connection : input.plan.connections)
+        reportIfUnreadable(connectionPlanKey(connection, "driverJar"_L1), connection.driverJar,
+                           missingDriverFix(input, connection));
+    if (input.plan.deploymentSync.kind == DeploymentSyncKind::Svn) {
+        for (const QString &path : input.plan.deploymentSync.clientJars)
+            reportIfUnreadable(u"deploymentSync/clientJars"_s, path, missingSvnClientFix(input));
+    }
+}
+
+constexpr Rule kJarRules[] = {
+    {"jar.unreadable", Severity::Warning, checkUnreadableJars, "databases, drivers"},
+    {"mysql.driver-jar.not-a-driver", Severity::Error, checkJarIsMySqlDriver, "databases, drivers"},
+    {"sync.client-jars.no-bundle", Severity::Error, checkSvnKitIsOsgiBundle,
+     "subversion, client libraries"},
+};
+
+} // namespace
+
+Fix missingDriverFix(const RuleInput &input, const DatabaseConnection &connection)
+{
+    const JarInfo *jar = findDriverOnThisComputer(input, *connection.type);
+    if (jar == nullptr) {
+        const JarDownloadInfo &source = connection.type->recommendedDriver;
+        return manualFix(Text::tr("Download %1 (%2) with --fetch-jars")
+                             .arg(source.name, source.mavenCoordinates));
+    }
+    return {Text::tr("Use %1").arg(jar->path),
+            [name = connection.name, path = jar->path,
+             isConnectorJ8OrLater = jar->isConnectorJ8OrLater()](ClusterPlan &plan) {
+                const auto connectionToFix =
+                    std::ranges::find(plan.connections, name, &DatabaseConnection::name);
+                if (connectionToFix == plan.connections.end())
+                    return;
+                connectionToFix->driverJar = path;
+                connectionToFix->driverClass =
+                    connectionToFix->type->driverClassNames[isConnectorJ8OrLater ? 1 : 0];
+            }};
+}
+
+Fix missingSvnClientFix(const RuleInput &input)
+{
+    QStringList jars;
+    for (const JarKind kind : {JarKind::SvnKit, JarKind::Trilead}) {
+        if (const JarInfo *jar = findJarOnThisComputer(input, kind))
+            jars.append(jar->path);
+    }
+    const QList<JarInfo> &jarsOnThisComputer = input.packs.jars.discoveredJars;
+    for (const JarDownloadInfo &missingJar : missingSvnJars(jars)) {
+        const auto matchingJar =
+            std::ranges::find(jarsOnThisComputer, QString(missingJar.name), &JarInfo::name);
+        if (matchingJar == jarsOnThisComputer.end())
+            return manualFix(Text::tr("Download them with --fetch-jars"));
+        jars.append(matchingJar->path);
+    }
+    return {Text::tr("Use the SVN client libraries in %1").arg(jars.first().section(u'/', 0, -2)),
+            [jars](ClusterPlan &plan) { plan.deploymentSync.clientJars = jars; }};
+}
+
+std::span<const Rule> jarRules()
+{
+    return kJarRules;
+}
+
+} // namespace das

@@ -1,0 +1,91 @@
+#include "rules/rules.h"
+#include "rules/ruletools.h"
+#include "support/text.h"
+
+#include <QLocale>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Adds one issue that lists all nodes whose installation folder satisfies `isAffected`. The node
+/// names replace %1 in `message`.
+template <typename Predicate>
+void addIssueForAffectedNodes(const RuleInput &input, Issues &issues, Predicate isAffected,
+                              const QString &message, const QString &detail, const QString &fix)
+{
+    QStringList nodes;
+    QString planKey;
+    for (qsizetype i = 0; input.profile != nullptr && i < input.plan.nodes.size(); ++i) {
+        const auto home =
+            input.packs.homes.constFind(input.plan.nodes[i].currentConfigurationPath());
+        if (home == input.packs.homes.constEnd() || home->productId != input.profile->id ||
+            !isAffected(*home))
+            continue;
+        if (nodes.isEmpty())
+            planKey = nodePlanKey(i, "home"_L1);
+        nodes.append(nodeLabel(input.plan, i));
+    }
+    if (!nodes.isEmpty())
+        issues.add(planKey, message.arg(joinFirstFewNames(nodes)), detail, manualFix(fix));
+}
+
+Fix makeCustomAdminPasswordFix()
+{
+    return {Text::tr("Set security/ownAdminLogin, so that a password is generated"),
+            [](ClusterPlan &plan) { plan.security.hasCustomAdminPassword = true; }};
+}
+
+/// Reports a plan in which all nodes are new and would keep the administrator's default password.
+void checkPlanKeepsDefaultAdminPassword(const RuleInput &input, Issues &issues)
+{
+    const auto isUnconfiguredWithDefaultPassword = [](const PackInspectionResult &pack) {
+        return pack.hasDefaultAdminPassword && pack.editedFiles.isEmpty();
+    };
+    const auto wouldKeepDefaultPassword = [&](const NodePlan &node) {
+        const auto home = input.packs.homes.constFind(node.currentConfigurationPath());
+        return home != input.packs.homes.constEnd()
+                   ? isUnconfiguredWithDefaultPassword(*home)
+                   : input.packs.source && isUnconfiguredWithDefaultPassword(*input.packs.source);
+    };
+    if (!input.plan.security.hasCustomAdminPassword && !input.plan.nodes.isEmpty() &&
+        std::ranges::all_of(input.plan.nodes, wouldKeepDefaultPassword))
+        issues.add(u"security/ownAdminLogin"_s,
+                   Text::tr("The plan keeps the default administrator password, admin"),
+                   Text::tr("Anyone can sign in to the management console, unless you supply "
+                            "admin.password with every deployment."),
+                   makeCustomAdminPasswordFix());
+}
+
+/// Reports existing nodes whose user-mgt.xml contains the default administrator password. The
+/// password may have been changed in the management console, which does not update that file. The
+/// issue is therefore only a hint.
+void checkDefaultAdminPassword(const RuleInput &input, Issues &issues)
+{
+    addIssueForAffectedNodes(
+        input, issues,
+        [](const PackInspectionResult &home) {
+            return home.hasDefaultAdminPassword && !home.editedFiles.isEmpty();
+        },
+        Text::tr("user-mgt.xml contains the default administrator password, admin, on %1"),
+        Text::tr("Anyone can sign in with it, unless it was changed after the first start."),
+        Text::tr("Change it in the management console, under Configure, Users and Roles, Change My "
+                 "Password"));
+}
+
+constexpr Rule kInsecureDefaultsRules[] = {
+    {"security.admin-password", Severity::Warning, checkPlanKeepsDefaultAdminPassword,
+     "registry, administrator"},
+    {"pack.administrator", Severity::Hint, checkDefaultAdminPassword, "registry, administrator"},
+};
+
+} // namespace
+
+std::span<const Rule> insecureDefaultsRules()
+{
+    return kInsecureDefaultsRules;
+}
+
+} // namespace das

@@ -1,0 +1,64 @@
+#include "services/blocking.h"
+
+#include "support/text.h"
+
+#include <QProcess>
+
+#include <algorithm>
+#include <atomic>
+#include <thread>
+#include <vector>
+
+namespace das {
+
+namespace {
+
+/// The maximum number of threads of runInParallel(). The limit is high because each call to an
+/// unresponsive server blocks one thread until the connection test times out.
+constexpr qsizetype kMaxParallelCallThreads = 128;
+
+} // namespace
+
+Result<> runHelperProgram(const ProbeRun &run, const ProgramInvocation &call,
+                          const std::function<void(const QByteArray &line)> &onOutputLine)
+{
+    QProcess process;
+    process.setProcessEnvironment(call.environment);
+    process.start(call.program, call.arguments);
+    process.write(call.input);
+    const bool hasProcessExited = run.waitUntil([&](int timeoutMs) {
+        process.waitForReadyRead(timeoutMs);
+        while (process.canReadLine())
+            onOutputLine(process.readLine().trimmed());
+        return process.state() == QProcess::NotRunning;
+    });
+    if (!hasProcessExited) {
+        process.kill();
+        process.waitForFinished();
+        return {};
+    }
+    if (process.error() != QProcess::FailedToStart &&
+        process.exitStatus() == QProcess::NormalExit && process.exitCode() == 0)
+        return {};
+    const QString errorOutput = QString::fromUtf8(process.readAllStandardError());
+    return fail(Text::tr("%1 was interrupted: %2")
+                    .arg(call.program, run.redacted(errorOutput.isEmpty() ? process.errorString()
+                                                                          : errorOutput)));
+}
+
+void runInParallel(qsizetype count, const std::function<void(qsizetype)> &function)
+{
+    std::atomic<qsizetype> nextIndex = 0;
+    const auto workerLoop = [&] {
+        for (qsizetype i = nextIndex++; i < count; i = nextIndex++)
+            function(i);
+    };
+    std::vector<std::thread> threads;
+    for (qsizetype i = 1; i < std::min(count, kMaxParallelCallThreads); ++i)
+        threads.emplace_back(workerLoop);
+    workerLoop();
+    for (std::thread &thread : threads)
+        thread.join();
+}
+
+} // namespace das

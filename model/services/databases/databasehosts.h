@@ -1,0 +1,42 @@
+#pragma once
+
+#include "plan/databases.h"
+#include "services/probe.h"
+
+namespace das {
+
+/// Specifies which hosts to use if a database connection lists several hosts for failover.
+enum class FailoverHostSelection : quint8 { AllHosts, FirstHostOnly };
+
+/// Returns one copy of the connection test's `input` for each database host. Each copy describes
+/// only that host, so that the hosts can be handled separately. Database servers of unsupported
+/// types are left out.
+QList<ProbeInput> splitInputByServer(const ProbeInput &input, FailoverHostSelection selection);
+
+/// Returns the description of the WSO2 product that the tested plan uses, or an empty description
+/// if the product is unknown.
+const ProductProfile &productProfileOrDefault(const ProbeInput &input);
+/// Returns the password of the database connection in `input`. The input must describe a single
+/// database server; see splitInputByServer().
+QString mainDatabasePassword(const ProbeInput &input);
+/// Returns all passwords of `input`, so that they can be masked in messages.
+QStringList allPasswords(const ProbeInput &input);
+
+/// A datasource of the plan, with the database and the credentials that it uses.
+struct PlannedDatasource {
+    /// The kind of data stored, such as "users", or "local" for a node's own registry database.
+    QString purpose;
+    QString database;
+    /// The JDBC URL of the datasource.
+    QString url;
+    /// The schema for the tables. Empty means the user's default schema.
+    QString schema;
+    QString user;
+    QString password;
+    TableCreationMethod tables = TableCreationMethod::ServerScript;
+};
+/// Returns the datasources of the plan that are on one database server. `input` must contain only
+/// that server, as splitInputByServer() returns it.
+QList<PlannedDatasource> plannedDatasources(const ProbeInput &input);
+
+} // namespace das

@@ -1,0 +1,140 @@
+#include "services/databases/preparation.h"
+
+#include "bundle/databasesql.h"
+#include "services/databases/databaseclient.h"
+#include "support/text.h"
+
+namespace das {
+
+namespace {
+
+/// Returns a ProbeRun that discards all reports. The functions that create databases and tables
+/// need a ProbeRun for their time limit and for cancellation, although they are not connection
+/// tests.
+ProbeRun createSilentProbeRun(const ProbeInput &input, std::chrono::milliseconds timeBudget,
+                              const CancelCheck &isCancelled)
+{
+    ProbeTask task;
+    task.hosts = plannedHostAddresses(input.plan);
+    task.secrets = allPasswords(input);
+    return {task, timeBudget, {}, isCancelled};
+}
+
+/// Creates the missing databases on the single server of `input`.
+Result<> createDatabasesOnServer(const ProbeInput &input, std::chrono::milliseconds timeBudget,
+                                 const CancelCheck &isCancelled, QStringList &createdDatabases)
+{
+    const DatabaseConnection &server = input.plan.connection();
+    if (server.host.isEmpty())
+        return fail(Text::tr("The plan has no %1 server").arg(server.type->title));
+    ProbeRun run = createSilentProbeRun(input, timeBudget, isCancelled);
+    return databaseClientFor(*server.type).createDatabases(run, input, createdDatabases);
+}
+
+/// The timeout for creating the tables of one database. It allows for about sixty SQL statements
+/// on a busy server.
+constexpr std::chrono::milliseconds kTableCreationTimeout = std::chrono::minutes(2);
+
+/// Returns the SQL statements from the selected table creation scripts, such as
+/// dbscripts/mysql.sql. Fails if a script is missing or invalid.
+Result<QStringList> tableCreationStatements(const ProbeInput &input,
+                                            const TableScriptsByPath &scripts,
+                                            const QList<TableCreationMethod> &creationMethods,
+                                            bool useStrictModeScript)
+{
+    QStringList statements;
+    for (const TableCreationMethod creationMethod : creationMethods) {
+        const QString scriptPath = tableCreationScriptPath(
+            *input.plan.connection().type, *input.profile, creationMethod, useStrictModeScript);
+        if (!scripts.contains(scriptPath))
+            return fail(Text::tr("The product pack does not contain %1, which creates the tables. "
+                                 "Choose the original pack, as downloaded")
+                            .arg(scriptPath));
+        const Result<QStringList> scriptStatements =
+            splitSqlStatements(*input.profile, scriptPath, scripts[scriptPath]);
+        if (!scriptStatements)
+            return tl::unexpected(scriptStatements.error());
+        statements += *scriptStatements;
+    }
+    return statements;
+}
+
+Result<> createTablesOnServer(const ProbeInput &input, const TableScriptsByPath &scripts,
+                              const CancelCheck &isCancelled, QStringList &databasesWithNewTables)
+{
+    // Collect the databases whose tables are created by WSO2's SQL scripts. Several datasources may
+    // share a database, so list only one datasource for each database.
+    QList<PlannedDatasource> datasources;
+    QHash<QString, QList<TableCreationMethod>> creationMethodsByDatabase;
+    for (const PlannedDatasource &datasource : plannedDatasources(input)) {
+        if (!tableCreationNote(datasource.tables).isEmpty())
+            continue;
+        if (!creationMethodsByDatabase.contains(datasource.database))
+            datasources.append(datasource);
+        if (!creationMethodsByDatabase[datasource.database].contains(datasource.tables))
+            creationMethodsByDatabase[datasource.database].append(datasource.tables);
+    }
+    const DatabaseClient client = databaseClientFor(*input.plan.connection().type);
+    for (const PlannedDatasource &datasource : std::as_const(datasources)) {
+        ProbeRun run = createSilentProbeRun(input, kTableCreationTimeout, isCancelled);
+        const Result<bool> didCreateTables =
+            client.createTables(run, input, datasource, [&](bool useStrictModeScript) {
+                return tableCreationStatements(input, scripts,
+                                               creationMethodsByDatabase.value(datasource.database),
+                                               useStrictModeScript);
+            });
+        if (!didCreateTables)
+            return fail(datasource.database + u": "_s + didCreateTables.error().text());
+        if (*didCreateTables)
+            databasesWithNewTables.append(datasource.database);
+    }
+    return {};
+}
+
+} // namespace
+
+bool canCreateDatabases(const DatabaseType &type)
+{
+    return databaseClientFor(type).createDatabases != nullptr;
+}
+
+Result<QStringList> createMissingDatabases(const ProbeInput &input,
+                                           std::chrono::milliseconds timeBudget,
+                                           const CancelCheck &isCancelled)
+{
+    QStringList createdDatabases;
+    for (const ProbeInput &server :
+         splitInputByServer(input, FailoverHostSelection::FirstHostOnly)) {
+        if (!canCreateDatabases(*server.plan.connection().type))
+            continue;
+        const Result<> result =
+            createDatabasesOnServer(server, timeBudget, isCancelled, createdDatabases);
+        if (!result) {
+            Error error = result.error();
+            if (!createdDatabases.isEmpty())
+                error.message +=
+                    u". "_s +
+                    Text::tr("Created before that: %1").arg(createdDatabases.join(u", "_s));
+            return tl::unexpected(error);
+        }
+    }
+    return createdDatabases;
+}
+
+Result<QStringList> createMissingTables(const ProbeInput &input, const TableScriptsByPath &scripts,
+                                        const CancelCheck &isCancelled)
+{
+    QStringList databasesWithNewTables;
+    for (const ProbeInput &server :
+         splitInputByServer(input, FailoverHostSelection::FirstHostOnly)) {
+        if (databaseClientFor(*server.plan.connection().type).createTables == nullptr)
+            continue;
+        const Result<> result =
+            createTablesOnServer(server, scripts, isCancelled, databasesWithNewTables);
+        if (!result)
+            return tl::unexpected(result.error());
+    }
+    return databasesWithNewTables;
+}
+
+} // namespace das

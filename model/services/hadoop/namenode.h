@@ -1,0 +1,43 @@
+#pragma once
+
+#include "services/hadoop/hadooprpc.h"
+#include "services/probesocket.h"
+
+namespace das {
+
+/// Returns the addresses ("host:port") of the live DataNodes in `jmxResponse`, the HTTP response
+/// for /jmx from a NameNode's web server. Returns an empty list if the page does not list them.
+QStringList parseLiveDataNodes(const QByteArray &jmxResponse);
+
+/// A client for the RPC port of an HDFS NameNode. It connects on the first call.
+class NameNode {
+public:
+    NameNode(ProbeRun &run, const QString &host, int port);
+
+    /// Calls `method` and returns the reply, which may itself report an error. Fails if the server
+    /// cannot be reached, does not respond in time, or does not use a supported Hadoop RPC version.
+    ProbeResult<HadoopReply> call(const HadoopRpcMethod &method, const QByteArray &request = {});
+    /// Returns the user name for the calls. As in Hadoop's own client, it is HADOOP_USER_NAME or
+    /// else the user who runs this program.
+    static QString user();
+    /// Returns whether the host name could not be resolved.
+    bool isHostUnresolved() const { return m_socket.failure() == SocketFailure::NoAddress; }
+    /// Returns whether the server accepted the connection but sent nothing.
+    bool isServerSilent() const { return m_socket.failure() == SocketFailure::Silent; }
+
+private:
+    ProbeResult<HadoopReply> readReply(int callId);
+    ProbeResult<HadoopReply> failWithSocketError() const
+    {
+        return tl::unexpected(m_socket.fault(u"Hadoop RPC"_s));
+    }
+    ProbeResult<HadoopReply> failWithWrongProtocol(const QByteArray &response);
+    ProbeResult<HadoopReply> failWithHadoopTooOld(const QByteArray &response);
+
+    ProbeRun &m_run;
+    ProbeSocket m_socket;
+    QString m_hostAndPort;
+    int m_nextCallId = 0;
+};
+
+} // namespace das

@@ -1,0 +1,480 @@
+<!-- Lists the texts that servers log for well-known problems, with their meaning and their remedy. The first row that matches an
+     event is used, so a cause must come before its consequences.
+
+     signs           The event, including its stack trace, must contain one of these texts. "|" separates them.
+     also            The event must contain this text too.
+     subject-after   The word after this text names an artifact. Each artifact gets its own issue.
+     logger          Only events of this class match. Without it, only events of level WARN or higher match.
+     until-started   The row matches only until the server has completed its start.
+     kind            Decides for how long the error counts. ErrorKind in model/cluster/logs/knownerrors.h describes the values.
+
+     The texts are those of the products, or of the report that is named (facts: logs, known errors).
+     packaging/translations.sh extracts `means` and `cure`, so each must be on a line of its own. -->
+<known-errors>
+    <!-- Java prints these messages to the console and exits (facts: logs, java). -->
+    <error id="java.too-new" kind="permanent" signs="-Djava.endorsed.dirs=" also="is not supported"
+           means="This Java is too new for the server"
+           cure="Install Java 8, set JAVA_HOME to it, and start the server again"/>
+    <error id="java.memory" kind="permanent" signs="Could not reserve enough space"
+           means="The host has too little memory for the server's heap"
+           cure="Reduce the heap size of this node in the plan, or add memory"/>
+    <!-- These errors mean that Java or the host has run out of a resource, such as memory. -->
+    <error id="server.memory" signs="java.lang.OutOfMemoryError"
+           means="The server ran out of memory"
+           cure="Increase the heap size of this node in the plan, then deploy"/>
+    <error id="server.files" signs="Too many open files"
+           means="The server's user has reached the limit of open files"
+           cure="Increase the user's limit (nofile), then restart the server"/>
+    <error id="server.disk" signs="No space left on device"
+           means="A disk of the node is full"
+           cure="Free disk space, then restart the server"/>
+    <!-- These errors concern API Manager's statistics database, whose tables are created by Spark
+         scripts (facts: clients, statistics). -->
+    <error id="statistics.key-too-long" signs="in WSO2AM_STATS_DB: " also="key was too long"
+           means="The statistics database of API Manager must use the character set latin1"
+           cure="Drop the database and create it with CHARACTER SET latin1. Its tables appear after some minutes"/>
+    <error id="statistics.missing" signs="Datasource WSO2AM_STATS_DB not found"
+           means="API Manager's statistics database is not available to Spark"
+           cure="Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff"/>
+    <!-- These messages come from database servers and JDBC drivers. In a log, they appear as the
+         cause below the error of another component. -->
+    <error id="database.key-too-long" signs="Specified key was too long"
+           means="An index is too long for the database's character set"
+           cure="Drop the database, create it with CHARACTER SET latin1, and run the pack's script again"/>
+    <!-- MySQL refuses the server's writes if its binary log has the statement format (facts:
+         databases, binary log). -->
+    <error id="database.binary-log" signs="impossible to write to binary log" also="BINLOG_FORMAT = STATEMENT"
+           means="MySQL refuses the server's writes, because its binlog_format is STATEMENT"
+           cure="Set binlog_format to ROW or MIXED in my.cnf. Restart MySQL, then the server"/>
+    <!-- Some of the product's tables have no primary key, which some MySQL configurations require
+         (facts: databases, primary keys). -->
+    <error id="database.group-replication" signs="does not comply with the requirements by an external plugin"
+           means="MySQL's group replication refuses writes to MyISAM tables and to tables without a primary key"
+           cure="Run das-setup test, which names the tables and the statement that corrects them"/>
+    <error id="database.primary-key" signs="Unable to create or change a table without a primary key|This table type requires a primary key"
+           means="The database server refuses tables without a primary key"
+           cure="Drop the database, then run das-setup databases --create --tables, which adds the keys"/>
+    <!-- The event store creates MyISAM tables, which some database servers refuse (facts:
+         databases, kinds of table). -->
+    <error id="database.myisam" signs="Storage engine MyISAM is disabled|running with the NO_ENGINE_SUBSTITUTION option"
+           means="The database server refuses the MyISAM tables of a record store"
+           cure="Set eventStore/innoDb to true in the plan, then deploy"/>
+    <!-- Prepared statements fail behind PgBouncer in transaction mode (facts: databases,
+         pgbouncer). -->
+    <error id="database.prepared-statement" signs="ERROR: prepared statement &quot;S_|, but prepared statement &quot;S_"
+           means="A pooler such as PgBouncer shares prepared statements among clients, so events are lost"
+           cure="Add the URL parameter prepareThreshold=0, then deploy"/>
+    <error id="database.startup-parameter" signs="unsupported startup parameter"
+           means="PgBouncer refuses a parameter that the JDBC driver sends when it connects"
+           cure="Run das-setup test, which names the setting that is needed"/>
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/analytics-apim#1141. -->
+    <error id="database.page-size" signs="SQLSTATE=54008"
+           means="An index is too long for the page size of DB2"
+           cure="Create the database with a page size of 32 K"/>
+    <error id="database.zero-date" signs="Invalid default value for"
+           means="The script for MySQL 5.6 does not work on this server"
+           cure="Drop the database and create it as described in the runbook, without -Dsetup"/>
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-iots#831 and wso2/product-is#15672. -->
+    <error id="database.pool" kind="connection" signs="Pool empty. Unable to fetch a connection"
+           means="All connections of a datasource are in use"
+           cure="Increase maxActive of the datasource and max_connections of the database"/>
+    <error id="database.row-size" signs="Row size too large"
+           means="The event store does not support the character sets utf8 and utf8mb4"
+           cure="Drop the database and create it with CHARACTER SET latin1"/>
+    <error id="database.public-key" signs="Public Key Retrieval is not allowed"
+           means="The JDBC driver may not retrieve the server's public key"
+           cure="Add the URL parameter allowPublicKeyRetrieval=true"/>
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-iots#560. -->
+    <error id="database.log-table" severity="hint" signs=".REG_LOG' doesn't exist"
+           means="Harmless at a start with -Dsetup"
+           cure="Nothing to do, unless it is repeated"/>
+    <error id="database.table" signs="Table '" also="doesn't exist"
+           means="A table is missing"
+           cure="Run the pack's script on that database, as described in the runbook"/>
+    <error id="database.relation" signs="ERROR: relation &quot;" also="does not exist"
+           means="A table is missing"
+           cure="Run the pack's script on that database, as described in the runbook"/>
+    <error id="database.object" signs="ORA-00942|Invalid object name '"
+           means="A table is missing"
+           cure="Run the pack's script on that database, as described in the runbook"/>
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-apim#3731. -->
+    <error id="database.name-too-long" signs="ORA-00972"
+           means="A table name is too long for this version of Oracle"
+           cure="Use Oracle 12.2 or later"/>
+    <error id="database.sessions" kind="connection" signs="ORA-00018|ORA-00020|ORA-12516|ORA-12519"
+           means="The database server has too many connections"
+           cure="Increase Oracle's parameter PROCESSES"/>
+    <error id="database.connections" kind="connection" signs="Too many connections|sorry, too many clients already|remaining connection slots are reserved|The session limit for the database is"
+           means="The database server has too many connections"
+           cure="Increase max_connections. Each node uses about 50 for each database"/>
+    <error id="database.url-options" signs="Unknown database '" also="=true'"
+           means="The JDBC URL is not valid: the &quot;?&quot; before the URL parameters is missing"
+           cure="Deploy the plan again: das-setup deploy --local"/>
+    <error id="database.unknown" signs="Unknown database '|FATAL: database &quot;|Cannot open database &quot;"
+           means="A database is missing"
+           cure="Create it: das-setup databases"/>
+    <error id="database.service" signs="ORA-12505|ORA-12514"
+           means="The service name or SID does not exist on the Oracle server"
+           cure="Enter the service name or SID"/>
+    <error id="database.denied" signs="Access denied for user|password authentication failed for user|no pg_hba.conf entry for host|Login failed for user '|ORA-01017|ORA-28000|ORA-28001|FATAL: role &quot;|permission denied for relation|permission denied for table|is not allowed to connect to this M"
+           means="Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry"
+           cure="Test the connection with das-setup test. Compare the datasource with cipher-text.properties"/>
+    <error id="database.unreachable" kind="connection" signs="Communications link failure|No operations allowed after connection closed|terminating connection due to administrator command|PSQLException: This connection has been closed|FATAL: the database system is |SQLServerException: The connection is closed|ORA-01034|Exception: Closed Connection|No more data to read from socket|the postmaster is accepting TCP/IP connections|PSQLException: The connection attempt failed|An I/O error occurred while sending to the backend|The TCP/IP connection to the host|SQLServerException: Connection reset|The Network Adapter could not establish the connection"
+           means="The database server cannot be reached from the node"
+           cure="Check address, port and firewall. Run das-setup test on this node"/>
+    <error id="database.driver" signs="Unable to load class: com.mysql|ClassNotFoundException: com.mysql|ClassNotFoundException: org.postgresql|ClassNotFoundException: oracle.jdbc|ClassNotFoundException: com.microsoft.sqlserver"
+           means="The JDBC driver is missing"
+           cure="Add the driver's jar, as described in the bundle's README, then restart the server"/>
+    <error id="database.certificate" signs="could not establish a secure connection to SQL Server" also="PKIX path building failed"
+           means="One side of a connection does not trust the other's certificate"
+           cure="Import the server's certificate into the client's client-truststore.jks"/>
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/carbon-analytics#1931. -->
+    <error id="database.deadlock" kind="traffic" signs="Deadlock found when trying to get lock|was deadlocked on lock resources|ERROR: deadlock detected|ORA-00060"
+           means="The database has cancelled a write because of a deadlock, so a script has failed"
+           cure="Run the script again. If this repeats, let each Spark worker run only one executor"/>
+    <error id="database.statement" signs="Error occurred while executing : "
+           means="A statement of a database script failed"
+           cure="Read the cause below this line. Empty the database before you run the script again"/>
+    <error id="database.tables" signs="Error occurred while creating the database|Error in creating the database|Failed to create database tables for registry resource store"
+           means="The tables of a database could not be created"
+           cure="Run the pack's script on an empty database, as described in the runbook"/>
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/carbon-metrics#55 and wso2/product-apim#1645.
+         -->
+    <error id="metrics.refused" severity="warning" logger="JDBCReporter" signs="Error when reporting"
+           means="The database rejected the metrics. Events are not affected"
+           cure="Read the cause below this line, or turn off JDBC reporting in metrics.xml"/>
+    <!-- These errors occur while the server loads its datasources. -->
+    <error id="datasource.reader" signs="A data source reader cannot be found for the type"
+           means="The provider of a datasource is disabled"
+           cure="Uncomment the provider in analytics-datasources.xml"/>
+    <error id="datasource.xml" signs="Error in creating an XML document from file"
+           means="A datasource file is not well-formed XML"
+           cure="In the file named in this line, write &amp;amp; instead of &amp;"/>
+    <error id="datasource.twice" signs="can not be updated" also="System datasource"
+           means="Duplicate datasource name"
+           cure="Remove the second datasource, or the copy of a *-datasources.xml"/>
+    <error id="datasource.provider" signs="Error in loading data source provider"
+           means="The provider of a datasource could not be loaded"
+           cure="Compare the provider's class with the original file"/>
+    <error id="datasource.files" signs="Error in intializing system data sources|Error in initializing system data sources"
+           means="The datasources of a file could not be loaded"
+           cure="Read the reason at the end of this line"/>
+    <!-- These errors come from the record stores and the analytics file system. -->
+    <error id="store.hdfs-account" signs="Permission denied: user=" also="access=WRITE"
+           means="Permission denied by HDFS for the server's user"
+           cure="Create the folder /_data with that user as owner. Use the same user on all nodes"/>
+    <error id="store.hdfs-data" signs="could only be replicated to 0 nodes"
+           means="This node cannot reach any HDFS DataNode"
+           cure="Start the DataNodes, check their addresses, and open their port"/>
+    <error id="store.hdfs-standby" signs="is not supported in state standby"
+           means="The NameNode in the plan is on standby"
+           cure="Enter the active NameNode in the plan, then deploy again"/>
+    <!-- WSO2's store writes first, and creates a missing table afterwards (facts: event store, new hbase table). -->
+    <error id="store.hbase-new-table" severity="hint" logger="AsyncProcess" signs="TableNotFoundException"
+           means="Harmless: the server creates an HBase table when it first writes to it"
+           cure="Nothing to do"/>
+    <error id="store.hbase-starting" signs="ServerNotRunningYetException"
+           means="HBase was still starting"
+           cure="Wait until HBase is ready and HDFS is out of safe mode, then restart the node"/>
+    <error id="store.safe-mode" signs="Name node is in safe mode|SafeModeException"
+           means="HDFS was in safe mode when the node started"
+           cure="Wait until the NameNode has left safe mode, then restart the node"/>
+    <error id="store.database-section" signs="Cannot find a database section in the RDBMS configuration"
+           means="The event store does not support this JDBC driver"
+           cure="Use MySQL Connector/J instead of MariaDB Connector/J"/>
+    <error id="store.database-lookup" signs="Error in looking up database type"
+           means="The database of a store cannot be reached"
+           cure="Read the SQL message in this line. Run das-setup test on this node"/>
+    <error id="store.hbase-definition" signs="Failed to initialize HBase configuration"
+           means="The HBase datasource is not valid"
+           cure="Compare it with the plan: das-setup diff"/>
+    <error id="store.hbase" kind="connection" signs="Error establishing connection to HBase instance|Error checking existence of table"
+           means="HBase cannot be reached"
+           cure="Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup test on this node"/>
+    <error id="store.hdfs-definition" signs="Failed to initialize HDFS configuration"
+           means="The HDFS datasource is not valid"
+           cure="Compare it with the plan: das-setup diff"/>
+    <error id="store.hdfs" kind="connection" signs="Error establishing connection to HDFS instance"
+           means="HDFS cannot be reached"
+           cure="Check the NameNode's name and port. Run das-setup test on this node"/>
+    <error id="store.class" signs="Error in creating analytics record store with name"
+           means="A record store could not be created"
+           cure="Compare analytics-config.xml with the plan: das-setup diff"/>
+    <error id="store.primary" signs="The primary record store with name" also="cannot be found"
+           means="The primary store in analytics-config.xml does not exist"
+           cure="Compare analytics-config.xml with the plan: das-setup diff"/>
+    <error id="store.datasource" signs="Error in activating analytics data service: null"
+           means="The datasource of a record store is missing"
+           cure="Compare the names in analytics-config.xml and analytics-datasources.xml"/>
+    <error id="store.failed" kind="permanent" signs="Error in activating analytics data service"
+           means="The event stores failed to start"
+           cure="Read the reason at the end of this line, then restart the node"/>
+    <!-- These errors come from the registry and the user store. -->
+    <error id="registry.data-source" signs="Couldn't find dataSource '"
+           means="The datasource in registry.xml does not exist"
+           cure="Compare registry.xml with master-datasources.xml"/>
+    <error id="registry.jndi" signs="Unable to look-up JNDI name"
+           means="The JNDI name in registry.xml does not belong to a datasource"
+           cure="Compare registry.xml with master-datasources.xml"/>
+    <error id="registry.same-instance" signs="Two remote instances can't have the same id|Two remote instances can't have the same path"
+           means="Duplicate mount in registry.xml"
+           cure="Remove the second mount"/>
+    <error id="registry.mount-exists" signs="Unable to create remote mount"
+           means="The path of a mount already exists in the local registry"
+           cure="Delete that path from the local registry, or use an empty database"/>
+    <error id="registry.mount-instance" signs="The instance identifier was not specified for the mount"
+           means="A mount has no registry instance and is ignored"
+           cure="Compare registry.xml with the plan: das-setup diff"/>
+    <error id="registry.transaction" kind="connection" signs="Failed to start new registry transaction"
+           means="The registry cannot use its database"
+           cure="Read the cause below this line"/>
+    <error id="users.together" signs="Cannot start User Manager Core bundle" also="IntegrityConstraintViolationException"
+           means="Another server created the users at the same time"
+           cure="Restart this server"/>
+    <error id="users.store" signs="Cannot start User Manager Core bundle"
+           means="The user store failed to start"
+           cure="Check the user database, its user, tables and driver"/>
+    <!-- These errors concern the clustering of the nodes. -->
+    <!-- This error was observed in tests/realcluster. The server retries, and succeeds once the
+         member has returned. -->
+    <error id="cluster.member-retry" kind="outage" severity="hint" signs="Exception while executing the check Group Member Removal flow"
+           means="This node waited for an indexer that had left"
+           cure="Start all indexers. While it waits, this node may log new members late: check the status again in two minutes"/>
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/kubernetes-apim#48 and wso2/product-iots#598.
+         -->
+    <error id="cluster.member-gone" kind="outage" signs="ExecutorServiceProxy.submitToMember|TargetNotMemberException|MemberLeftException"
+           means="This node still uses a member that has left the cluster"
+           cure="If this continues although all nodes run, restart this node"/>
+    <error id="cluster.loopback" logger="HazelcastClusteringAgent" signs="localMemberHost is configured to use the loopback address"
+           means="This node announces itself to the others as 127.0.0.1"
+           cure="Set localMemberHost to the node's address: das-setup deploy --local"/>
+    <error id="cluster.scheme" signs="Invalid membership scheme"
+           means="The membership scheme in axis2.xml is not valid"
+           cure="Set membershipScheme to wka"/>
+    <error id="cluster.failed" signs="Cannot initialize cluster"
+           means="Clustering failed to start"
+           cure="Read the cause below this line"/>
+    <error id="cluster.quorum" kind="permanent" logger="AnalyticsClusterManagerImpl" signs="Quorum is not satisfied"
+           means="The node stopped, because too few nodes were running"
+           cure="Start the missing nodes, or reduce the static quorum"/>
+    <error id="start.finalizer" signs="Cannot activate StartupFinalizerServiceComponent"
+           means="The server failed to start completely"
+           cure="Read the cause below this line"/>
+    <error id="registry.mount-target" kind="permanent" severity="warning" signs="Unable to create virtual remote mount"
+           means="The server keeps the earlier target of a registry mount, and ignores the new one"
+           cure="Set the earlier path in the plan again, then deploy"/>
+    <error id="start.failed" signs="WSO2 Carbon initialization Failed"
+           means="The server failed to start"
+           cure="Read the cause below this line"/>
+    <error id="start.identity" severity="hint" signs="Error occurred while populating identity configuration properties"
+           means="Harmless in DAS 3.0.1 at a start with -Dsetup"
+           cure="Nothing to do"/>
+    <error id="webapp.thread" severity="hint" signs="appears to have started a thread named" also="but has failed to stop it"
+           means="Harmless: a web application was deployed again, and one of its threads still runs"
+           cure="Nothing to do"/>
+    <!-- These errors mean that the server cannot open one of its ports. -->
+    <error id="port.tomcat" signs="LifeCycleException while starting tomcat connector|Failed to start component [Connector["
+           also="Address already in use"
+           means="The port of the web console is in use"
+           cure="Stop the program that uses it, or choose another port offset. Then restart the server"/>
+    <error id="port.jmx" signs="Cannot start JMX service"
+           means="The JMX port is in use"
+           cure="Stop the program that uses it, or choose another port offset"/>
+    <error id="port.thrift" signs="Cannot start Thrift server on port"
+           means="The port for Thrift events is in use"
+           cure="Stop the program that uses it, or choose another port offset"/>
+    <error id="port.binary" signs="Error while starting binary data receiver"
+           means="The port for binary events is in use"
+           cure="Stop the program that uses it, or choose another port offset"/>
+    <error id="port.event-sync" signs="Unable to start TCPEventServer"
+           means="The event sync port is in use, or its address is wrong"
+           cure="Compare eventSync in event-processor.xml with the node's address"/>
+    <error id="port.ha-management" signs="Cannot start CEP HA Snapshot Server"
+           means="The HA management port is in use, or its address is wrong"
+           cure="Compare management in event-processor.xml with the node's address"/>
+    <error id="port.taken" signs="Address already in use"
+           means="A port is in use"
+           cure="Stop the program that uses it, or choose another port offset"/>
+    <!-- These errors come from the event processor in high availability (HA) mode. -->
+    <error id="ha.no-mode" signs="Could not create EventProcessorManagementService|Error getting management mode information"
+           means="All modes in event-processor.xml are disabled"
+           cure="Compare it with the plan: das-setup diff"/>
+    <error id="ha.host-name" signs="Please add proper IP address of the node"
+           means="An address in event-processor.xml is wrong"
+           cure="Set the host names of eventSync, management and presentation to the node's address"/>
+    <!-- This message is described in wso2/docs-is, on the page "minimum high availability". -->
+    <error id="ha.no-plans" severity="hint" until-started="true" signs="CEP HA State syncing failed" also="No execution plans "
+           means="Harmless while the passive node starts"
+           cure="Nothing to do, unless it is repeated"/>
+    <error id="ha.plans-missing" severity="warning" signs="CEP HA State syncing failed" also="No execution plans "
+           means="The passive node lacks execution plans of the active one"
+           cure="Deploy the same execution plans on both receivers"/>
+    <error id="ha.sync-failed" signs="CEP HA State syncing failed"
+           means="The passive node could not copy the state of the active one"
+           cure="Open the HA management port between them, then restart the passive node"/>
+    <error id="ha.connection" kind="outage" severity="warning" logger="TCPEventPublisher" signs="Error connection to|Ping failed to|Error on sending to|Error on reconnection to"
+           means="The other node does not respond on its event sync port"
+           cure="Start that node, or open the port between them"/>
+    <!-- These errors come from Spark. -->
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-ei#112. -->
+    <error id="spark.bind" kind="permanent" signs="Cannot assign requested address" also="Service '"
+           means="The host name leads to an address that this host does not have"
+           cure="Correct the name in the hosts file. From DAS 3.1.0 on, you can also put SPARK_LOCAL_IP=ADDRESS before the start command"/>
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/puppet-apim#49. Every write that MySQL refuses
+         causes the same message (facts: databases, refused writes). -->
+    <error id="spark.meta-table" signs="SQL String can not be NULL|SQL String cannot be NULL"
+           means="The database refused a write, and the record store does not log the reason"
+           cure="Run das-setup test, which checks the privileges and the server's settings. If it passes, compare rdbms-config.xml with the original file"/>
+    <error id="spark.mode" signs="Unknown mode for Spark Server start up|Unknown cluster mode for Spark|&quot;yarn-cluster&quot; mode is not supported"
+           means="The value of carbon.spark.master is not valid in this version"
+           cure="Set it to local in DAS 3.0.x, to carbon in later versions"/>
+    <error id="spark.no-clustering" signs="Using Carbon Clustering without enabling clustering in axis2"
+           means="Spark requires clustering, which is off"
+           cure="Turn clustering on in axis2.xml"/>
+    <error id="spark.configuration-folder" kind="permanent" signs="the analytics data service configuration file cannot be found at"
+           means="Spark's executors cannot find the configuration, so every script fails"
+           cure="Deploy the plan again. For an imported cluster, das-setup diff names the line to add to spark-defaults.conf"/>
+    <error id="spark.class-path" signs="Unable to create the extra spark classpath"
+           means="Spark's symbolic link is missing"
+           cure="Create the link to the installation folder, with the same path on every node"/>
+    <error id="spark.no-master" kind="permanent" signs="No Spark master is available in the cluster to be elected as the leader"
+           means="No Spark master is running"
+           cure="Restart the analyzers"/>
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/kubernetes-apim#53. -->
+    <error id="spark.key-alias" signs="Cannot process Carbon datasources during Spark executor initialization: null"
+           means="The key alias in carbon.xml may be missing in the keystore"
+           cure="Compare KeyAlias in carbon.xml with keytool -list"/>
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2-attic/product-das#349 and
+         wso2/carbon-analytics#1553. -->
+    <error id="spark.stopped" kind="permanent" signs="Cannot call methods on a stopped SparkContext|SparkContext has been shutdown|Master removed our application|All masters are unresponsive! Giving up"
+           means="Spark has stopped, for example after a database outage"
+           cure="Restart the analyzers"/>
+    <error id="spark.executor-folder" severity="warning" signs="Failed to launch executor" also="Failed to create directory"
+           means="Spark could not create the folder of an executor"
+           cure="This is common just after a restart, and other executors do the work. If it continues, let the server's user write to the folder &quot;work&quot;"/>
+    <error id="spark.executor" kind="permanent" signs="Error initializing analytics executor"
+           means="Spark failed to start"
+           cure="Read the reason at the end of this line"/>
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/puppet-apim#50. -->
+    <error id="spark.no-table" severity="warning" signs="AnalyticsTableNotAvailableException"
+           means="A script reads an event table that does not exist"
+           cure="Deploy the stream of that table, or remove the script"/>
+    <error id="spark.wrong-node" signs="Analytics query execution is disabled in this node"
+           means="A script was started on a node that is not an analyzer"
+           cure="Run it on an analyzer. Compare this node's start command with the runbook"/>
+    <error id="spark.not-local" severity="warning" signs="Carbon clustering enabled without having carbon.spark.master as 'local'"
+           means="This version requires &quot;local&quot; to create a Spark cluster"
+           cure="Set carbon.spark.master to local"/>
+    <error id="spark.local-deprecated" severity="warning" signs="Using 'local' with Carbon clustering is deprecated"
+           means="&quot;local&quot; is deprecated; use &quot;carbon&quot;"
+           cure="Set carbon.spark.master to carbon"/>
+    <error id="spark.context" severity="warning" signs="Spark SQL Context is not available"
+           means="A script was started before the Spark cluster was ready"
+           cure="If this continues, start at least as many analyzers as carbon.spark.master.count"/>
+    <error id="spark.heartbeat" kind="outage" severity="warning" logger="Master" signs="because we got no heartbeat in"
+           means="A Spark worker stopped responding"
+           cure="Check that the analyzer runs and has enough memory"/>
+    <error id="spark.peer-lost" kind="outage" severity="warning" signs="Connection to master failed|Failed to send RPC|Lost executor "
+           means="Spark has lost the connection to another analyzer"
+           cure="Start that analyzer, and open Spark's ports between the analyzers"/>
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2-attic/product-das#351. -->
+    <error id="index.lock" signs="Lock obtain timed out: NativeFSLock"
+           means="An index is locked by a server that was killed"
+           cure="Stop the node, delete the write.lock named in this line, then start the node"/>
+    <error id="index.unreachable" kind="outage" severity="warning" signs="Error in sending remote record batch put to member"
+           means="An indexer cannot be reached"
+           cure="Start all indexers, and check that they have joined the cluster"/>
+    <!-- These errors come from the deployment synchronizer. -->
+    <error id="sync.two-committers" signs="Working copy is out of date"
+           means="More than one node commits"
+           cure="Set AutoCommit to true on one node only"/>
+    <error id="sync.no-client" signs="No Repository found for type"
+           means="The SVN client libraries are missing"
+           cure="Add the SVNKit and Trilead jars, then restart the server"/>
+    <error id="sync.url" signs="Provided SVN URL is malformed|SVN URL must be specified"
+           means="The URL of the deployment synchronizer is not valid"
+           cure="Compare DeploymentSynchronizer in carbon.xml with the plan: das-setup diff"/>
+    <error id="sync.home" signs="Cannot create directory" also=".subversion"
+           means="The SVN client cannot write to the home directory of the server's user"
+           cure="Create the folder .subversion there, and make this user its owner"/>
+    <error id="sync.directory" signs="Error while attempting to create the directory"
+           means="The folder in the Subversion repository could not be created"
+           cure="Check the user's permission to commit with das-setup test"/>
+    <error id="sync.conflict" kind="permanent" signs="E155027"
+           means="This node's own folders conflict with those in Subversion, so it gets no applications"
+           cure="Stop the server, delete repository/deployment/server/.svn, and start the server"/>
+    <error id="sync.checkout" kind="connection" signs="Error while checking out or updating artifacts from the SVN"
+           means="Artifacts could not be checked out from Subversion"
+           cure="Test the user with das-setup test. After a conflict, empty deployment/server and restart the server"/>
+    <error id="sync.commit" kind="connection" signs="Error while committing artifacts to the SVN"
+           means="Artifacts could not be committed to Subversion"
+           cure="Check the user's permission to commit with das-setup test"/>
+    <error id="sync.start" signs="Error while initializing a deployment synchronizer"
+           means="The deployment synchronizer failed to start"
+           cure="Read the cause below this line"/>
+    <error id="sync.half-checkout" signs="Deployment synchronization update for tenant|Deployment synchronization commit for tenant" also="NullPointerException"
+           means="The synchronizer fails at every run, probably because its first checkout was interrupted"
+           cure="Stop the server, delete repository/deployment/server/.svn, and start the server"/>
+    <error id="sync.cycle" kind="connection" signs="Deployment synchronization update for tenant|Deployment synchronization commit for tenant" also="failed"
+           means="A run of the deployment synchronizer failed"
+           cure="Read the cause below this line"/>
+    <error id="sync.unversioned" severity="warning" logger="SVNBasedArtifactRepository" signs="Unversioned file problem. Retrying"
+           means="Unversioned files block the checkout from Subversion"
+           cure="If this continues, move deployment/server away and restart the server"/>
+    <error id="tls.keystore" signs="Keystore was tampered with, or password was incorrect"
+           means="The password of a keystore is wrong"
+           cure="Test the password in the configuration with keytool -list"/>
+    <error id="tls.expired" signs="CertificateExpiredException"
+           means="A certificate has expired"
+           cure="Replace it in the keystore and in the clients' truststores"/>
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/docker-apim#56. The gadget server logs it with
+         the level INFO. -->
+    <error id="dashboard.certificate" logger="BasicHttpFetcher" signs="No subject alternative|hostname in certificate didn't match"
+           means="Dashboards stay empty, because the certificate lacks the host name that the portal uses"
+           cure="Add that name to the certificate, or set the hostname in portal/configs/designer.json to a name that it has"/>
+    <error id="tls.name" severity="warning" signs="No subject alternative|hostname in certificate didn't match"
+           means="A certificate was issued for another host name"
+           cure="Connect with the name in the certificate, or replace the certificate"/>
+    <!-- This error is only a warning, because any browser can cause it. It was reported in
+         wso2/docker-apim#114. -->
+    <error id="tls.untrusted" severity="warning" signs="PKIX path building failed|Received fatal alert: certificate_unknown"
+           means="One side of a connection does not trust the other's certificate"
+           cure="Import the server's certificate into the client's client-truststore.jks"/>
+    <!-- These errors mean that events are lost on their way to the event store
+         (facts: logs, lost events). The first matching entry is used, so these come last: an entry
+         above may match the same log event and name the cause. -->
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/analytics-apim#894. -->
+    <error id="events.denied" kind="sporadic" logger="Authenticator" signs="wrong userName or password"
+           means="A publisher is refused because of its password, so its events are lost"
+           cure="Correct the password where the publisher keeps it: in api-manager.xml, in its files in deployment/server/eventpublishers, or in its own settings"/>
+    <!-- The server logs these lines when a test event is cancelled (facts: clients, test
+         stream). -->
+    <error id="events.stream-removed" severity="hint" signs="DAS_SETUP_TEST.xml cannot be found|while un-deploying the Event receiver configuration files"
+           means="A stream was removed before its event receiver"
+           cure="If you have removed both, or have cancelled a test event, nothing needs to be done"/>
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-iots#1009 and wso2/product-apim#2956.
+         -->
+    <error id="events.no-stream" kind="traffic" signs="No StreamDefinition for streamId" subject-after="for streamId"
+           means="Events are dropped, because their stream is not deployed on this node"
+           cure="Deploy the stream on this node, in the version that the publisher sends"/>
+    <error id="events.dropped" kind="traffic" signs="Dropping wrongly formatted event"
+           means="Events are dropped, because they do not match their stream"
+           cure="Compare the stream's definition on this node with that of the publisher"/>
+    <error id="events.no-store" kind="permanent" signs="Unable to deploy the event store" subject-after="event store:"
+           means="The events of a stream are not stored, because its event store could not be deployed"
+           cure="Read the cause below this line, and deploy the file in deployment/server/eventsink again"/>
+    <error id="events.not-processed" kind="traffic" signs="Error processing event|Error in dispatching events"
+           means="Accepted events were not stored, or not indexed"
+           cure="Check that all indexers and the event store run, and read the cause below this line"/>
+    <error id="events.queue-full" kind="traffic" signs="Event queue is full"
+           means="Events are dropped, because this node cannot pass them on to the address in this line"
+           cure="Start the receiver at that address, and let this node reach it"/>
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-is#7612. -->
+    <error id="events.no-receiver" kind="traffic" signs="Cannot borrow client for"
+           means="This node cannot sign in at the receiver in this line, so its events do not arrive there"
+           cure="Check that receiver's address, certificate and password in the file in deployment/server/eventpublishers"/>
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/carbon-analytics#386. -->
+    <error id="artifacts.reverted" kind="permanent" logger="ApplicationManager" signs="Reverting successfully deployed" subject-after="CApp :"
+           means="A Carbon application failed to deploy, and the server has removed its artifacts again"
+           cure="Read the error above this line, correct the application, and deploy it again"/>
+</known-errors>
