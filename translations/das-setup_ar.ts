@@ -16,22 +16,6 @@
         <translation>العقدة &quot;%1&quot; ليست في الخطة</translation>
     </message>
     <message>
-        <source>%1: restored after an interrupted deployment</source>
-        <translation>%1: تمت الاستعادة بعد عملية نشر منقطعة</translation>
-    </message>
-    <message>
-        <source>nothing was changed; stop the server, or use --yes</source>
-        <translation>لم يتغير شيء؛ أوقف الخادم، أو استخدم --yes</translation>
-    </message>
-    <message>
-        <source>backup: %1</source>
-        <translation>النسخة الاحتياطية: %1</translation>
-    </message>
-    <message>
-        <source>All nodes on this computer are up to date</source>
-        <translation>كل العقد على هذا الحاسوب محدَّثة</translation>
-    </message>
-    <message>
         <source>errors: %1, warnings: %2, hints: %3</source>
         <translation>الأخطاء: %1، التحذيرات: %2، التلميحات: %3</translation>
     </message>
@@ -61,14 +45,6 @@
             <numerusform>%1  %2  %n ملفًا</numerusform>
             <numerusform>%1  %2  %n ملف</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>was edited after the last deployment</source>
-        <translation>عُدّل بعد آخر عملية نشر</translation>
-    </message>
-    <message>
-        <source>nothing was changed; --force restores the files and keeps a backup of the edited ones</source>
-        <translation>لم يتغير شيء؛ يستعيد --force الملفات ويحتفظ بنسخة احتياطية من الملفات المعدَّلة</translation>
     </message>
     <message>
         <source>Nothing to restore</source>
@@ -135,14 +111,6 @@
         <translation>يحفظ صورة لكل صفحة ثم يخرج.</translation>
     </message>
     <message>
-        <source>%1: the installation folder is missing; unpack the product pack there</source>
-        <translation>%1: مجلد التثبيت مفقود؛ فك ضغط حزمة المنتج هناك</translation>
-    </message>
-    <message>
-        <source>was edited after the changes were computed; review them again</source>
-        <translation>عُدّل بعد حساب التغييرات؛ راجعها مرة أخرى</translation>
-    </message>
-    <message>
         <source>%1 and %2 have the same installation folder; choose another one</source>
         <translation>للعقدتين %1 و%2 مجلد التثبيت نفسه؛ اختر مجلدًا آخر</translation>
     </message>
@@ -153,10 +121,6 @@
     <message>
         <source>is not a file list of a das-setup backup</source>
         <translation>ليس قائمة ملفات لنسخة احتياطية من das-setup</translation>
-    </message>
-    <message>
-        <source>the file name contains a line break; rename it</source>
-        <translation>يحتوي اسم الملف على فاصل أسطر؛ أعد تسميته</translation>
     </message>
     <message>
         <source>cannot be removed</source>
@@ -389,10 +353,6 @@
     <message>
         <source>the element %1 contains elements; its text cannot be set</source>
         <translation>يحتوي العنصر %1 على عناصر؛ لا يمكن تعيين نصه</translation>
-    </message>
-    <message>
-        <source>cluster/secureVault: playbooks do not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
-        <translation>cluster/secureVault: لا تدعم ملفات playbook ميزة Secure Vault، التي تطلب كلمة مرور مخزن المفاتيح على كل مضيف؛ أنشئ رزمًا واتبع دليل التشغيل، أو عطّل Secure Vault</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid node name; use letters, digits and -</source>
@@ -3918,10 +3878,6 @@
         <translation>ZooKeeper الخاص بـ HBase</translation>
     </message>
     <message>
-        <source>Creates Ansible playbooks that deploy the bundles</source>
-        <translation>ينشئ ملفات playbook لـ Ansible تنشر الرزم</translation>
-    </message>
-    <message>
         <source>README.md in the folder lists what to enter and what to run. No password is needed.</source>
         <translation>يوضح الملف README.md في المجلد ما يلزم إدخاله وتشغيله. لا حاجة إلى كلمة مرور.</translation>
     </message>
@@ -4176,14 +4132,6 @@
     <message>
         <source>permission denied; run this as its owner or as root</source>
         <translation>رُفض الإذن؛ شغّل هذا الأمر بصفة مالكه أو بصفة root</translation>
-    </message>
-    <message>
-        <source>another das-setup is deploying here (process %1 on %2); try again later. If that process has ended, remove %3</source>
-        <translation>تنشر هنا نسخة أخرى من das-setup (العملية %1 على %2)؛ حاول لاحقًا. إذا كانت تلك العملية قد انتهت، فأزل %3</translation>
-    </message>
-    <message>
-        <source>is damaged; nothing was changed</source>
-        <translation>تالف؛ لم يتغير شيء</translation>
     </message>
     <message>
         <source>MySQL 5.7 or newer</source>
@@ -5118,10 +5066,6 @@
         <translation>يتطلب Java، وبرنامج تشغيل JDBC في الخطة</translation>
     </message>
     <message>
-        <source>Ansible ended without a message</source>
-        <translation>انتهى Ansible دون رسالة</translation>
-    </message>
-    <message>
         <source>On %1, the passwords in %2 are not encrypted</source>
         <translation>على %1، كلمات المرور في %2 غير مشفرة</translation>
     </message>
@@ -5264,10 +5208,6 @@
         <translation>جارٍ إنشاء قواعد البيانات والجداول</translation>
     </message>
     <message>
-        <source>%1 would leave the cluster, because its domain or membership settings change. Stop all servers, then deploy again</source>
-        <translation>ستغادر %1 العنقود، لأن نطاقها أو إعدادات عضويتها تتغير. أوقف كل الخوادم، ثم انشر مرة أخرى</translation>
-    </message>
-    <message>
         <source>starts</source>
         <translation>تُشغَّل</translation>
     </message>
@@ -5368,14 +5308,6 @@
         <translation>ينشئ ما هو مفقود على الخادم. أما مع Oracle وSQL Server فيطبع عبارات SQL بدلًا من ذلك</translation>
     </message>
     <message>
-        <source>%1: only its symbolic link changed</source>
-        <translation>%1: لم يتغير إلا رابطها الرمزي</translation>
-    </message>
-    <message>
-        <source>cannot create a symbolic link to %1</source>
-        <translation>يتعذر إنشاء رابط رمزي إلى %1</translation>
-    </message>
-    <message>
         <source>%1 in %2</source>
         <translation>%1 في %2</translation>
     </message>
@@ -5433,14 +5365,6 @@
             <numerusform>%n عقدة ليست في الخطة. هل تريد إيقاف خوادمها واستعادة الملفات الأصلية؟</numerusform>
             <numerusform>%n عقدة ليست في الخطة. هل تريد إيقاف خوادمها واستعادة الملفات الأصلية؟</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>must not be a symbolic link; remove it</source>
-        <translation>يجب ألا يكون رابطًا رمزيًا؛ أزله</translation>
-    </message>
-    <message>
-        <source>belongs to another user; deploy this node separately, as that user or as root</source>
-        <translation>يملكه مستخدم آخر؛ انشر هذه العقدة على حدة، بصفة ذلك المستخدم أو بصفة root</translation>
     </message>
     <message>
         <source>the XPath of %1 matches different passwords in %2; use a separate alias and path for each</source>
@@ -6619,14 +6543,6 @@
         <translation>المستخدم الذي يملك مجلدات التثبيت ويشغّل الخوادم. يتطلب sudo. الافتراضي: مالك كل مجلد، ويجب أن يكون هو مستخدم SSH ما لم يكن الأخير root</translation>
     </message>
     <message>
-        <source>root cannot switch to the owner of this folder; run das-setup as that user</source>
-        <translation>لا يستطيع root التبديل إلى مالك هذا المجلد؛ شغّل das-setup بصفة ذلك المستخدم</translation>
-    </message>
-    <message>
-        <source>was deployed to or restored in the meantime; nothing was changed</source>
-        <translation>جرى النشر فيه أو استعادته في هذه الأثناء؛ لم يتغير شيء</translation>
-    </message>
-    <message>
         <source>not all nodes returned a snapshot</source>
         <translation>لم تُرجع بعض العقد لقطة</translation>
     </message>
@@ -6667,10 +6583,6 @@
         <translation>لا يمكن استخدام --node إلا مع --local</translation>
     </message>
     <message>
-        <source>Uses the installation folders on this computer instead of SSH</source>
-        <translation>يستخدم مجلدات التثبيت على هذا الحاسوب بدلًا من SSH</translation>
-    </message>
-    <message>
         <source>Takes over the nodes from another deployment that has not finished</source>
         <translation>يتسلّم العقد من عملية نشر أخرى لم تنتهِ</translation>
     </message>
@@ -6679,16 +6591,8 @@
         <translation>مستخدم SSH. الافتراضي: من الخطة، أو من تكوين SSH لديك</translation>
     </message>
     <message>
-        <source>Settings for the hosts, as in settings.yml of `das-setup ansible`</source>
-        <translation>إعدادات المضيفات، كما في الملف settings.yml الناتج عن `das-setup ansible`</translation>
-    </message>
-    <message>
         <source>With --local: only this node</source>
         <translation>مع --local: هذه العقدة فقط</translation>
-    </message>
-    <message>
-        <source>Removes nodes without asking. With --local: deploys even if a server runs</source>
-        <translation>يزيل العقد دون سؤال. مع --local: ينشر حتى لو كان أحد الخوادم قيد التشغيل</translation>
     </message>
     <message>
         <source>Deploys the plan over SSH, or to folders on this computer</source>
@@ -6719,26 +6623,6 @@
         <translation>--timeout: القيمة %1 غير صالحة؛ أدخل قيمة أكبر من 0 ولا تتجاوز 3600 ثانية</translation>
     </message>
     <message>
-        <source>is a symbolic link that leads out of the installation folder; replace it with its target</source>
-        <translation>رابط رمزي يؤدي إلى خارج مجلد التثبيت؛ ضع هدفه مكانه</translation>
-    </message>
-    <message>
-        <source>; fix the cause, then run das-setup undo again</source>
-        <translation>؛ عالج السبب، ثم شغّل das-setup undo مرة أخرى</translation>
-    </message>
-    <message>
-        <source>was edited after an interrupted deployment; run das-setup undo here to see the differences</source>
-        <translation>عُدّل بعد عملية نشر منقطعة؛ شغّل das-setup undo هنا لرؤية الفروق</translation>
-    </message>
-    <message>
-        <source>an earlier deployment was interrupted; run das-setup undo first</source>
-        <translation>انقطعت عملية نشر سابقة؛ شغّل das-setup undo أولًا</translation>
-    </message>
-    <message>
-        <source>; not all files were restored (%1): fix the cause, then run das-setup undo</source>
-        <translation>؛ لم تُستعد كل الملفات (%1): عالج السبب، ثم شغّل das-setup undo</translation>
-    </message>
-    <message>
         <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup deploy --local` on the node</source>
         <translation>%1: يحتاج %2 إلى كلمات مرور ليست في اللقطة؛ شغّل `das-setup deploy --local` على العقدة</translation>
     </message>
@@ -6761,18 +6645,6 @@
     <message>
         <source>Try again</source>
         <translation>حاول مرة أخرى</translation>
-    </message>
-    <message>
-        <source>correct this setting: %1</source>
-        <translation>صحّح هذا الإعداد: %1</translation>
-    </message>
-    <message>
-        <source>Its step was not awaited, and may still be running</source>
-        <translation>لم يُنتظر انتهاء خطوتها، وقد تكون لا تزال جارية</translation>
-    </message>
-    <message>
-        <source>Run the same command again to continue</source>
-        <translation>شغّل الأمر نفسه مرة أخرى للمتابعة</translation>
     </message>
     <message>
         <source>Its deployment history in das-setup-backup is damaged, so it is unknown what to undo</source>
@@ -6879,18 +6751,6 @@
         <translation>تسجّل عملية الاستيراد الدخول إلى %1 من الأعضاء على الأكثر</translation>
     </message>
     <message>
-        <source>Write the settings as a YAML mapping of Ansible variables</source>
-        <translation>اكتب الإعدادات في صورة خريطة YAML من متغيرات Ansible</translation>
-    </message>
-    <message>
-        <source>Give %1 a plain value. DAS Setup cannot evaluate templates or encrypted values in connection settings</source>
-        <translation>عيّن لـ %1 قيمة بسيطة. لا يستطيع DAS Setup تقييم القوالب أو القيم المشفرة في إعدادات الاتصال</translation>
-    </message>
-    <message>
-        <source>Set ansible_port to a number from 1 to 65535</source>
-        <translation>اضبط ansible_port على رقم من 1 إلى 65535</translation>
-    </message>
-    <message>
         <source>The host allows sudo only in a terminal</source>
         <translation>لا يسمح المضيف باستخدام sudo إلا في طرفية</translation>
     </message>
@@ -6933,10 +6793,6 @@
     <message>
         <source>The host requires a password for sudo</source>
         <translation>يتطلب المضيف كلمة مرور لـ sudo</translation>
-    </message>
-    <message>
-        <source>Enter the password, or set ansible_become_password in the settings file</source>
-        <translation>أدخل كلمة المرور، أو عيّن ansible_become_password في ملف الإعدادات</translation>
     </message>
     <message>
         <source>Access denied for %1</source>
@@ -7033,10 +6889,6 @@
     <message>
         <source>Install the OpenSSH client</source>
         <translation>ثبّت عميل OpenSSH</translation>
-    </message>
-    <message>
-        <source>The program ssh failed to start: %1</source>
-        <translation>فشل تشغيل البرنامج ssh: %1</translation>
     </message>
     <message>
         <source>The host did not finish the command within %1 s</source>
@@ -7579,10 +7431,6 @@
     <message>
         <source>Resume it with kill -CONT, or restart the server</source>
         <translation>استأنفها باستخدام kill -CONT، أو أعد تشغيل الخادم</translation>
-    </message>
-    <message>
-        <source>A deployment to this node has not finished (%1). Wait until it ends, or deploy again</source>
-        <translation>لم تنتهِ عملية نشر على هذه العقدة (%1). انتظر انتهاءها، أو انشر مرة أخرى</translation>
     </message>
     <message>
         <source>Check that the server has finished starting, that its port offset is the one in the plan, and that no firewall rejects the port</source>
@@ -8387,14 +8235,6 @@
         <translation>أضف عقدة لوحة معلومات ثانية</translation>
     </message>
     <message>
-        <source>%1: the product pack was unpacked in %2</source>
-        <translation>%1: فُك ضغط حزمة المنتج في %2</translation>
-    </message>
-    <message>
-        <source>%1: has moved to %2 with its settings, node ID, index and applications. %3 remains for undo; do not start its server</source>
-        <translation>%1: انتقلت إلى %2 مع إعداداتها ومعرّف العقدة والفهرس والتطبيقات. يبقى %3 للتراجع؛ لا تشغّل خادمه</translation>
-    </message>
-    <message>
         <source>Checks the plan, the product pack, the keystore and the installation folders</source>
         <translation>يفحص الخطة وحزمة المنتج ومخزن المفاتيح ومجلدات التثبيت</translation>
     </message>
@@ -8479,10 +8319,6 @@
         <translation>ينشئ شهادة جديدة للمفتاح نفسه، بأسماء كل العقد</translation>
     </message>
     <message>
-        <source>The node has returned from %1 to %2. Enter that folder in the plan</source>
-        <translation>عادت العقدة من %1 إلى %2. أدخل ذلك المجلد في الخطة</translation>
-    </message>
-    <message>
         <source>The nodes have started, and listen on all network interfaces. Sign in as admin, with admin.password from the file above.</source>
         <translation>بدأ تشغيل العقد، وهي تستمع على كل واجهات الشبكة. سجّل الدخول باسم admin، بقيمة admin.password من الملف أعلاه.</translation>
     </message>
@@ -8563,10 +8399,6 @@
         <translation>تحقق من كلمة مرور المسؤول (%1)، ومن أن لهذا المستخدم إذن نشر الأحداث. بعد أول تشغيل للعنقود، لا يمكن تغيير كلمة المرور إلا من وحدة تحكم الإدارة</translation>
     </message>
     <message>
-        <source>The program ansible-playbook is not installed on this computer. Install the package ansible-core, or run `pipx install ansible-core`</source>
-        <translation>البرنامج ansible-playbook غير مثبت على هذا الحاسوب. ثبّت الحزمة ansible-core، أو شغّل `pipx install ansible-core`</translation>
-    </message>
-    <message>
         <source>A temporary firewall rule keeps Thrift and binary clients away from each restarting receiver. Events can still be lost if a client&apos;s queue fills up, or if they arrive in another way.</source>
         <translation>تحجب قاعدة جدار حماية مؤقتة عملاء Thrift والبروتوكول الثنائي عن كل مستقبِل أثناء إعادة تشغيله. ومع ذلك قد تُفقد أحداث إذا امتلأ طابور أحد العملاء، أو إذا وصلت بطريقة أخرى.</translation>
     </message>
@@ -8627,26 +8459,6 @@
         <translation>لا يمكن أن تعود %1 بمعرّف عقدة الفهرس القديم، إذ تستخدمه %2 الآن. انقل مجلد تثبيتها إلى مكان آخر، ثم انشر مرة أخرى</translation>
     </message>
     <message>
-        <source>%1: unpack the product pack there, or choose its zip</source>
-        <translation>%1: فك ضغط حزمة المنتج هناك، أو اختر ملف zip الخاص بها</translation>
-    </message>
-    <message>
-        <source>stop the server of %1 first: it runs in %2, and moves to %3</source>
-        <translation>أوقف خادم %1 أولًا: فهو يعمل في %2، وسينتقل إلى %3</translation>
-    </message>
-    <message>
-        <source>cannot be given to the owner of %1; deploy as that user</source>
-        <translation>يتعذر نقل ملكيته إلى مالك %1؛ انشر بصفة ذلك المستخدم</translation>
-    </message>
-    <message>
-        <source>the node has moved here from %1; undo that over SSH, or run &quot;sh das-setup/node.sh undo&quot; in this folder</source>
-        <translation>انتقلت العقدة إلى هنا من %1؛ تراجع عن ذلك عبر SSH، أو شغّل &quot;sh das-setup/node.sh undo&quot; في هذا المجلد</translation>
-    </message>
-    <message>
-        <source>the node has moved to %1; use that folder instead</source>
-        <translation>انتقلت العقدة إلى %1؛ استخدم ذلك المجلد بدلًا من هذا</translation>
-    </message>
-    <message>
         <source>%1: it hands its index shards to the other indexers and stops, and its original files are restored</source>
         <translation>%1: تسلّم أجزاء فهرسها إلى المفهرسات الأخرى وتتوقف، وتُستعاد ملفاتها الأصلية</translation>
     </message>
@@ -8657,10 +8469,6 @@
     <message>
         <source>starts, and rebuilds the index shards of its predecessor</source>
         <translation>تُشغَّل، وتعيد بناء أجزاء فهرس سابقتها</translation>
-    </message>
-    <message>
-        <source>%1 cannot move to %2 while the database password changes. Deploy the new password first, with the previous installation folders</source>
-        <translation>لا يمكن نقل %1 إلى %2 مع تغيير كلمة مرور قاعدة البيانات. انشر كلمة المرور الجديدة أولًا، بمجلدات التثبيت السابقة</translation>
     </message>
     <message>
         <source>returns to %1 with its previous settings and its current index and applications; enter that folder in the plan afterwards</source>
@@ -9669,10 +9477,6 @@
         </translation>
     </message>
     <message>
-        <source>An earlier deployment was interrupted. Restore it first: choose &quot;Into DAS_HOME folders&quot; on the other tab</source>
-        <translation>انقطعت عملية نشر سابقة. استعدها أولًا: اختر &quot;في مجلدات DAS_HOME&quot; في علامة التبويب الأخرى</translation>
-    </message>
-    <message>
         <source>Accepts a risk without a question. The names are: %1</source>
         <translation>يقبل خطرًا دون سؤال. الأسماء هي: %1</translation>
     </message>
@@ -9683,10 +9487,6 @@
     <message>
         <source>All changes were made, but the cluster is not working.</source>
         <translation>أُجريت كل التغييرات، لكن العنقود لا يعمل.</translation>
-    </message>
-    <message>
-        <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation>يفحص كل العقد أولًا، ثم يكوّنها كلها أو لا يكوّن أيًا منها. تُنشأ قواعد البيانات والجداول المفقودة. يعاد تشغيل الخوادم العاملة واحدًا تلو الآخر، وفقط إذا تغيرت ملفاتها. يوقف Ctrl-C العملية بعد الخطوة الحالية؛ ويستأنفها الأمر نفسه من حيث توقفت. رمز الخروج 1: فشلت إحدى العقد، أو لا يعمل العنقود بعد ذلك.</translation>
     </message>
     <message>
         <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
@@ -9888,6 +9688,193 @@
         <source>use `das-setup %1` instead of `das-setup %2`</source>
         <translation>استخدم `das-setup %1` بدلًا من `das-setup %2`</translation>
     </message>
+    <message>
+        <source>Creates an Ansible playbook that installs and starts the nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only installs the files into folders on this computer. It checks no host, starts no server, and changes nothing outside the folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removes nodes and stops all servers without asking. With --local: deploys even if a server runs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Checks only Java and the installation folder of each host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It checks all nodes first, and configures all of them or none. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop these servers?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart these servers, one after another?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This change needs all servers stopped. Stop them all, and start them again?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starts the stopped servers in the start order</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It changes no files. A host that cannot be reached does not keep the other servers from starting. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stops the servers in the reverse of the start order</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It asks first. Without a terminal, it needs --yes. Exit code 1: a node failed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restarts the servers one after another</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It asks first, and changes no files. A server restarts only while the nodes that share its roles are running. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only restores the files in folders on this computer, and stops or starts no server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>has its previous files again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start that node first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>gets the product pack</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>gets %n changed files in %1</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>gets another start command</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its server is running, and reads the changed files when it restarts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted</source>
+        <translation type="unfinished">انقطعت عملية نشر سابقة</translation>
+    </message>
+    <message>
+        <source>Deploy again, or undo that deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its files were restored after an interrupted deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is up to date</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The node has moved to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To undo a deployment there, name that folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts together with all others, because the cluster domain or the membership settings change</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot move to %2 while all servers restart together. Deploy the other changes first, with the previous installation folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is already running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is already stopped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or use `das-setup stop` and `das-setup start`</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not a valid time limit</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time limit is a number of seconds from 1 to 86400.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use the default time limit</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Java folder &quot;%1&quot; is not a full path</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server is started from another folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the folder on the host that contains bin/java</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The program %1 failed to start: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The folder /var/tmp of the host is too small for the files that are sent</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Free some space there, or remove the option requiretty from the host&apos;s sudoers file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the password, or supply it as the secret ssh.password</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -10072,6 +10059,10 @@
     <message>
         <source>To apply the plan again, use the Deploy tab.</source>
         <translation>لتطبيق الخطة من جديد، استخدم علامة التبويب &quot;النشر&quot;.</translation>
+    </message>
+    <message>
+        <source>Choose a product pack</source>
+        <translation type="unfinished">اختر حزمة منتج</translation>
     </message>
 </context>
 <context>
@@ -10683,6 +10674,18 @@ before: %2</source>
         <source>Password for sudo on %1</source>
         <translation>كلمة مرور sudo على %1</translation>
     </message>
+    <message>
+        <source>Another deployment has not finished: %1</source>
+        <translation type="unfinished">هناك عملية نشر أخرى لم تنتهِ: %1</translation>
+    </message>
+    <message>
+        <source>Continue only if nobody else is deploying to these nodes now.</source>
+        <translation type="unfinished">لا تتابع إلا إذا لم يكن أحد غيرك ينشر على هذه العقد الآن.</translation>
+    </message>
+    <message>
+        <source>&amp;Continue anyway</source>
+        <translation type="unfinished">متابعة على أي حال(&amp;C)</translation>
+    </message>
 </context>
 <context>
     <name>das::ConnectionPanel</name>
@@ -11107,10 +11110,6 @@ before: %2</source>
         <translation>محدَّث</translation>
     </message>
     <message>
-        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
-        <translation>مع الخيار &quot;عبر SSH&quot;، يكوّن Ansible من هذا الحاسوب كل العقد أو لا يكوّن أيًا منها، ثم يشغّلها بالترتيب. يسجّل الدخول بمفتاح SSH الخاص بك أو بكلمة مرورك. يمكنك الإيقاف والاستئناف في أي وقت.</translation>
-    </message>
-    <message>
         <source>No pending changes</source>
         <translation>لا تغييرات معلّقة</translation>
     </message>
@@ -11146,6 +11145,10 @@ before: %2</source>
         <source>%1 password</source>
         <translation>كلمة مرور %1</translation>
     </message>
+    <message>
+        <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
@@ -11174,10 +11177,6 @@ before: %2</source>
     <message>
         <source>If you stop, no incomplete files remain.</source>
         <translation>إذا أوقفت العملية، فلن تبقى ملفات غير مكتملة.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>إلغاء</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes</source>
@@ -11464,6 +11463,36 @@ before: %2</source>
     <message>
         <source>Solved: %1</source>
         <translation>تم الحل: %1</translation>
+    </message>
+</context>
+<context>
+    <name>das::FolderRun</name>
+    <message>
+        <source>The folders have changed since they were read, so the files that you have seen are out of date.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers are running</source>
+        <translation type="unfinished">
+            <numerusform>لا يعمل أي خادم</numerusform>
+            <numerusform>خادم واحد قيد التشغيل</numerusform>
+            <numerusform>خادمان قيد التشغيل</numerusform>
+            <numerusform>%n خوادم قيد التشغيل</numerusform>
+            <numerusform>%n خادمًا قيد التشغيل</numerusform>
+            <numerusform>%n خادم قيد التشغيل</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. Stop them first: a running server would use old and new values at once.</source>
+        <translation type="unfinished">%1. أوقف الخوادم أولًا: فالخادم العامل سيستخدم القيم القديمة والجديدة في آن واحد.</translation>
+    </message>
+    <message>
+        <source>&amp;Continue anyway</source>
+        <translation type="unfinished">متابعة على أي حال(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">إلغاء</translation>
     </message>
 </context>
 <context>
@@ -11857,16 +11886,8 @@ before: %2</source>
 <context>
     <name>das::LocalDeployTarget</name>
     <message>
-        <source>earlier deployment interrupted</source>
-        <translation>انقطع نشر سابق</translation>
-    </message>
-    <message>
         <source>up to date</source>
         <translation>محدَّثة</translation>
-    </message>
-    <message>
-        <source>server is running (process %1)</source>
-        <translation>الخادم يعمل (العملية %1)</translation>
     </message>
     <message>
         <source>will be changed</source>
@@ -11885,22 +11906,6 @@ before: %2</source>
         <translation>جارٍ قراءة مجلدات التثبيت</translation>
     </message>
     <message>
-        <source>Restoring the files</source>
-        <translation>جارٍ استعادة الملفات</translation>
-    </message>
-    <message>
-        <source>Restore the interrupted deployment first</source>
-        <translation>استعد عملية النشر المنقطعة أولًا</translation>
-    </message>
-    <message>
-        <source>An earlier deployment was interrupted</source>
-        <translation>انقطعت عملية نشر سابقة</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>استعادة(&amp;R)</translation>
-    </message>
-    <message>
         <source>%1 cannot be changed</source>
         <translation>يتعذر تغيير %1</translation>
     </message>
@@ -11915,22 +11920,6 @@ before: %2</source>
     <message>
         <source>&amp;Deploy</source>
         <translation>نشر(&amp;D)</translation>
-    </message>
-    <message>
-        <source>%1, process %2</source>
-        <translation>%1، العملية %2</translation>
-    </message>
-    <message>
-        <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1. أوقف الخوادم أولًا: فالخادم العامل سيستخدم القيم القديمة والجديدة في آن واحد.</translation>
-    </message>
-    <message>
-        <source>&amp;Continue anyway</source>
-        <translation>متابعة على أي حال(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Preparing node %1 of %2: %3</source>
-        <translation>جارٍ تحضير العقدة %1 من %2: %3</translation>
     </message>
     <message>
         <source>The deployment failed</source>
@@ -11949,17 +11938,6 @@ before: %2</source>
             <numerusform>يتعذر تغيير %n عقد</numerusform>
             <numerusform>يتعذر تغيير %n عقدة</numerusform>
             <numerusform>يتعذر تغيير %n عقدة</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes may have both old and new files. Restore the previous files first.</source>
-        <translation>
-            <numerusform>لا عقد فيها ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
-            <numerusform>قد يكون في عقدة واحدة ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
-            <numerusform>قد يكون في عقدتين ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
-            <numerusform>قد يكون في %n عقد ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
-            <numerusform>قد يكون في %n عقدة ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
-            <numerusform>قد يكون في %n عقدة ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -11985,17 +11963,6 @@ before: %2</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>لا يعمل أي خادم</numerusform>
-            <numerusform>خادم واحد قيد التشغيل</numerusform>
-            <numerusform>خادمان قيد التشغيل</numerusform>
-            <numerusform>%n خوادم قيد التشغيل</numerusform>
-            <numerusform>%n خادمًا قيد التشغيل</numerusform>
-            <numerusform>%n خادم قيد التشغيل</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Deployed to %n nodes</source>
         <translation>
             <numerusform>لم يتم النشر على أي عقدة</numerusform>
@@ -12006,25 +11973,6 @@ before: %2</source>
             <numerusform>تم النشر على %n عقدة</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>هل تريد استعادة العقد؟</numerusform>
-            <numerusform>هل تريد استعادة عقدة واحدة؟</numerusform>
-            <numerusform>هل تريد استعادة عقدتين؟</numerusform>
-            <numerusform>هل تريد استعادة %n عقد؟</numerusform>
-            <numerusform>هل تريد استعادة %n عقدة؟</numerusform>
-            <numerusform>هل تريد استعادة %n عقدة؟</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes get the files that they had before the interrupted deployment.</source>
-        <translation>تستعيد العقد الملفات التي كانت لديها قبل عملية النشر المنقطعة.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>إلغاء</translation>
-    </message>
     <message>
         <source>Choose a folder that contains the configuration of this node</source>
         <translation>اختر مجلدًا يحتوي على تكوين هذه العقدة</translation>
@@ -12032,10 +11980,6 @@ before: %2</source>
     <message>
         <source>Choose the zip of the product pack, which is unpacked into this folder</source>
         <translation>اختر ملف zip لحزمة المنتج، ليُفك ضغطه في هذا المجلد</translation>
-    </message>
-    <message>
-        <source>The folder has changed since the review</source>
-        <translation>تغيّر المجلد منذ المراجعة</translation>
     </message>
     <message>
         <source>no folder chosen</source>
@@ -12056,10 +12000,6 @@ before: %2</source>
     <message>
         <source>In&amp;to DAS_HOME folders</source>
         <translation>في مجلدات DAS_HOME(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Check the folders again</source>
-        <translation>أعد فحص المجلدات</translation>
     </message>
     <message>
         <source>Choose the folders</source>
@@ -12147,14 +12087,6 @@ before: %2</source>
         <translation>تم الإيقاف. لم تُكوَّن أي عقدة</translation>
     </message>
     <message>
-        <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
-        <translation>لا تزال كل العقد بملفاتها السابقة. تبقى المجلدات التي سبق فك ضغطها.</translation>
-    </message>
-    <message>
-        <source>Stop the server in %1 before the node moves</source>
-        <translation>أوقف الخادم في %1 قبل نقل العقدة</translation>
-    </message>
-    <message>
         <source>moves from %1</source>
         <translation>تنتقل من %1</translation>
     </message>
@@ -12166,62 +12098,20 @@ before: %2</source>
         <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
         <translation>تأخذ العقدة المنقولة معها إعداداتها ومعرّف العقدة والفهرس والتطبيقات. يبقى مجلدها القديم للتراجع.</translation>
     </message>
-</context>
-<context>
-    <name>das::LocalUndoController</name>
-    <message>
-        <source>and %1 more</source>
-        <translation>و%1 أخرى</translation>
-    </message>
-    <message>
-        <source>They may have both old and new files. Restore the previous files.</source>
-        <translation>قد يكون فيها ملفات قديمة وجديدة معًا. استعد الملفات السابقة.</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>استعادة(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Later</source>
-        <translation>لاحقًا(&amp;L)</translation>
-    </message>
-    <message>
-        <source>The files were not restored</source>
-        <translation>لم تُستعد الملفات</translation>
-    </message>
-    <message>
-        <source>If you restore the previous files, the edited ones are kept in the backup.</source>
-        <translation>إذا استعدت الملفات السابقة، تُحفظ الملفات المعدَّلة في النسخة الاحتياطية.</translation>
-    </message>
-    <message>
-        <source>&amp;Restore anyway</source>
-        <translation>استعادة على أي حال(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>إلغاء</translation>
-    </message>
     <message numerus="yes">
-        <source>The deployment to %n nodes was interrupted</source>
-        <translation>
-            <numerusform>انقطع النشر</numerusform>
-            <numerusform>انقطع النشر على عقدة واحدة</numerusform>
-            <numerusform>انقطع النشر على عقدتين</numerusform>
-            <numerusform>انقطع النشر على %n عقد</numerusform>
-            <numerusform>انقطع النشر على %n عقدة</numerusform>
-            <numerusform>انقطع النشر على %n عقدة</numerusform>
+        <source>Writing the files of %n nodes</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n files were edited after the deployment</source>
-        <translation>
-            <numerusform>لم يُعدَّل أي ملف بعد النشر</numerusform>
-            <numerusform>عُدّل ملف واحد بعد النشر</numerusform>
-            <numerusform>عُدّل ملفان بعد النشر</numerusform>
-            <numerusform>عُدّلت %n ملفات بعد النشر</numerusform>
-            <numerusform>عُدّل %n ملفًا بعد النشر</numerusform>
-            <numerusform>عُدّل %n ملف بعد النشر</numerusform>
-        </translation>
+    <message>
+        <source>All nodes still have their previous files.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -12490,6 +12380,29 @@ before: %2</source>
             <numerusform>توجد تحذيرات في %n عقدة.</numerusform>
             <numerusform>توجد تحذيرات في %n عقدة.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Choose another Java folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes would start with a Java that does not fit</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A suitable JDK was found on each of their hosts, such as %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Use that JDK</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -13686,16 +13599,8 @@ before: %2</source>
         <translation>غير متاح مع Secure Vault</translation>
     </message>
     <message>
-        <source>Install Ansible on this computer</source>
-        <translation>ثبّت Ansible على هذا الحاسوب</translation>
-    </message>
-    <message>
         <source>This plan cannot be deployed over SSH</source>
         <translation>لا يمكن نشر هذه الخطة عبر SSH</translation>
-    </message>
-    <message>
-        <source>Ansible is not installed on this computer</source>
-        <translation>Ansible غير مثبت على هذا الحاسوب</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
@@ -14053,10 +13958,6 @@ before: %2</source>
         <translation>عرض الملفات(&amp;I)</translation>
     </message>
     <message>
-        <source>A restarting receiver accepts events and loses them. This temporary rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
-        <translation>يقبل المستقبِل الأحداث أثناء إعادة تشغيله ثم يفقدها. تحجب هذه القاعدة المؤقتة العملاء إلى أن يعود إلى تخزين الأحداث. تتطلب امتيازات root، وnft أو iptables على المضيف.</translation>
-    </message>
-    <message>
         <source>Configures the nodes and starts their servers.</source>
         <translation>يكوّن العقد ويشغّل خوادمها.</translation>
     </message>
@@ -14073,12 +13974,40 @@ before: %2</source>
         <translation>جارٍ تشغيل الخوادم</translation>
     </message>
     <message>
-        <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
-        <translation>إغلاق منافذ الأحداث بقاعدة جدار حماية أثناء إعادة تشغيل المستقبِل(&amp;P)</translation>
-    </message>
-    <message>
         <source>Check the nodes again. Nothing was changed</source>
         <translation>افحص العقد مرة أخرى. لم يتغير شيء</translation>
+    </message>
+    <message>
+        <source>change of the Java folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All servers will stop, and then start again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster is down until they have started. The table shows the reason.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Java ho&amp;me</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Java of that user</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The folder of the JDK on the hosts, which contains bin/java. Leave it empty to use the Java of the user who runs the servers.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Close the event &amp;ports while a receiver restarts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

@@ -16,22 +16,6 @@
         <translation>der Knoten „%1“ ist nicht im Plan enthalten</translation>
     </message>
     <message>
-        <source>%1: restored after an interrupted deployment</source>
-        <translation>%1: nach einer unterbrochenen Bereitstellung wiederhergestellt</translation>
-    </message>
-    <message>
-        <source>nothing was changed; stop the server, or use --yes</source>
-        <translation>es wurde nichts geändert; stoppen Sie den Server oder verwenden Sie --yes</translation>
-    </message>
-    <message>
-        <source>backup: %1</source>
-        <translation>Sicherung: %1</translation>
-    </message>
-    <message>
-        <source>All nodes on this computer are up to date</source>
-        <translation>Alle Knoten auf diesem Computer sind aktuell</translation>
-    </message>
-    <message>
         <source>errors: %1, warnings: %2, hints: %3</source>
         <translation>Fehler: %1, Warnungen: %2, Hinweise: %3</translation>
     </message>
@@ -57,14 +41,6 @@
             <numerusform>%1  %2  %n Datei</numerusform>
             <numerusform>%1  %2  %n Dateien</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>was edited after the last deployment</source>
-        <translation>wurde nach der letzten Bereitstellung bearbeitet</translation>
-    </message>
-    <message>
-        <source>nothing was changed; --force restores the files and keeps a backup of the edited ones</source>
-        <translation>es wurde nichts geändert; --force stellt die Dateien wieder her und sichert die bearbeiteten</translation>
     </message>
     <message>
         <source>Nothing to restore</source>
@@ -131,14 +107,6 @@
         <translation>Speichert ein Bild jeder Seite und beendet sich.</translation>
     </message>
     <message>
-        <source>%1: the installation folder is missing; unpack the product pack there</source>
-        <translation>%1: der Installationsordner fehlt; entpacken Sie das Produktpaket dort</translation>
-    </message>
-    <message>
-        <source>was edited after the changes were computed; review them again</source>
-        <translation>wurde bearbeitet, nachdem die Änderungen berechnet wurden; überprüfen Sie diese erneut</translation>
-    </message>
-    <message>
         <source>%1 and %2 have the same installation folder; choose another one</source>
         <translation>%1 und %2 haben denselben Installationsordner; wählen Sie einen anderen</translation>
     </message>
@@ -149,10 +117,6 @@
     <message>
         <source>is not a file list of a das-setup backup</source>
         <translation>ist keine Dateiliste einer Sicherung von das-setup</translation>
-    </message>
-    <message>
-        <source>the file name contains a line break; rename it</source>
-        <translation>der Dateiname enthält einen Zeilenumbruch; benennen Sie die Datei um</translation>
     </message>
     <message>
         <source>cannot be removed</source>
@@ -385,10 +349,6 @@
     <message>
         <source>the element %1 contains elements; its text cannot be set</source>
         <translation>das Element %1 enthält Elemente; sein Text kann nicht gesetzt werden</translation>
-    </message>
-    <message>
-        <source>cluster/secureVault: playbooks do not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
-        <translation>cluster/secureVault: Playbooks unterstützen Secure Vault nicht, da es auf jedem Host das Keystore-Passwort abfragt; erstellen Sie Bundles und folgen Sie dem Runbook oder deaktivieren Sie Secure Vault</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid node name; use letters, digits and -</source>
@@ -3910,10 +3870,6 @@
         <translation>ZooKeeper von HBase</translation>
     </message>
     <message>
-        <source>Creates Ansible playbooks that deploy the bundles</source>
-        <translation>Erstellt Ansible-Playbooks, die die Bundles bereitstellen</translation>
-    </message>
-    <message>
         <source>README.md in the folder lists what to enter and what to run. No password is needed.</source>
         <translation>README.md im Ordner beschreibt, was einzutragen und was auszuführen ist. Ein Passwort ist nicht nötig.</translation>
     </message>
@@ -4168,14 +4124,6 @@
     <message>
         <source>permission denied; run this as its owner or as root</source>
         <translation>keine Berechtigung; führen Sie dies als Eigentümer oder als root aus</translation>
-    </message>
-    <message>
-        <source>another das-setup is deploying here (process %1 on %2); try again later. If that process has ended, remove %3</source>
-        <translation>ein anderes das-setup stellt hier gerade bereit (Prozess %1 auf %2); versuchen Sie es später erneut. Falls dieser Prozess beendet ist, entfernen Sie %3</translation>
-    </message>
-    <message>
-        <source>is damaged; nothing was changed</source>
-        <translation>ist beschädigt; es wurde nichts geändert</translation>
     </message>
     <message>
         <source>MySQL 5.7 or newer</source>
@@ -5110,10 +5058,6 @@
         <translation>Erfordert Java und den JDBC-Treiber im Plan</translation>
     </message>
     <message>
-        <source>Ansible ended without a message</source>
-        <translation>Ansible wurde ohne Meldung beendet</translation>
-    </message>
-    <message>
         <source>On %1, the passwords in %2 are not encrypted</source>
         <translation>Auf %1 sind die Passwörter in %2 nicht verschlüsselt</translation>
     </message>
@@ -5248,10 +5192,6 @@
         <translation>Datenbanken und Tabellen werden erstellt</translation>
     </message>
     <message>
-        <source>%1 would leave the cluster, because its domain or membership settings change. Stop all servers, then deploy again</source>
-        <translation>%1 würde den Cluster verlassen, da sich seine Domäne oder Mitgliedschaftseinstellungen ändern. Stoppen Sie alle Server und stellen Sie dann erneut bereit</translation>
-    </message>
-    <message>
         <source>starts</source>
         <translation>startet</translation>
     </message>
@@ -5352,14 +5292,6 @@
         <translation>Erstellt, was auf dem Server fehlt. Für Oracle und SQL Server wird stattdessen das SQL ausgegeben</translation>
     </message>
     <message>
-        <source>%1: only its symbolic link changed</source>
-        <translation>%1: nur der symbolische Link wurde geändert</translation>
-    </message>
-    <message>
-        <source>cannot create a symbolic link to %1</source>
-        <translation>ein symbolischer Link auf %1 kann nicht erstellt werden</translation>
-    </message>
-    <message>
         <source>%1 in %2</source>
         <translation>%1 in %2</translation>
     </message>
@@ -5413,14 +5345,6 @@
             <numerusform>%n Knoten ist nicht im Plan enthalten. Seinen Server stoppen und die Originaldateien wiederherstellen?</numerusform>
             <numerusform>%n Knoten sind nicht im Plan enthalten. Ihre Server stoppen und die Originaldateien wiederherstellen?</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>must not be a symbolic link; remove it</source>
-        <translation>darf kein symbolischer Link sein; entfernen Sie ihn</translation>
-    </message>
-    <message>
-        <source>belongs to another user; deploy this node separately, as that user or as root</source>
-        <translation>gehört einem anderen Benutzer; stellen Sie diesen Knoten separat bereit, als dieser Benutzer oder als root</translation>
     </message>
     <message>
         <source>the XPath of %1 matches different passwords in %2; use a separate alias and path for each</source>
@@ -6579,14 +6503,6 @@
         <translation>Der Benutzer, dem die Installationsordner gehören und der die Server ausführt. Erfordert sudo. Standard: der Eigentümer des jeweiligen Ordners; er muss der SSH-Benutzer sein, sofern dieser nicht root ist</translation>
     </message>
     <message>
-        <source>root cannot switch to the owner of this folder; run das-setup as that user</source>
-        <translation>root kann nicht zum Eigentümer dieses Ordners wechseln; führen Sie das-setup als dieser Benutzer aus</translation>
-    </message>
-    <message>
-        <source>was deployed to or restored in the meantime; nothing was changed</source>
-        <translation>wurde inzwischen bereitgestellt oder wiederhergestellt; es wurde nichts geändert</translation>
-    </message>
-    <message>
         <source>not all nodes returned a snapshot</source>
         <translation>nicht alle Knoten haben einen Snapshot geliefert</translation>
     </message>
@@ -6627,10 +6543,6 @@
         <translation>--node kann nur zusammen mit --local verwendet werden</translation>
     </message>
     <message>
-        <source>Uses the installation folders on this computer instead of SSH</source>
-        <translation>Verwendet die Installationsordner auf diesem Computer statt SSH</translation>
-    </message>
-    <message>
         <source>Takes over the nodes from another deployment that has not finished</source>
         <translation>Übernimmt die Knoten von einer anderen, nicht abgeschlossenen Bereitstellung</translation>
     </message>
@@ -6639,16 +6551,8 @@
         <translation>Der SSH-Benutzer. Standard: aus dem Plan oder aus Ihrer SSH-Konfiguration</translation>
     </message>
     <message>
-        <source>Settings for the hosts, as in settings.yml of `das-setup ansible`</source>
-        <translation>Einstellungen für die Hosts, wie in settings.yml von `das-setup ansible`</translation>
-    </message>
-    <message>
         <source>With --local: only this node</source>
         <translation>Mit --local: nur dieser Knoten</translation>
-    </message>
-    <message>
-        <source>Removes nodes without asking. With --local: deploys even if a server runs</source>
-        <translation>Entfernt Knoten ohne Rückfrage. Mit --local: stellt auch dann bereit, wenn ein Server läuft</translation>
     </message>
     <message>
         <source>Deploys the plan over SSH, or to folders on this computer</source>
@@ -6679,26 +6583,6 @@
         <translation>--timeout: %1 ist ungültig; geben Sie mehr als 0 und höchstens 3600 Sekunden an</translation>
     </message>
     <message>
-        <source>is a symbolic link that leads out of the installation folder; replace it with its target</source>
-        <translation>ist ein symbolischer Link, der aus dem Installationsordner herausführt; ersetzen Sie ihn durch sein Ziel</translation>
-    </message>
-    <message>
-        <source>; fix the cause, then run das-setup undo again</source>
-        <translation>; beheben Sie die Ursache und führen Sie dann das-setup undo erneut aus</translation>
-    </message>
-    <message>
-        <source>was edited after an interrupted deployment; run das-setup undo here to see the differences</source>
-        <translation>wurde nach einer unterbrochenen Bereitstellung bearbeitet; führen Sie hier das-setup undo aus, um die Unterschiede zu sehen</translation>
-    </message>
-    <message>
-        <source>an earlier deployment was interrupted; run das-setup undo first</source>
-        <translation>eine frühere Bereitstellung wurde unterbrochen; führen Sie zuerst das-setup undo aus</translation>
-    </message>
-    <message>
-        <source>; not all files were restored (%1): fix the cause, then run das-setup undo</source>
-        <translation>; nicht alle Dateien wurden wiederhergestellt (%1): Beheben Sie die Ursache und führen Sie dann das-setup undo aus</translation>
-    </message>
-    <message>
         <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup deploy --local` on the node</source>
         <translation>%1: %2 benötigt Passwörter, die im Snapshot fehlen; führen Sie `das-setup deploy --local` auf dem Knoten aus</translation>
     </message>
@@ -6721,18 +6605,6 @@
     <message>
         <source>Try again</source>
         <translation>Versuchen Sie es erneut</translation>
-    </message>
-    <message>
-        <source>correct this setting: %1</source>
-        <translation>korrigieren Sie diese Einstellung: %1</translation>
-    </message>
-    <message>
-        <source>Its step was not awaited, and may still be running</source>
-        <translation>Sein Schritt wurde nicht abgewartet und läuft möglicherweise noch</translation>
-    </message>
-    <message>
-        <source>Run the same command again to continue</source>
-        <translation>Führen Sie denselben Befehl erneut aus, um fortzufahren</translation>
     </message>
     <message>
         <source>Its deployment history in das-setup-backup is damaged, so it is unknown what to undo</source>
@@ -6839,18 +6711,6 @@
         <translation>Ein Import meldet sich bei höchstens %1 Mitgliedern an</translation>
     </message>
     <message>
-        <source>Write the settings as a YAML mapping of Ansible variables</source>
-        <translation>Schreiben Sie die Einstellungen als YAML-Mapping von Ansible-Variablen</translation>
-    </message>
-    <message>
-        <source>Give %1 a plain value. DAS Setup cannot evaluate templates or encrypted values in connection settings</source>
-        <translation>Geben Sie %1 einen einfachen Wert. DAS Setup kann in Verbindungseinstellungen keine Templates oder verschlüsselten Werte auswerten</translation>
-    </message>
-    <message>
-        <source>Set ansible_port to a number from 1 to 65535</source>
-        <translation>Setzen Sie ansible_port auf eine Zahl von 1 bis 65535</translation>
-    </message>
-    <message>
         <source>The host allows sudo only in a terminal</source>
         <translation>Der Host erlaubt sudo nur in einem Terminal</translation>
     </message>
@@ -6893,10 +6753,6 @@
     <message>
         <source>The host requires a password for sudo</source>
         <translation>Der Host verlangt ein Passwort für sudo</translation>
-    </message>
-    <message>
-        <source>Enter the password, or set ansible_become_password in the settings file</source>
-        <translation>Geben Sie das Passwort ein oder setzen Sie ansible_become_password in der Einstellungsdatei</translation>
     </message>
     <message>
         <source>Access denied for %1</source>
@@ -6993,10 +6849,6 @@
     <message>
         <source>Install the OpenSSH client</source>
         <translation>Installieren Sie den OpenSSH-Client</translation>
-    </message>
-    <message>
-        <source>The program ssh failed to start: %1</source>
-        <translation>Das Programm ssh konnte nicht gestartet werden: %1</translation>
     </message>
     <message>
         <source>The host did not finish the command within %1 s</source>
@@ -7515,10 +7367,6 @@
     <message>
         <source>Resume it with kill -CONT, or restart the server</source>
         <translation>Setzen Sie ihn mit kill -CONT fort oder starten Sie den Server neu</translation>
-    </message>
-    <message>
-        <source>A deployment to this node has not finished (%1). Wait until it ends, or deploy again</source>
-        <translation>Eine Bereitstellung auf diesem Knoten ist nicht abgeschlossen (%1). Warten Sie, bis sie endet, oder stellen Sie erneut bereit</translation>
     </message>
     <message>
         <source>Check that the server has finished starting, that its port offset is the one in the plan, and that no firewall rejects the port</source>
@@ -8311,14 +8159,6 @@
         <translation>Zweiten Dashboard-Knoten hinzufügen</translation>
     </message>
     <message>
-        <source>%1: the product pack was unpacked in %2</source>
-        <translation>%1: das Produktpaket wurde in %2 entpackt</translation>
-    </message>
-    <message>
-        <source>%1: has moved to %2 with its settings, node ID, index and applications. %3 remains for undo; do not start its server</source>
-        <translation>%1: wurde mit Einstellungen, Knoten-ID, Index und Anwendungen nach %2 verschoben. %3 bleibt zum Rückgängigmachen erhalten; starten Sie den Server dort nicht</translation>
-    </message>
-    <message>
         <source>Checks the plan, the product pack, the keystore and the installation folders</source>
         <translation>Prüft den Plan, das Produktpaket, den Keystore und die Installationsordner</translation>
     </message>
@@ -8403,10 +8243,6 @@
         <translation>Erstellt ein neues Zertifikat für denselben Schlüssel, mit den Namen aller Knoten</translation>
     </message>
     <message>
-        <source>The node has returned from %1 to %2. Enter that folder in the plan</source>
-        <translation>Der Knoten ist von %1 nach %2 zurückgekehrt. Tragen Sie diesen Ordner in den Plan ein</translation>
-    </message>
-    <message>
         <source>The nodes have started, and listen on all network interfaces. Sign in as admin, with admin.password from the file above.</source>
         <translation>Die Knoten sind gestartet und lauschen auf allen Netzwerkschnittstellen. Melden Sie sich als admin an, mit admin.password aus der oben genannten Datei.</translation>
     </message>
@@ -8487,10 +8323,6 @@
         <translation>Prüfen Sie das Administratorpasswort (%1) und ob dieser Benutzer Ereignisse veröffentlichen darf. Nach dem ersten Start des Clusters lässt sich das Passwort nur noch in der Managementkonsole ändern</translation>
     </message>
     <message>
-        <source>The program ansible-playbook is not installed on this computer. Install the package ansible-core, or run `pipx install ansible-core`</source>
-        <translation>Das Programm ansible-playbook ist auf diesem Computer nicht installiert. Installieren Sie das Paket ansible-core oder führen Sie `pipx install ansible-core` aus</translation>
-    </message>
-    <message>
         <source>A temporary firewall rule keeps Thrift and binary clients away from each restarting receiver. Events can still be lost if a client&apos;s queue fills up, or if they arrive in another way.</source>
         <translation>Eine temporäre Firewall-Regel hält Thrift- und Binär-Clients von jedem neu startenden Receiver fern. Ereignisse können dennoch verloren gehen, wenn die Warteschlange eines Clients vollläuft oder sie auf anderem Weg eintreffen.</translation>
     </message>
@@ -8551,26 +8383,6 @@
         <translation>%1 kann nicht mit seiner alten Indexknoten-ID zurückkehren, die jetzt %2 verwendet. Verschieben Sie seinen Installationsordner an einen anderen Ort und stellen Sie dann erneut bereit</translation>
     </message>
     <message>
-        <source>%1: unpack the product pack there, or choose its zip</source>
-        <translation>%1: entpacken Sie das Produktpaket dort oder wählen Sie dessen ZIP-Datei</translation>
-    </message>
-    <message>
-        <source>stop the server of %1 first: it runs in %2, and moves to %3</source>
-        <translation>stoppen Sie zuerst den Server von %1: Er läuft in %2 und wird nach %3 verschoben</translation>
-    </message>
-    <message>
-        <source>cannot be given to the owner of %1; deploy as that user</source>
-        <translation>kann dem Eigentümer von %1 nicht übertragen werden; stellen Sie als dieser Benutzer bereit</translation>
-    </message>
-    <message>
-        <source>the node has moved here from %1; undo that over SSH, or run &quot;sh das-setup/node.sh undo&quot; in this folder</source>
-        <translation>der Knoten wurde von %1 hierher verschoben; machen Sie das über SSH rückgängig oder führen Sie in diesem Ordner &quot;sh das-setup/node.sh undo&quot; aus</translation>
-    </message>
-    <message>
-        <source>the node has moved to %1; use that folder instead</source>
-        <translation>der Knoten wurde nach %1 verschoben; verwenden Sie stattdessen diesen Ordner</translation>
-    </message>
-    <message>
         <source>%1: it hands its index shards to the other indexers and stops, and its original files are restored</source>
         <translation>%1: Er übergibt seine Index-Shards an die anderen Indexer und wird gestoppt, und seine Originaldateien werden wiederhergestellt</translation>
     </message>
@@ -8581,10 +8393,6 @@
     <message>
         <source>starts, and rebuilds the index shards of its predecessor</source>
         <translation>startet und baut die Index-Shards seines Vorgängers neu auf</translation>
-    </message>
-    <message>
-        <source>%1 cannot move to %2 while the database password changes. Deploy the new password first, with the previous installation folders</source>
-        <translation>%1 kann nicht nach %2 verschoben werden, während sich das Datenbankpasswort ändert. Stellen Sie zuerst das neue Passwort mit den bisherigen Installationsordnern bereit</translation>
     </message>
     <message>
         <source>returns to %1 with its previous settings and its current index and applications; enter that folder in the plan afterwards</source>
@@ -9565,10 +9373,6 @@
         </translation>
     </message>
     <message>
-        <source>An earlier deployment was interrupted. Restore it first: choose &quot;Into DAS_HOME folders&quot; on the other tab</source>
-        <translation>Eine frühere Bereitstellung wurde unterbrochen. Stellen Sie zuerst den Stand davor wieder her: Wählen Sie auf der anderen Registerkarte „In DAS_HOME-Ordner“</translation>
-    </message>
-    <message>
         <source>Accepts a risk without a question. The names are: %1</source>
         <translation>Akzeptiert ein Risiko ohne Rückfrage. Die Namen sind: %1</translation>
     </message>
@@ -9579,10 +9383,6 @@
     <message>
         <source>All changes were made, but the cluster is not working.</source>
         <translation>Alle Änderungen wurden vorgenommen, aber der Cluster funktioniert nicht.</translation>
-    </message>
-    <message>
-        <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation>Der Befehl prüft zuerst alle Knoten und konfiguriert alle oder keinen. Fehlende Datenbanken und Tabellen werden erstellt. Laufende Server werden nacheinander neu gestartet, und nur, wenn sich ihre Dateien geändert haben. Strg+C hält nach dem aktuellen Schritt an; derselbe Befehl setzt dort fort. Exit-Code 1: Auf einem Knoten ist ein Fehler aufgetreten, oder der Cluster funktioniert danach nicht.</translation>
     </message>
     <message>
         <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
@@ -9784,6 +9584,189 @@
         <source>use `das-setup %1` instead of `das-setup %2`</source>
         <translation>verwenden Sie `das-setup %1` statt `das-setup %2`</translation>
     </message>
+    <message>
+        <source>Creates an Ansible playbook that installs and starts the nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only installs the files into folders on this computer. It checks no host, starts no server, and changes nothing outside the folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removes nodes and stops all servers without asking. With --local: deploys even if a server runs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Checks only Java and the installation folder of each host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It checks all nodes first, and configures all of them or none. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop these servers?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart these servers, one after another?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This change needs all servers stopped. Stop them all, and start them again?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starts the stopped servers in the start order</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It changes no files. A host that cannot be reached does not keep the other servers from starting. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stops the servers in the reverse of the start order</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It asks first. Without a terminal, it needs --yes. Exit code 1: a node failed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restarts the servers one after another</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It asks first, and changes no files. A server restarts only while the nodes that share its roles are running. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only restores the files in folders on this computer, and stops or starts no server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>has its previous files again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start that node first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>gets the product pack</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>gets %n changed files in %1</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>gets another start command</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its server is running, and reads the changed files when it restarts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted</source>
+        <translation type="unfinished">Eine frühere Bereitstellung wurde unterbrochen</translation>
+    </message>
+    <message>
+        <source>Deploy again, or undo that deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its files were restored after an interrupted deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is up to date</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The node has moved to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To undo a deployment there, name that folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts together with all others, because the cluster domain or the membership settings change</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot move to %2 while all servers restart together. Deploy the other changes first, with the previous installation folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is already running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is already stopped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or use `das-setup stop` and `das-setup start`</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not a valid time limit</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time limit is a number of seconds from 1 to 86400.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use the default time limit</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Java folder &quot;%1&quot; is not a full path</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server is started from another folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the folder on the host that contains bin/java</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The program %1 failed to start: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The folder /var/tmp of the host is too small for the files that are sent</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Free some space there, or remove the option requiretty from the host&apos;s sudoers file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the password, or supply it as the secret ssh.password</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -9952,6 +9935,10 @@
     <message>
         <source>To apply the plan again, use the Deploy tab.</source>
         <translation>Um den Plan wieder anzuwenden, verwenden Sie die Registerkarte „Bereitstellung“.</translation>
+    </message>
+    <message>
+        <source>Choose a product pack</source>
+        <translation type="unfinished">Wählen Sie ein Produktpaket</translation>
     </message>
 </context>
 <context>
@@ -10519,6 +10506,18 @@ vorher: %2</translation>
         <source>Password for sudo on %1</source>
         <translation>Passwort für sudo auf %1</translation>
     </message>
+    <message>
+        <source>Another deployment has not finished: %1</source>
+        <translation type="unfinished">Eine andere Bereitstellung ist nicht abgeschlossen: %1</translation>
+    </message>
+    <message>
+        <source>Continue only if nobody else is deploying to these nodes now.</source>
+        <translation type="unfinished">Fahren Sie nur fort, wenn gerade niemand sonst auf diesen Knoten bereitstellt.</translation>
+    </message>
+    <message>
+        <source>&amp;Continue anyway</source>
+        <translation type="unfinished">Trotzd&amp;em fortfahren</translation>
+    </message>
 </context>
 <context>
     <name>das::ConnectionPanel</name>
@@ -10915,10 +10914,6 @@ vorher: %2</translation>
         <translation>Aktuell</translation>
     </message>
     <message>
-        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
-        <translation>Bei „Über SSH“ konfiguriert Ansible von diesem Computer aus alle Knoten oder keinen und startet sie dann der Reihe nach. Es meldet sich mit Ihrem SSH-Schlüssel oder Passwort an. Sie können jederzeit anhalten und fortsetzen.</translation>
-    </message>
-    <message>
         <source>No pending changes</source>
         <translation>Keine offenen Änderungen</translation>
     </message>
@@ -10954,6 +10949,10 @@ vorher: %2</translation>
         <source>%1 password</source>
         <translation>%1-Passwort</translation>
     </message>
+    <message>
+        <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
@@ -10982,10 +10981,6 @@ vorher: %2</translation>
     <message>
         <source>If you stop, no incomplete files remain.</source>
         <translation>Wenn Sie anhalten, bleiben keine unvollständigen Dateien zurück.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes</source>
@@ -11264,6 +11259,32 @@ vorher: %2</translation>
     <message>
         <source>Solved: %1</source>
         <translation>Behoben: %1</translation>
+    </message>
+</context>
+<context>
+    <name>das::FolderRun</name>
+    <message>
+        <source>The folders have changed since they were read, so the files that you have seen are out of date.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers are running</source>
+        <translation type="unfinished">
+            <numerusform>%n Server läuft</numerusform>
+            <numerusform>%n Server laufen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. Stop them first: a running server would use old and new values at once.</source>
+        <translation type="unfinished">%1. Stoppen Sie sie zuerst: Ein laufender Server würde alte und neue Werte zugleich verwenden.</translation>
+    </message>
+    <message>
+        <source>&amp;Continue anyway</source>
+        <translation type="unfinished">Trotzd&amp;em fortfahren</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Abbrechen</translation>
     </message>
 </context>
 <context>
@@ -11633,16 +11654,8 @@ vorher: %2</translation>
 <context>
     <name>das::LocalDeployTarget</name>
     <message>
-        <source>earlier deployment interrupted</source>
-        <translation>frühere Bereitstellung unterbrochen</translation>
-    </message>
-    <message>
         <source>up to date</source>
         <translation>aktuell</translation>
-    </message>
-    <message>
-        <source>server is running (process %1)</source>
-        <translation>Server läuft (Prozess %1)</translation>
     </message>
     <message>
         <source>will be changed</source>
@@ -11661,22 +11674,6 @@ vorher: %2</translation>
         <translation>Installationsordner werden gelesen</translation>
     </message>
     <message>
-        <source>Restoring the files</source>
-        <translation>Dateien werden wiederhergestellt</translation>
-    </message>
-    <message>
-        <source>Restore the interrupted deployment first</source>
-        <translation>Stellen Sie zuerst den Stand vor der unterbrochenen Bereitstellung wieder her</translation>
-    </message>
-    <message>
-        <source>An earlier deployment was interrupted</source>
-        <translation>Eine frühere Bereitstellung wurde unterbrochen</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>Wiede&amp;rherstellen</translation>
-    </message>
-    <message>
         <source>%1 cannot be changed</source>
         <translation>%1 kann nicht geändert werden</translation>
     </message>
@@ -11691,22 +11688,6 @@ vorher: %2</translation>
     <message>
         <source>&amp;Deploy</source>
         <translation>Berei&amp;tstellen</translation>
-    </message>
-    <message>
-        <source>%1, process %2</source>
-        <translation>%1, Prozess %2</translation>
-    </message>
-    <message>
-        <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1. Stoppen Sie sie zuerst: Ein laufender Server würde alte und neue Werte zugleich verwenden.</translation>
-    </message>
-    <message>
-        <source>&amp;Continue anyway</source>
-        <translation>Trotzd&amp;em fortfahren</translation>
-    </message>
-    <message>
-        <source>Preparing node %1 of %2: %3</source>
-        <translation>Knoten %1 von %2 wird vorbereitet: %3</translation>
     </message>
     <message>
         <source>The deployment failed</source>
@@ -11724,13 +11705,6 @@ vorher: %2</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n nodes may have both old and new files. Restore the previous files first.</source>
-        <translation>
-            <numerusform>%n Knoten hat möglicherweise sowohl alte als auch neue Dateien. Stellen Sie zuerst die vorherigen Dateien wieder her.</numerusform>
-            <numerusform>%n Knoten haben möglicherweise sowohl alte als auch neue Dateien. Stellen Sie zuerst die vorherigen Dateien wieder her.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n nodes will be changed</source>
         <translation>
             <numerusform>%n Knoten wird geändert</numerusform>
@@ -11745,33 +11719,11 @@ vorher: %2</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>%n Server läuft</numerusform>
-            <numerusform>%n Server laufen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Deployed to %n nodes</source>
         <translation>
             <numerusform>Auf %n Knoten bereitgestellt</numerusform>
             <numerusform>Auf %n Knoten bereitgestellt</numerusform>
         </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>%n Knoten wiederherstellen?</numerusform>
-            <numerusform>%n Knoten wiederherstellen?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes get the files that they had before the interrupted deployment.</source>
-        <translation>Die Knoten erhalten die Dateien, die sie vor der unterbrochenen Bereitstellung hatten.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
     </message>
     <message>
         <source>Choose a folder that contains the configuration of this node</source>
@@ -11780,10 +11732,6 @@ vorher: %2</translation>
     <message>
         <source>Choose the zip of the product pack, which is unpacked into this folder</source>
         <translation>Wählen Sie die ZIP-Datei des Produktpakets; sie wird in diesen Ordner entpackt</translation>
-    </message>
-    <message>
-        <source>The folder has changed since the review</source>
-        <translation>Der Ordner hat sich seit der Überprüfung geändert</translation>
     </message>
     <message>
         <source>no folder chosen</source>
@@ -11804,10 +11752,6 @@ vorher: %2</translation>
     <message>
         <source>In&amp;to DAS_HOME folders</source>
         <translation>In DAS_HO&amp;ME-Ordner</translation>
-    </message>
-    <message>
-        <source>Check the folders again</source>
-        <translation>Prüfen Sie die Ordner erneut</translation>
     </message>
     <message>
         <source>Choose the folders</source>
@@ -11883,14 +11827,6 @@ vorher: %2</translation>
         <translation>Angehalten. Kein Knoten wurde konfiguriert</translation>
     </message>
     <message>
-        <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
-        <translation>Alle Knoten haben noch ihre vorherigen Dateien. Bereits entpackte Ordner bleiben erhalten.</translation>
-    </message>
-    <message>
-        <source>Stop the server in %1 before the node moves</source>
-        <translation>Stoppen Sie den Server in %1, bevor der Knoten verschoben wird</translation>
-    </message>
-    <message>
         <source>moves from %1</source>
         <translation>wird von %1 verschoben</translation>
     </message>
@@ -11902,54 +11838,16 @@ vorher: %2</translation>
         <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
         <translation>Ein Knoten, der verschoben wird, nimmt Einstellungen, Knoten-ID, Index und Anwendungen mit. Sein alter Ordner bleibt zum Rückgängigmachen erhalten.</translation>
     </message>
-</context>
-<context>
-    <name>das::LocalUndoController</name>
-    <message>
-        <source>and %1 more</source>
-        <translation>und %1 weitere</translation>
-    </message>
-    <message>
-        <source>They may have both old and new files. Restore the previous files.</source>
-        <translation>Dort können alte und neue Dateien gemischt vorliegen. Stellen Sie die vorherigen Dateien wieder her.</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>Wiede&amp;rherstellen</translation>
-    </message>
-    <message>
-        <source>&amp;Later</source>
-        <translation>&amp;Später</translation>
-    </message>
-    <message>
-        <source>The files were not restored</source>
-        <translation>Die Dateien wurden nicht wiederhergestellt</translation>
-    </message>
-    <message>
-        <source>If you restore the previous files, the edited ones are kept in the backup.</source>
-        <translation>Wenn Sie die vorherigen Dateien wiederherstellen, bleiben die bearbeiteten in der Sicherung erhalten.</translation>
-    </message>
-    <message>
-        <source>&amp;Restore anyway</source>
-        <translation>T&amp;rotzdem wiederherstellen</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
     <message numerus="yes">
-        <source>The deployment to %n nodes was interrupted</source>
-        <translation>
-            <numerusform>Die Bereitstellung auf %n Knoten wurde unterbrochen</numerusform>
-            <numerusform>Die Bereitstellung auf %n Knoten wurde unterbrochen</numerusform>
+        <source>Writing the files of %n nodes</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n files were edited after the deployment</source>
-        <translation>
-            <numerusform>%n Datei wurde nach der Bereitstellung bearbeitet</numerusform>
-            <numerusform>%n Dateien wurden nach der Bereitstellung bearbeitet</numerusform>
-        </translation>
+    <message>
+        <source>All nodes still have their previous files.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -12162,6 +12060,25 @@ vorher: %2</translation>
             <numerusform>%n Knoten hat Warnungen.</numerusform>
             <numerusform>%n Knoten haben Warnungen.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Choose another Java folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes would start with a Java that does not fit</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A suitable JDK was found on each of their hosts, such as %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Use that JDK</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -13310,16 +13227,8 @@ vorher: %2</translation>
         <translation>Mit Secure Vault nicht verfügbar</translation>
     </message>
     <message>
-        <source>Install Ansible on this computer</source>
-        <translation>Installieren Sie Ansible auf diesem Computer</translation>
-    </message>
-    <message>
         <source>This plan cannot be deployed over SSH</source>
         <translation>Dieser Plan kann nicht über SSH bereitgestellt werden</translation>
-    </message>
-    <message>
-        <source>Ansible is not installed on this computer</source>
-        <translation>Ansible ist auf diesem Computer nicht installiert</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
@@ -13625,10 +13534,6 @@ vorher: %2</translation>
         <translation>&amp;Dateien anzeigen</translation>
     </message>
     <message>
-        <source>A restarting receiver accepts events and loses them. This temporary rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
-        <translation>Ein neu startender Receiver nimmt Ereignisse an und verliert sie. Diese temporäre Regel hält Clients fern, bis er wieder Ereignisse speichert. Sie erfordert root-Rechte sowie nft oder iptables auf dem Host.</translation>
-    </message>
-    <message>
         <source>Configures the nodes and starts their servers.</source>
         <translation>Konfiguriert die Knoten und startet ihre Server.</translation>
     </message>
@@ -13645,12 +13550,40 @@ vorher: %2</translation>
         <translation>Server werden gestartet</translation>
     </message>
     <message>
-        <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
-        <translation>Ereignisports &amp;beim Neustart eines Receivers per Firewall-Regel schließen</translation>
-    </message>
-    <message>
         <source>Check the nodes again. Nothing was changed</source>
         <translation>Prüfen Sie die Knoten erneut. Es wurde nichts geändert</translation>
+    </message>
+    <message>
+        <source>change of the Java folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All servers will stop, and then start again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster is down until they have started. The table shows the reason.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Java ho&amp;me</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Java of that user</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The folder of the JDK on the hosts, which contains bin/java. Leave it empty to use the Java of the user who runs the servers.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Close the event &amp;ports while a receiver restarts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

@@ -185,6 +185,13 @@
             <numerusform>%n databases</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>gets %n changed files in %1</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::BackupsTarget</name>
@@ -385,6 +392,16 @@
     </message>
 </context>
 <context>
+    <name>das::FolderRun</name>
+    <message numerus="yes">
+        <source>%n servers are running</source>
+        <translation type="unfinished">
+            <numerusform>%n server is running</numerusform>
+            <numerusform>%n servers are running</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::HostsModel</name>
     <message numerus="yes">
         <source>%n new hosts</source>
@@ -448,13 +465,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n nodes may have both old and new files. Restore the previous files first.</source>
-        <translation>
-            <numerusform>%n node may have both old and new files. Restore the previous files first.</numerusform>
-            <numerusform>%n nodes may have both old and new files. Restore the previous files first.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n nodes will be changed</source>
         <translation>
             <numerusform>%n node will be changed</numerusform>
@@ -469,24 +479,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>%n server is running</numerusform>
-            <numerusform>%n servers are running</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Deployed to %n nodes</source>
         <translation>
             <numerusform>Deployed to %n node</numerusform>
             <numerusform>Deployed to %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>Restore %n node?</numerusform>
-            <numerusform>Restore %n nodes?</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -510,21 +506,11 @@
             <numerusform>%n files changed. You can undo this deployment on the Backups tab.</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>das::LocalUndoController</name>
     <message numerus="yes">
-        <source>The deployment to %n nodes was interrupted</source>
-        <translation>
-            <numerusform>The deployment to %n node was interrupted</numerusform>
-            <numerusform>The deployment to %n nodes was interrupted</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n files were edited after the deployment</source>
-        <translation>
-            <numerusform>%n file was edited after the deployment</numerusform>
-            <numerusform>%n files were edited after the deployment</numerusform>
+        <source>Writing the files of %n nodes</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
         </translation>
     </message>
 </context>
@@ -629,6 +615,13 @@
         <translation>
             <numerusform>%n node has warnings.</numerusform>
             <numerusform>%n nodes have warnings.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes would start with a Java that does not fit</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
         </translation>
     </message>
 </context>

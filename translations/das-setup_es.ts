@@ -16,22 +16,6 @@
         <translation>el nodo &quot;%1&quot; no está en el plan</translation>
     </message>
     <message>
-        <source>%1: restored after an interrupted deployment</source>
-        <translation>%1: restaurado tras un despliegue interrumpido</translation>
-    </message>
-    <message>
-        <source>nothing was changed; stop the server, or use --yes</source>
-        <translation>no se cambió nada; detenga el servidor o use --yes</translation>
-    </message>
-    <message>
-        <source>backup: %1</source>
-        <translation>copia de seguridad: %1</translation>
-    </message>
-    <message>
-        <source>All nodes on this computer are up to date</source>
-        <translation>Todos los nodos de este equipo están actualizados</translation>
-    </message>
-    <message>
         <source>errors: %1, warnings: %2, hints: %3</source>
         <translation>errores: %1, advertencias: %2, sugerencias: %3</translation>
     </message>
@@ -57,14 +41,6 @@
             <numerusform>%1  %2  %n archivo</numerusform>
             <numerusform>%1  %2  %n archivos</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>was edited after the last deployment</source>
-        <translation>se editó después del último despliegue</translation>
-    </message>
-    <message>
-        <source>nothing was changed; --force restores the files and keeps a backup of the edited ones</source>
-        <translation>no se cambió nada; --force restaura los archivos y guarda una copia de seguridad de los editados</translation>
     </message>
     <message>
         <source>Nothing to restore</source>
@@ -131,14 +107,6 @@
         <translation>Guarda una imagen de cada página y sale.</translation>
     </message>
     <message>
-        <source>%1: the installation folder is missing; unpack the product pack there</source>
-        <translation>%1: falta la carpeta de instalación; descomprima allí la distribución del producto</translation>
-    </message>
-    <message>
-        <source>was edited after the changes were computed; review them again</source>
-        <translation>se editó después de calcular los cambios; revíselos de nuevo</translation>
-    </message>
-    <message>
         <source>%1 and %2 have the same installation folder; choose another one</source>
         <translation>%1 y %2 tienen la misma carpeta de instalación; elija otra</translation>
     </message>
@@ -149,10 +117,6 @@
     <message>
         <source>is not a file list of a das-setup backup</source>
         <translation>no es una lista de archivos de una copia de seguridad de das-setup</translation>
-    </message>
-    <message>
-        <source>the file name contains a line break; rename it</source>
-        <translation>el nombre del archivo contiene un salto de línea; cámbielo</translation>
     </message>
     <message>
         <source>cannot be removed</source>
@@ -385,10 +349,6 @@
     <message>
         <source>the element %1 contains elements; its text cannot be set</source>
         <translation>el elemento %1 contiene elementos; no se puede establecer su texto</translation>
-    </message>
-    <message>
-        <source>cluster/secureVault: playbooks do not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
-        <translation>cluster/secureVault: los playbooks no admiten Secure Vault, que pide la contraseña del keystore en cada host; cree paquetes y siga el runbook, o desactive Secure Vault</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid node name; use letters, digits and -</source>
@@ -3910,10 +3870,6 @@
         <translation>ZooKeeper de HBase</translation>
     </message>
     <message>
-        <source>Creates Ansible playbooks that deploy the bundles</source>
-        <translation>Crea playbooks de Ansible que despliegan los paquetes</translation>
-    </message>
-    <message>
         <source>README.md in the folder lists what to enter and what to run. No password is needed.</source>
         <translation>El archivo README.md de la carpeta indica qué introducir y qué ejecutar. No se necesita ninguna contraseña.</translation>
     </message>
@@ -4168,14 +4124,6 @@
     <message>
         <source>permission denied; run this as its owner or as root</source>
         <translation>permiso denegado; ejecute esto como su propietario o como root</translation>
-    </message>
-    <message>
-        <source>another das-setup is deploying here (process %1 on %2); try again later. If that process has ended, remove %3</source>
-        <translation>otro das-setup está desplegando aquí (proceso %1 en %2); inténtelo más tarde. Si ese proceso ya terminó, elimine %3</translation>
-    </message>
-    <message>
-        <source>is damaged; nothing was changed</source>
-        <translation>está dañado; no se cambió nada</translation>
     </message>
     <message>
         <source>MySQL 5.7 or newer</source>
@@ -5110,10 +5058,6 @@
         <translation>Requiere Java y el controlador JDBC en el plan</translation>
     </message>
     <message>
-        <source>Ansible ended without a message</source>
-        <translation>Ansible terminó sin ningún mensaje</translation>
-    </message>
-    <message>
         <source>On %1, the passwords in %2 are not encrypted</source>
         <translation>En %1, las contraseñas de %2 no están cifradas</translation>
     </message>
@@ -5248,10 +5192,6 @@
         <translation>creando bases de datos y tablas</translation>
     </message>
     <message>
-        <source>%1 would leave the cluster, because its domain or membership settings change. Stop all servers, then deploy again</source>
-        <translation>%1 saldría del clúster porque cambia su dominio o su configuración de membresía. Detenga todos los servidores y vuelva a desplegar</translation>
-    </message>
-    <message>
         <source>starts</source>
         <translation>se inicia</translation>
     </message>
@@ -5352,14 +5292,6 @@
         <translation>Crea lo que falta en el servidor. Para Oracle y SQL Server, solo muestra el SQL</translation>
     </message>
     <message>
-        <source>%1: only its symbolic link changed</source>
-        <translation>%1: solo cambió su enlace simbólico</translation>
-    </message>
-    <message>
-        <source>cannot create a symbolic link to %1</source>
-        <translation>no se puede crear un enlace simbólico a %1</translation>
-    </message>
-    <message>
         <source>%1 in %2</source>
         <translation>%1 en %2</translation>
     </message>
@@ -5413,14 +5345,6 @@
             <numerusform>%n nodo no está en el plan. ¿Detener su servidor y restaurar los archivos originales?</numerusform>
             <numerusform>%n nodos no están en el plan. ¿Detener sus servidores y restaurar los archivos originales?</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>must not be a symbolic link; remove it</source>
-        <translation>no debe ser un enlace simbólico; elimínelo</translation>
-    </message>
-    <message>
-        <source>belongs to another user; deploy this node separately, as that user or as root</source>
-        <translation>pertenece a otro usuario; despliegue este nodo por separado, como ese usuario o como root</translation>
     </message>
     <message>
         <source>the XPath of %1 matches different passwords in %2; use a separate alias and path for each</source>
@@ -6579,14 +6503,6 @@
         <translation>El usuario propietario de las carpetas de instalación, que ejecuta los servidores. Requiere sudo. Predeterminado: el propietario de cada carpeta, que debe ser el usuario SSH salvo que este sea root</translation>
     </message>
     <message>
-        <source>root cannot switch to the owner of this folder; run das-setup as that user</source>
-        <translation>root no puede cambiar al propietario de esta carpeta; ejecute das-setup como ese usuario</translation>
-    </message>
-    <message>
-        <source>was deployed to or restored in the meantime; nothing was changed</source>
-        <translation>entretanto recibió un despliegue o se restauró; no se cambió nada</translation>
-    </message>
-    <message>
         <source>not all nodes returned a snapshot</source>
         <translation>no todos los nodos devolvieron una instantánea</translation>
     </message>
@@ -6627,10 +6543,6 @@
         <translation>--node solo se puede usar con --local</translation>
     </message>
     <message>
-        <source>Uses the installation folders on this computer instead of SSH</source>
-        <translation>Usa las carpetas de instalación de este equipo en lugar de SSH</translation>
-    </message>
-    <message>
         <source>Takes over the nodes from another deployment that has not finished</source>
         <translation>Toma el control de los nodos de otro despliegue sin terminar</translation>
     </message>
@@ -6639,16 +6551,8 @@
         <translation>El usuario SSH. Predeterminado: el del plan o el de su configuración de SSH</translation>
     </message>
     <message>
-        <source>Settings for the hosts, as in settings.yml of `das-setup ansible`</source>
-        <translation>Configuración de los hosts, como en settings.yml de `das-setup ansible`</translation>
-    </message>
-    <message>
         <source>With --local: only this node</source>
         <translation>Con --local: solo este nodo</translation>
-    </message>
-    <message>
-        <source>Removes nodes without asking. With --local: deploys even if a server runs</source>
-        <translation>Quita nodos sin preguntar. Con --local: despliega aunque haya un servidor en ejecución</translation>
     </message>
     <message>
         <source>Deploys the plan over SSH, or to folders on this computer</source>
@@ -6679,26 +6583,6 @@
         <translation>--timeout: %1 no es válido; introduzca más de 0 y como máximo 3600 segundos</translation>
     </message>
     <message>
-        <source>is a symbolic link that leads out of the installation folder; replace it with its target</source>
-        <translation>es un enlace simbólico que apunta fuera de la carpeta de instalación; reemplácelo por su destino</translation>
-    </message>
-    <message>
-        <source>; fix the cause, then run das-setup undo again</source>
-        <translation>; corrija la causa y vuelva a ejecutar das-setup undo</translation>
-    </message>
-    <message>
-        <source>was edited after an interrupted deployment; run das-setup undo here to see the differences</source>
-        <translation>se editó tras un despliegue interrumpido; ejecute aquí das-setup undo para ver las diferencias</translation>
-    </message>
-    <message>
-        <source>an earlier deployment was interrupted; run das-setup undo first</source>
-        <translation>se interrumpió un despliegue anterior; ejecute primero das-setup undo</translation>
-    </message>
-    <message>
-        <source>; not all files were restored (%1): fix the cause, then run das-setup undo</source>
-        <translation>; no se restauraron todos los archivos (%1): corrija la causa y ejecute das-setup undo</translation>
-    </message>
-    <message>
         <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup deploy --local` on the node</source>
         <translation>%1: %2 necesita contraseñas que faltan en su instantánea; ejecute `das-setup deploy --local` en el nodo</translation>
     </message>
@@ -6721,18 +6605,6 @@
     <message>
         <source>Try again</source>
         <translation>Inténtelo de nuevo</translation>
-    </message>
-    <message>
-        <source>correct this setting: %1</source>
-        <translation>corrija este ajuste: %1</translation>
-    </message>
-    <message>
-        <source>Its step was not awaited, and may still be running</source>
-        <translation>No se esperó a que terminara su paso, que puede seguir en ejecución</translation>
-    </message>
-    <message>
-        <source>Run the same command again to continue</source>
-        <translation>Vuelva a ejecutar el mismo comando para continuar</translation>
     </message>
     <message>
         <source>Its deployment history in das-setup-backup is damaged, so it is unknown what to undo</source>
@@ -6839,18 +6711,6 @@
         <translation>Una importación inicia sesión en %1 miembros como máximo</translation>
     </message>
     <message>
-        <source>Write the settings as a YAML mapping of Ansible variables</source>
-        <translation>Escriba la configuración como un mapa YAML de variables de Ansible</translation>
-    </message>
-    <message>
-        <source>Give %1 a plain value. DAS Setup cannot evaluate templates or encrypted values in connection settings</source>
-        <translation>Asigne a %1 un valor simple. DAS Setup no puede evaluar plantillas ni valores cifrados en la configuración de conexión</translation>
-    </message>
-    <message>
-        <source>Set ansible_port to a number from 1 to 65535</source>
-        <translation>Establezca ansible_port en un número de 1 a 65535</translation>
-    </message>
-    <message>
         <source>The host allows sudo only in a terminal</source>
         <translation>El host solo permite sudo en una terminal</translation>
     </message>
@@ -6893,10 +6753,6 @@
     <message>
         <source>The host requires a password for sudo</source>
         <translation>El host exige una contraseña para sudo</translation>
-    </message>
-    <message>
-        <source>Enter the password, or set ansible_become_password in the settings file</source>
-        <translation>Introduzca la contraseña o establezca ansible_become_password en el archivo de configuración</translation>
     </message>
     <message>
         <source>Access denied for %1</source>
@@ -6993,10 +6849,6 @@
     <message>
         <source>Install the OpenSSH client</source>
         <translation>Instale el cliente de OpenSSH</translation>
-    </message>
-    <message>
-        <source>The program ssh failed to start: %1</source>
-        <translation>El programa ssh no pudo iniciarse: %1</translation>
     </message>
     <message>
         <source>The host did not finish the command within %1 s</source>
@@ -7515,10 +7367,6 @@
     <message>
         <source>Resume it with kill -CONT, or restart the server</source>
         <translation>Reanúdelo con kill -CONT o reinicie el servidor</translation>
-    </message>
-    <message>
-        <source>A deployment to this node has not finished (%1). Wait until it ends, or deploy again</source>
-        <translation>Hay un despliegue sin terminar en este nodo (%1). Espere a que termine o vuelva a desplegar</translation>
     </message>
     <message>
         <source>Check that the server has finished starting, that its port offset is the one in the plan, and that no firewall rejects the port</source>
@@ -8311,14 +8159,6 @@
         <translation>Agregar un segundo nodo de paneles</translation>
     </message>
     <message>
-        <source>%1: the product pack was unpacked in %2</source>
-        <translation>%1: la distribución del producto se descomprimió en %2</translation>
-    </message>
-    <message>
-        <source>%1: has moved to %2 with its settings, node ID, index and applications. %3 remains for undo; do not start its server</source>
-        <translation>%1: se movió a %2 con su configuración, ID de nodo, índice y aplicaciones. %3 se conserva para poder deshacer; no inicie su servidor</translation>
-    </message>
-    <message>
         <source>Checks the plan, the product pack, the keystore and the installation folders</source>
         <translation>Comprueba el plan, la distribución del producto, el keystore y las carpetas de instalación</translation>
     </message>
@@ -8403,10 +8243,6 @@
         <translation>Crea un nuevo certificado para la misma clave, con los nombres de todos los nodos</translation>
     </message>
     <message>
-        <source>The node has returned from %1 to %2. Enter that folder in the plan</source>
-        <translation>El nodo volvió de %1 a %2. Introduzca esa carpeta en el plan</translation>
-    </message>
-    <message>
         <source>The nodes have started, and listen on all network interfaces. Sign in as admin, with admin.password from the file above.</source>
         <translation>Los nodos se iniciaron y escuchan en todas las interfaces de red. Inicie sesión como admin, con admin.password del archivo indicado arriba.</translation>
     </message>
@@ -8487,10 +8323,6 @@
         <translation>Compruebe la contraseña del administrador (%1) y que este usuario tenga permiso para publicar eventos. Tras el primer inicio del clúster, la contraseña solo se puede cambiar en la consola de administración</translation>
     </message>
     <message>
-        <source>The program ansible-playbook is not installed on this computer. Install the package ansible-core, or run `pipx install ansible-core`</source>
-        <translation>El programa ansible-playbook no está instalado en este equipo. Instale el paquete ansible-core o ejecute `pipx install ansible-core`</translation>
-    </message>
-    <message>
         <source>A temporary firewall rule keeps Thrift and binary clients away from each restarting receiver. Events can still be lost if a client&apos;s queue fills up, or if they arrive in another way.</source>
         <translation>Una regla de firewall temporal bloquea el acceso de los clientes Thrift y binarios a cada receptor que se reinicia. Aun así, pueden perderse eventos si se llena la cola de un cliente o si llegan por otra vía.</translation>
     </message>
@@ -8551,26 +8383,6 @@
         <translation>%1 no puede volver con su antiguo ID de nodo del índice, que ahora usa %2. Mueva su carpeta de instalación a otro lugar y vuelva a desplegar</translation>
     </message>
     <message>
-        <source>%1: unpack the product pack there, or choose its zip</source>
-        <translation>%1: descomprima allí la distribución del producto o elija su zip</translation>
-    </message>
-    <message>
-        <source>stop the server of %1 first: it runs in %2, and moves to %3</source>
-        <translation>detenga primero el servidor de %1: se ejecuta en %2 y se mueve a %3</translation>
-    </message>
-    <message>
-        <source>cannot be given to the owner of %1; deploy as that user</source>
-        <translation>no se puede asignar al propietario de %1; despliegue como ese usuario</translation>
-    </message>
-    <message>
-        <source>the node has moved here from %1; undo that over SSH, or run &quot;sh das-setup/node.sh undo&quot; in this folder</source>
-        <translation>el nodo se movió aquí desde %1; deshágalo por SSH o ejecute &quot;sh das-setup/node.sh undo&quot; en esta carpeta</translation>
-    </message>
-    <message>
-        <source>the node has moved to %1; use that folder instead</source>
-        <translation>el nodo se movió a %1; use esa carpeta</translation>
-    </message>
-    <message>
         <source>%1: it hands its index shards to the other indexers and stops, and its original files are restored</source>
         <translation>%1: entrega sus fragmentos del índice a los otros indexadores y se detiene, y se restauran sus archivos originales</translation>
     </message>
@@ -8581,10 +8393,6 @@
     <message>
         <source>starts, and rebuilds the index shards of its predecessor</source>
         <translation>se inicia y reconstruye los fragmentos del índice de su predecesor</translation>
-    </message>
-    <message>
-        <source>%1 cannot move to %2 while the database password changes. Deploy the new password first, with the previous installation folders</source>
-        <translation>%1 no puede moverse a %2 mientras cambia la contraseña de la base de datos. Despliegue primero la nueva contraseña, con las carpetas de instalación anteriores</translation>
     </message>
     <message>
         <source>returns to %1 with its previous settings and its current index and applications; enter that folder in the plan afterwards</source>
@@ -9565,10 +9373,6 @@
         </translation>
     </message>
     <message>
-        <source>An earlier deployment was interrupted. Restore it first: choose &quot;Into DAS_HOME folders&quot; on the other tab</source>
-        <translation>Se interrumpió un despliegue anterior. Restáurelo primero: elija &quot;En carpetas DAS_HOME&quot; en la otra pestaña</translation>
-    </message>
-    <message>
         <source>Accepts a risk without a question. The names are: %1</source>
         <translation>Acepta un riesgo sin preguntar. Los nombres son: %1</translation>
     </message>
@@ -9579,10 +9383,6 @@
     <message>
         <source>All changes were made, but the cluster is not working.</source>
         <translation>Se hicieron todos los cambios, pero el clúster no funciona.</translation>
-    </message>
-    <message>
-        <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation>Primero comprueba todos los nodos y después configura todos o ninguno. Se crean las bases de datos y tablas que faltan. Los servidores en ejecución se reinician uno tras otro, y solo si sus archivos cambiaron. Ctrl-C detiene el proceso tras el paso actual; el mismo comando lo reanuda desde ahí. Código de salida 1: falló un nodo o el clúster no funciona después.</translation>
     </message>
     <message>
         <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
@@ -9784,6 +9584,189 @@
         <source>use `das-setup %1` instead of `das-setup %2`</source>
         <translation>use `das-setup %1` en lugar de `das-setup %2`</translation>
     </message>
+    <message>
+        <source>Creates an Ansible playbook that installs and starts the nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only installs the files into folders on this computer. It checks no host, starts no server, and changes nothing outside the folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removes nodes and stops all servers without asking. With --local: deploys even if a server runs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Checks only Java and the installation folder of each host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It checks all nodes first, and configures all of them or none. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop these servers?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart these servers, one after another?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This change needs all servers stopped. Stop them all, and start them again?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starts the stopped servers in the start order</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It changes no files. A host that cannot be reached does not keep the other servers from starting. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stops the servers in the reverse of the start order</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It asks first. Without a terminal, it needs --yes. Exit code 1: a node failed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restarts the servers one after another</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It asks first, and changes no files. A server restarts only while the nodes that share its roles are running. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only restores the files in folders on this computer, and stops or starts no server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>has its previous files again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start that node first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>gets the product pack</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>gets %n changed files in %1</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>gets another start command</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its server is running, and reads the changed files when it restarts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted</source>
+        <translation type="unfinished">Se interrumpió un despliegue anterior</translation>
+    </message>
+    <message>
+        <source>Deploy again, or undo that deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its files were restored after an interrupted deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is up to date</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The node has moved to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To undo a deployment there, name that folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts together with all others, because the cluster domain or the membership settings change</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot move to %2 while all servers restart together. Deploy the other changes first, with the previous installation folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is already running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is already stopped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or use `das-setup stop` and `das-setup start`</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not a valid time limit</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time limit is a number of seconds from 1 to 86400.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use the default time limit</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Java folder &quot;%1&quot; is not a full path</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server is started from another folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the folder on the host that contains bin/java</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The program %1 failed to start: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The folder /var/tmp of the host is too small for the files that are sent</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Free some space there, or remove the option requiretty from the host&apos;s sudoers file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the password, or supply it as the secret ssh.password</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -9952,6 +9935,10 @@
     <message>
         <source>To apply the plan again, use the Deploy tab.</source>
         <translation>Para volver a aplicar el plan, use la pestaña Despliegue.</translation>
+    </message>
+    <message>
+        <source>Choose a product pack</source>
+        <translation type="unfinished">Elija una distribución del producto</translation>
     </message>
 </context>
 <context>
@@ -10519,6 +10506,18 @@ antes: %2</translation>
         <source>Password for sudo on %1</source>
         <translation>Contraseña de sudo en %1</translation>
     </message>
+    <message>
+        <source>Another deployment has not finished: %1</source>
+        <translation type="unfinished">Hay otro despliegue sin terminar: %1</translation>
+    </message>
+    <message>
+        <source>Continue only if nobody else is deploying to these nodes now.</source>
+        <translation type="unfinished">Continúe solo si nadie más está desplegando ahora en estos nodos.</translation>
+    </message>
+    <message>
+        <source>&amp;Continue anyway</source>
+        <translation type="unfinished">&amp;Continuar de todos modos</translation>
+    </message>
 </context>
 <context>
     <name>das::ConnectionPanel</name>
@@ -10915,10 +10914,6 @@ antes: %2</translation>
         <translation>Actualizado</translation>
     </message>
     <message>
-        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
-        <translation>Con &quot;Por SSH&quot;, Ansible configura desde este equipo todos los nodos o ninguno, y después los inicia en orden. Inicia sesión con su clave o contraseña de SSH. Puede detener y reanudar en cualquier momento.</translation>
-    </message>
-    <message>
         <source>No pending changes</source>
         <translation>Sin cambios pendientes</translation>
     </message>
@@ -10954,6 +10949,10 @@ antes: %2</translation>
         <source>%1 password</source>
         <translation>Contraseña de %1</translation>
     </message>
+    <message>
+        <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
@@ -10982,10 +10981,6 @@ antes: %2</translation>
     <message>
         <source>If you stop, no incomplete files remain.</source>
         <translation>Si detiene el proceso, no quedan archivos incompletos.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes</source>
@@ -11264,6 +11259,32 @@ antes: %2</translation>
     <message>
         <source>Solved: %1</source>
         <translation>Resuelto: %1</translation>
+    </message>
+</context>
+<context>
+    <name>das::FolderRun</name>
+    <message>
+        <source>The folders have changed since they were read, so the files that you have seen are out of date.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers are running</source>
+        <translation type="unfinished">
+            <numerusform>Hay %n servidor en ejecución</numerusform>
+            <numerusform>Hay %n servidores en ejecución</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. Stop them first: a running server would use old and new values at once.</source>
+        <translation type="unfinished">%1. Deténgalos primero: un servidor en ejecución usaría valores antiguos y nuevos a la vez.</translation>
+    </message>
+    <message>
+        <source>&amp;Continue anyway</source>
+        <translation type="unfinished">&amp;Continuar de todos modos</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Cancelar</translation>
     </message>
 </context>
 <context>
@@ -11633,16 +11654,8 @@ antes: %2</translation>
 <context>
     <name>das::LocalDeployTarget</name>
     <message>
-        <source>earlier deployment interrupted</source>
-        <translation>despliegue anterior interrumpido</translation>
-    </message>
-    <message>
         <source>up to date</source>
         <translation>actualizado</translation>
-    </message>
-    <message>
-        <source>server is running (process %1)</source>
-        <translation>servidor en ejecución (proceso %1)</translation>
     </message>
     <message>
         <source>will be changed</source>
@@ -11661,22 +11674,6 @@ antes: %2</translation>
         <translation>Leyendo las carpetas de instalación</translation>
     </message>
     <message>
-        <source>Restoring the files</source>
-        <translation>Restaurando los archivos</translation>
-    </message>
-    <message>
-        <source>Restore the interrupted deployment first</source>
-        <translation>Restaure primero el despliegue interrumpido</translation>
-    </message>
-    <message>
-        <source>An earlier deployment was interrupted</source>
-        <translation>Se interrumpió un despliegue anterior</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>&amp;Restaurar</translation>
-    </message>
-    <message>
         <source>%1 cannot be changed</source>
         <translation>No se puede cambiar %1</translation>
     </message>
@@ -11691,22 +11688,6 @@ antes: %2</translation>
     <message>
         <source>&amp;Deploy</source>
         <translation>Desp&amp;legar</translation>
-    </message>
-    <message>
-        <source>%1, process %2</source>
-        <translation>%1, proceso %2</translation>
-    </message>
-    <message>
-        <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1. Deténgalos primero: un servidor en ejecución usaría valores antiguos y nuevos a la vez.</translation>
-    </message>
-    <message>
-        <source>&amp;Continue anyway</source>
-        <translation>&amp;Continuar de todos modos</translation>
-    </message>
-    <message>
-        <source>Preparing node %1 of %2: %3</source>
-        <translation>Preparando el nodo %1 de %2: %3</translation>
     </message>
     <message>
         <source>The deployment failed</source>
@@ -11724,13 +11705,6 @@ antes: %2</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n nodes may have both old and new files. Restore the previous files first.</source>
-        <translation>
-            <numerusform>%n nodo puede tener archivos antiguos y nuevos. Restaure primero los archivos anteriores.</numerusform>
-            <numerusform>%n nodos pueden tener archivos antiguos y nuevos. Restaure primero los archivos anteriores.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n nodes will be changed</source>
         <translation>
             <numerusform>Se cambiará %n nodo</numerusform>
@@ -11745,33 +11719,11 @@ antes: %2</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>Hay %n servidor en ejecución</numerusform>
-            <numerusform>Hay %n servidores en ejecución</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Deployed to %n nodes</source>
         <translation>
             <numerusform>Desplegado en %n nodo</numerusform>
             <numerusform>Desplegado en %n nodos</numerusform>
         </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>¿Restaurar %n nodo?</numerusform>
-            <numerusform>¿Restaurar %n nodos?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes get the files that they had before the interrupted deployment.</source>
-        <translation>Los nodos recuperan los archivos que tenían antes del despliegue interrumpido.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
     </message>
     <message>
         <source>Choose a folder that contains the configuration of this node</source>
@@ -11780,10 +11732,6 @@ antes: %2</translation>
     <message>
         <source>Choose the zip of the product pack, which is unpacked into this folder</source>
         <translation>Elija el zip de la distribución del producto, que se descomprimirá en esta carpeta</translation>
-    </message>
-    <message>
-        <source>The folder has changed since the review</source>
-        <translation>La carpeta cambió desde la revisión</translation>
     </message>
     <message>
         <source>no folder chosen</source>
@@ -11804,10 +11752,6 @@ antes: %2</translation>
     <message>
         <source>In&amp;to DAS_HOME folders</source>
         <translation>En carpetas &amp;DAS_HOME</translation>
-    </message>
-    <message>
-        <source>Check the folders again</source>
-        <translation>Vuelva a comprobar las carpetas</translation>
     </message>
     <message>
         <source>Choose the folders</source>
@@ -11883,14 +11827,6 @@ antes: %2</translation>
         <translation>Detenido. No se configuró ningún nodo</translation>
     </message>
     <message>
-        <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
-        <translation>Todos los nodos conservan sus archivos anteriores. Las carpetas ya descomprimidas permanecen.</translation>
-    </message>
-    <message>
-        <source>Stop the server in %1 before the node moves</source>
-        <translation>Detenga el servidor de %1 antes de mover el nodo</translation>
-    </message>
-    <message>
         <source>moves from %1</source>
         <translation>se mueve desde %1</translation>
     </message>
@@ -11902,54 +11838,16 @@ antes: %2</translation>
         <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
         <translation>Un nodo que se mueve lleva consigo su configuración, ID de nodo, índice y aplicaciones. Su carpeta anterior se conserva para poder deshacer.</translation>
     </message>
-</context>
-<context>
-    <name>das::LocalUndoController</name>
-    <message>
-        <source>and %1 more</source>
-        <translation>y %1 más</translation>
-    </message>
-    <message>
-        <source>They may have both old and new files. Restore the previous files.</source>
-        <translation>Puede haber una mezcla de archivos antiguos y nuevos. Restaure los archivos anteriores.</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>&amp;Restaurar</translation>
-    </message>
-    <message>
-        <source>&amp;Later</source>
-        <translation>Má&amp;s tarde</translation>
-    </message>
-    <message>
-        <source>The files were not restored</source>
-        <translation>Los archivos no se restauraron</translation>
-    </message>
-    <message>
-        <source>If you restore the previous files, the edited ones are kept in the backup.</source>
-        <translation>Si restaura los archivos anteriores, los editados se guardan en la copia de seguridad.</translation>
-    </message>
-    <message>
-        <source>&amp;Restore anyway</source>
-        <translation>&amp;Restaurar de todos modos</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
     <message numerus="yes">
-        <source>The deployment to %n nodes was interrupted</source>
-        <translation>
-            <numerusform>Se interrumpió el despliegue en %n nodo</numerusform>
-            <numerusform>Se interrumpió el despliegue en %n nodos</numerusform>
+        <source>Writing the files of %n nodes</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n files were edited after the deployment</source>
-        <translation>
-            <numerusform>Se editó %n archivo después del despliegue</numerusform>
-            <numerusform>Se editaron %n archivos después del despliegue</numerusform>
-        </translation>
+    <message>
+        <source>All nodes still have their previous files.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -12162,6 +12060,25 @@ antes: %2</translation>
             <numerusform>%n nodo tiene advertencias.</numerusform>
             <numerusform>%n nodos tienen advertencias.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Choose another Java folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes would start with a Java that does not fit</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A suitable JDK was found on each of their hosts, such as %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Use that JDK</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -13310,16 +13227,8 @@ antes: %2</translation>
         <translation>No disponible con Secure Vault</translation>
     </message>
     <message>
-        <source>Install Ansible on this computer</source>
-        <translation>Instale Ansible en este equipo</translation>
-    </message>
-    <message>
         <source>This plan cannot be deployed over SSH</source>
         <translation>Este plan no se puede desplegar por SSH</translation>
-    </message>
-    <message>
-        <source>Ansible is not installed on this computer</source>
-        <translation>Ansible no está instalado en este equipo</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
@@ -13625,10 +13534,6 @@ antes: %2</translation>
         <translation>Mostrar arc&amp;hivos</translation>
     </message>
     <message>
-        <source>A restarting receiver accepts events and loses them. This temporary rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
-        <translation>Un receptor que se reinicia acepta eventos y los pierde. Esta regla temporal bloquea a los clientes hasta que vuelve a almacenar eventos. Requiere root y nft o iptables en el host.</translation>
-    </message>
-    <message>
         <source>Configures the nodes and starts their servers.</source>
         <translation>Configura los nodos e inicia sus servidores.</translation>
     </message>
@@ -13645,12 +13550,40 @@ antes: %2</translation>
         <translation>Iniciando los servidores</translation>
     </message>
     <message>
-        <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
-        <translation>Cerrar los puertos de eventos con &amp;una regla de firewall al reiniciar un receptor</translation>
-    </message>
-    <message>
         <source>Check the nodes again. Nothing was changed</source>
         <translation>Vuelva a comprobar los nodos. No se cambió nada</translation>
+    </message>
+    <message>
+        <source>change of the Java folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All servers will stop, and then start again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster is down until they have started. The table shows the reason.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Java ho&amp;me</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Java of that user</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The folder of the JDK on the hosts, which contains bin/java. Leave it empty to use the Java of the user who runs the servers.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Close the event &amp;ports while a receiver restarts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

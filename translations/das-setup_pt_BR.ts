@@ -16,22 +16,6 @@
         <translation>o nó &quot;%1&quot; não está no plano</translation>
     </message>
     <message>
-        <source>%1: restored after an interrupted deployment</source>
-        <translation>%1: restaurado após uma implantação interrompida</translation>
-    </message>
-    <message>
-        <source>nothing was changed; stop the server, or use --yes</source>
-        <translation>nada foi alterado; pare o servidor ou use --yes</translation>
-    </message>
-    <message>
-        <source>backup: %1</source>
-        <translation>backup: %1</translation>
-    </message>
-    <message>
-        <source>All nodes on this computer are up to date</source>
-        <translation>Todos os nós deste computador estão atualizados</translation>
-    </message>
-    <message>
         <source>errors: %1, warnings: %2, hints: %3</source>
         <translation>erros: %1, avisos: %2, dicas: %3</translation>
     </message>
@@ -57,14 +41,6 @@
             <numerusform>%1  %2  %n arquivo</numerusform>
             <numerusform>%1  %2  %n arquivos</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>was edited after the last deployment</source>
-        <translation>foi editado após a última implantação</translation>
-    </message>
-    <message>
-        <source>nothing was changed; --force restores the files and keeps a backup of the edited ones</source>
-        <translation>nada foi alterado; --force restaura os arquivos e mantém um backup dos que foram editados</translation>
     </message>
     <message>
         <source>Nothing to restore</source>
@@ -131,14 +107,6 @@
         <translation>Salva uma imagem de cada página e sai.</translation>
     </message>
     <message>
-        <source>%1: the installation folder is missing; unpack the product pack there</source>
-        <translation>%1: a pasta de instalação não existe; descompacte o pacote do produto nesse local</translation>
-    </message>
-    <message>
-        <source>was edited after the changes were computed; review them again</source>
-        <translation>foi editado depois que as alterações foram calculadas; revise-as novamente</translation>
-    </message>
-    <message>
         <source>%1 and %2 have the same installation folder; choose another one</source>
         <translation>%1 e %2 têm a mesma pasta de instalação; escolha outra</translation>
     </message>
@@ -149,10 +117,6 @@
     <message>
         <source>is not a file list of a das-setup backup</source>
         <translation>não é uma lista de arquivos de um backup do das-setup</translation>
-    </message>
-    <message>
-        <source>the file name contains a line break; rename it</source>
-        <translation>o nome do arquivo contém uma quebra de linha; renomeie-o</translation>
     </message>
     <message>
         <source>cannot be removed</source>
@@ -385,10 +349,6 @@
     <message>
         <source>the element %1 contains elements; its text cannot be set</source>
         <translation>o elemento %1 contém elementos; não é possível definir seu texto</translation>
-    </message>
-    <message>
-        <source>cluster/secureVault: playbooks do not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
-        <translation>cluster/secureVault: os playbooks não oferecem suporte ao Secure Vault, que pede a senha do keystore em cada host; crie bundles e siga o runbook, ou desative o Secure Vault</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid node name; use letters, digits and -</source>
@@ -3910,10 +3870,6 @@
         <translation>ZooKeeper do HBase</translation>
     </message>
     <message>
-        <source>Creates Ansible playbooks that deploy the bundles</source>
-        <translation>Cria playbooks do Ansible que implantam os bundles</translation>
-    </message>
-    <message>
         <source>README.md in the folder lists what to enter and what to run. No password is needed.</source>
         <translation>O README.md na pasta lista o que informar e o que executar. Nenhuma senha é necessária.</translation>
     </message>
@@ -4168,14 +4124,6 @@
     <message>
         <source>permission denied; run this as its owner or as root</source>
         <translation>permissão negada; execute como o proprietário ou como root</translation>
-    </message>
-    <message>
-        <source>another das-setup is deploying here (process %1 on %2); try again later. If that process has ended, remove %3</source>
-        <translation>outro das-setup está implantando aqui (processo %1 em %2); tente novamente mais tarde. Se esse processo já terminou, remova %3</translation>
-    </message>
-    <message>
-        <source>is damaged; nothing was changed</source>
-        <translation>está danificado; nada foi alterado</translation>
     </message>
     <message>
         <source>MySQL 5.7 or newer</source>
@@ -5110,10 +5058,6 @@
         <translation>Requer o Java e o driver JDBC no plano</translation>
     </message>
     <message>
-        <source>Ansible ended without a message</source>
-        <translation>O Ansible terminou sem mensagem</translation>
-    </message>
-    <message>
         <source>On %1, the passwords in %2 are not encrypted</source>
         <translation>Em %1, as senhas em %2 não são criptografadas</translation>
     </message>
@@ -5248,10 +5192,6 @@
         <translation>criando bancos de dados e tabelas</translation>
     </message>
     <message>
-        <source>%1 would leave the cluster, because its domain or membership settings change. Stop all servers, then deploy again</source>
-        <translation>%1 sairia do cluster, porque seu domínio ou suas configurações de associação mudam. Pare todos os servidores e implante novamente</translation>
-    </message>
-    <message>
         <source>starts</source>
         <translation>inicia</translation>
     </message>
@@ -5352,14 +5292,6 @@
         <translation>Cria o que falta no servidor. Para Oracle e SQL Server, apenas exibe o SQL</translation>
     </message>
     <message>
-        <source>%1: only its symbolic link changed</source>
-        <translation>%1: somente seu link simbólico mudou</translation>
-    </message>
-    <message>
-        <source>cannot create a symbolic link to %1</source>
-        <translation>não é possível criar um link simbólico para %1</translation>
-    </message>
-    <message>
         <source>%1 in %2</source>
         <translation>%1 em %2</translation>
     </message>
@@ -5413,14 +5345,6 @@
             <numerusform>%n nó não está no plano. Parar seu servidor e restaurar os arquivos originais?</numerusform>
             <numerusform>%n nós não estão no plano. Parar seus servidores e restaurar os arquivos originais?</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>must not be a symbolic link; remove it</source>
-        <translation>não pode ser um link simbólico; remova-o</translation>
-    </message>
-    <message>
-        <source>belongs to another user; deploy this node separately, as that user or as root</source>
-        <translation>pertence a outro usuário; implante este nó separadamente, como esse usuário ou como root</translation>
     </message>
     <message>
         <source>the XPath of %1 matches different passwords in %2; use a separate alias and path for each</source>
@@ -6579,14 +6503,6 @@
         <translation>O usuário que é proprietário das pastas de instalação e executa os servidores. Requer sudo. Padrão: o proprietário de cada pasta, que deve ser o usuário SSH, a menos que este seja root</translation>
     </message>
     <message>
-        <source>root cannot switch to the owner of this folder; run das-setup as that user</source>
-        <translation>o root não consegue alternar para o proprietário desta pasta; execute o das-setup como esse usuário</translation>
-    </message>
-    <message>
-        <source>was deployed to or restored in the meantime; nothing was changed</source>
-        <translation>recebeu uma implantação ou restauração nesse meio-tempo; nada foi alterado</translation>
-    </message>
-    <message>
         <source>not all nodes returned a snapshot</source>
         <translation>nem todos os nós retornaram um snapshot</translation>
     </message>
@@ -6627,10 +6543,6 @@
         <translation>--node só pode ser usado com --local</translation>
     </message>
     <message>
-        <source>Uses the installation folders on this computer instead of SSH</source>
-        <translation>Usa as pastas de instalação deste computador em vez de SSH</translation>
-    </message>
-    <message>
         <source>Takes over the nodes from another deployment that has not finished</source>
         <translation>Assume os nós de outra implantação que não foi concluída</translation>
     </message>
@@ -6639,16 +6551,8 @@
         <translation>O usuário SSH. Padrão: o do plano ou o da sua configuração SSH</translation>
     </message>
     <message>
-        <source>Settings for the hosts, as in settings.yml of `das-setup ansible`</source>
-        <translation>Configurações dos hosts, como no settings.yml de `das-setup ansible`</translation>
-    </message>
-    <message>
         <source>With --local: only this node</source>
         <translation>Com --local: somente este nó</translation>
-    </message>
-    <message>
-        <source>Removes nodes without asking. With --local: deploys even if a server runs</source>
-        <translation>Remove nós sem perguntar. Com --local: implanta mesmo que um servidor esteja em execução</translation>
     </message>
     <message>
         <source>Deploys the plan over SSH, or to folders on this computer</source>
@@ -6679,26 +6583,6 @@
         <translation>--timeout: %1 não é válido; informe mais de 0 e no máximo 3600 segundos</translation>
     </message>
     <message>
-        <source>is a symbolic link that leads out of the installation folder; replace it with its target</source>
-        <translation>é um link simbólico que aponta para fora da pasta de instalação; substitua-o pelo seu destino</translation>
-    </message>
-    <message>
-        <source>; fix the cause, then run das-setup undo again</source>
-        <translation>; corrija a causa e execute das-setup undo novamente</translation>
-    </message>
-    <message>
-        <source>was edited after an interrupted deployment; run das-setup undo here to see the differences</source>
-        <translation>foi editado após uma implantação interrompida; execute das-setup undo aqui para ver as diferenças</translation>
-    </message>
-    <message>
-        <source>an earlier deployment was interrupted; run das-setup undo first</source>
-        <translation>uma implantação anterior foi interrompida; execute das-setup undo primeiro</translation>
-    </message>
-    <message>
-        <source>; not all files were restored (%1): fix the cause, then run das-setup undo</source>
-        <translation>; nem todos os arquivos foram restaurados (%1): corrija a causa e execute das-setup undo</translation>
-    </message>
-    <message>
         <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup deploy --local` on the node</source>
         <translation>%1: %2 precisa de senhas que não estão no seu snapshot; execute `das-setup deploy --local` no nó</translation>
     </message>
@@ -6721,18 +6605,6 @@
     <message>
         <source>Try again</source>
         <translation>Tente novamente</translation>
-    </message>
-    <message>
-        <source>correct this setting: %1</source>
-        <translation>corrija esta configuração: %1</translation>
-    </message>
-    <message>
-        <source>Its step was not awaited, and may still be running</source>
-        <translation>O fim da etapa dele não foi aguardado, e ela ainda pode estar em execução</translation>
-    </message>
-    <message>
-        <source>Run the same command again to continue</source>
-        <translation>Execute o mesmo comando novamente para continuar</translation>
     </message>
     <message>
         <source>Its deployment history in das-setup-backup is damaged, so it is unknown what to undo</source>
@@ -6839,18 +6711,6 @@
         <translation>Uma importação faz login em no máximo %1 membros</translation>
     </message>
     <message>
-        <source>Write the settings as a YAML mapping of Ansible variables</source>
-        <translation>Escreva as configurações como um mapeamento YAML de variáveis do Ansible</translation>
-    </message>
-    <message>
-        <source>Give %1 a plain value. DAS Setup cannot evaluate templates or encrypted values in connection settings</source>
-        <translation>Atribua um valor simples a %1. O DAS Setup não consegue avaliar templates nem valores criptografados nas configurações de conexão</translation>
-    </message>
-    <message>
-        <source>Set ansible_port to a number from 1 to 65535</source>
-        <translation>Defina ansible_port como um número de 1 a 65535</translation>
-    </message>
-    <message>
         <source>The host allows sudo only in a terminal</source>
         <translation>O host só permite o sudo em um terminal</translation>
     </message>
@@ -6893,10 +6753,6 @@
     <message>
         <source>The host requires a password for sudo</source>
         <translation>O host exige uma senha para o sudo</translation>
-    </message>
-    <message>
-        <source>Enter the password, or set ansible_become_password in the settings file</source>
-        <translation>Informe a senha ou defina ansible_become_password no arquivo de configurações</translation>
     </message>
     <message>
         <source>Access denied for %1</source>
@@ -6993,10 +6849,6 @@
     <message>
         <source>Install the OpenSSH client</source>
         <translation>Instale o cliente OpenSSH</translation>
-    </message>
-    <message>
-        <source>The program ssh failed to start: %1</source>
-        <translation>O programa ssh falhou ao iniciar: %1</translation>
     </message>
     <message>
         <source>The host did not finish the command within %1 s</source>
@@ -7515,10 +7367,6 @@
     <message>
         <source>Resume it with kill -CONT, or restart the server</source>
         <translation>Retome-o com kill -CONT ou reinicie o servidor</translation>
-    </message>
-    <message>
-        <source>A deployment to this node has not finished (%1). Wait until it ends, or deploy again</source>
-        <translation>Uma implantação neste nó não foi concluída (%1). Aguarde até que ela termine ou implante novamente</translation>
     </message>
     <message>
         <source>Check that the server has finished starting, that its port offset is the one in the plan, and that no firewall rejects the port</source>
@@ -8311,14 +8159,6 @@
         <translation>Adicione um segundo nó de dashboard</translation>
     </message>
     <message>
-        <source>%1: the product pack was unpacked in %2</source>
-        <translation>%1: o pacote do produto foi descompactado em %2</translation>
-    </message>
-    <message>
-        <source>%1: has moved to %2 with its settings, node ID, index and applications. %3 remains for undo; do not start its server</source>
-        <translation>%1: foi movido para %2 com suas configurações, ID do nó, índice e aplicações. %3 é mantida para desfazer; não inicie o servidor dela</translation>
-    </message>
-    <message>
         <source>Checks the plan, the product pack, the keystore and the installation folders</source>
         <translation>Verifica o plano, o pacote do produto, o keystore e as pastas de instalação</translation>
     </message>
@@ -8403,10 +8243,6 @@
         <translation>Cria um novo certificado para a mesma chave, com os nomes de todos os nós</translation>
     </message>
     <message>
-        <source>The node has returned from %1 to %2. Enter that folder in the plan</source>
-        <translation>O nó voltou de %1 para %2. Informe essa pasta no plano</translation>
-    </message>
-    <message>
         <source>The nodes have started, and listen on all network interfaces. Sign in as admin, with admin.password from the file above.</source>
         <translation>Os nós foram iniciados e escutam em todas as interfaces de rede. Faça login como admin, com a admin.password do arquivo acima.</translation>
     </message>
@@ -8487,10 +8323,6 @@
         <translation>Verifique a senha do administrador (%1) e se este usuário tem permissão para publicar eventos. Após a primeira inicialização do cluster, a senha só pode ser alterada no console de gerenciamento</translation>
     </message>
     <message>
-        <source>The program ansible-playbook is not installed on this computer. Install the package ansible-core, or run `pipx install ansible-core`</source>
-        <translation>O programa ansible-playbook não está instalado neste computador. Instale o pacote ansible-core ou execute `pipx install ansible-core`</translation>
-    </message>
-    <message>
         <source>A temporary firewall rule keeps Thrift and binary clients away from each restarting receiver. Events can still be lost if a client&apos;s queue fills up, or if they arrive in another way.</source>
         <translation>Uma regra de firewall temporária bloqueia o acesso de clientes Thrift e binários a cada receptor em reinicialização. Ainda pode haver perda de eventos se a fila de um cliente encher ou se eles chegarem por outro meio.</translation>
     </message>
@@ -8551,26 +8383,6 @@
         <translation>%1 não pode voltar com seu antigo ID de nó do índice, que agora é usado por %2. Mova a pasta de instalação dele para outro local e implante novamente</translation>
     </message>
     <message>
-        <source>%1: unpack the product pack there, or choose its zip</source>
-        <translation>%1: descompacte o pacote do produto nesse local ou escolha o zip dele</translation>
-    </message>
-    <message>
-        <source>stop the server of %1 first: it runs in %2, and moves to %3</source>
-        <translation>pare primeiro o servidor de %1: ele está em execução em %2 e será movido para %3</translation>
-    </message>
-    <message>
-        <source>cannot be given to the owner of %1; deploy as that user</source>
-        <translation>não é possível atribuir ao proprietário de %1; implante como esse usuário</translation>
-    </message>
-    <message>
-        <source>the node has moved here from %1; undo that over SSH, or run &quot;sh das-setup/node.sh undo&quot; in this folder</source>
-        <translation>o nó foi movido de %1 para cá; desfaça isso via SSH ou execute &quot;sh das-setup/node.sh undo&quot; nesta pasta</translation>
-    </message>
-    <message>
-        <source>the node has moved to %1; use that folder instead</source>
-        <translation>o nó foi movido para %1; use essa pasta</translation>
-    </message>
-    <message>
         <source>%1: it hands its index shards to the other indexers and stops, and its original files are restored</source>
         <translation>%1: transfere seus shards do índice aos outros indexadores e é parado, e seus arquivos originais são restaurados</translation>
     </message>
@@ -8581,10 +8393,6 @@
     <message>
         <source>starts, and rebuilds the index shards of its predecessor</source>
         <translation>inicia e reconstrói os shards do índice do seu antecessor</translation>
-    </message>
-    <message>
-        <source>%1 cannot move to %2 while the database password changes. Deploy the new password first, with the previous installation folders</source>
-        <translation>%1 não pode ser movido para %2 enquanto a senha do banco de dados muda. Implante primeiro a nova senha, com as pastas de instalação anteriores</translation>
     </message>
     <message>
         <source>returns to %1 with its previous settings and its current index and applications; enter that folder in the plan afterwards</source>
@@ -9565,10 +9373,6 @@
         </translation>
     </message>
     <message>
-        <source>An earlier deployment was interrupted. Restore it first: choose &quot;Into DAS_HOME folders&quot; on the other tab</source>
-        <translation>Uma implantação anterior foi interrompida. Restaure-a primeiro: escolha &quot;Em pastas DAS_HOME&quot; na outra aba</translation>
-    </message>
-    <message>
         <source>Accepts a risk without a question. The names are: %1</source>
         <translation>Aceita um risco sem perguntar. Os nomes são: %1</translation>
     </message>
@@ -9579,10 +9383,6 @@
     <message>
         <source>All changes were made, but the cluster is not working.</source>
         <translation>Todas as alterações foram feitas, mas o cluster não está funcionando.</translation>
-    </message>
-    <message>
-        <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation>Primeiro verifica todos os nós e depois configura todos ou nenhum. Os bancos de dados e as tabelas que faltam são criados. Os servidores em execução são reiniciados um após o outro, e somente se seus arquivos mudaram. Ctrl-C interrompe após a etapa atual; o mesmo comando retoma desse ponto. Código de saída 1: um nó falhou ou o cluster não funciona depois.</translation>
     </message>
     <message>
         <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
@@ -9784,6 +9584,189 @@
         <source>use `das-setup %1` instead of `das-setup %2`</source>
         <translation>use `das-setup %1` em vez de `das-setup %2`</translation>
     </message>
+    <message>
+        <source>Creates an Ansible playbook that installs and starts the nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only installs the files into folders on this computer. It checks no host, starts no server, and changes nothing outside the folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removes nodes and stops all servers without asking. With --local: deploys even if a server runs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Checks only Java and the installation folder of each host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It checks all nodes first, and configures all of them or none. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop these servers?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart these servers, one after another?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This change needs all servers stopped. Stop them all, and start them again?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starts the stopped servers in the start order</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It changes no files. A host that cannot be reached does not keep the other servers from starting. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stops the servers in the reverse of the start order</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It asks first. Without a terminal, it needs --yes. Exit code 1: a node failed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restarts the servers one after another</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It asks first, and changes no files. A server restarts only while the nodes that share its roles are running. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only restores the files in folders on this computer, and stops or starts no server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>has its previous files again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start that node first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>gets the product pack</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>gets %n changed files in %1</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>gets another start command</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its server is running, and reads the changed files when it restarts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted</source>
+        <translation type="unfinished">Uma implantação anterior foi interrompida</translation>
+    </message>
+    <message>
+        <source>Deploy again, or undo that deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its files were restored after an interrupted deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is up to date</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The node has moved to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To undo a deployment there, name that folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts together with all others, because the cluster domain or the membership settings change</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot move to %2 while all servers restart together. Deploy the other changes first, with the previous installation folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is already running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is already stopped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or use `das-setup stop` and `das-setup start`</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not a valid time limit</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time limit is a number of seconds from 1 to 86400.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use the default time limit</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Java folder &quot;%1&quot; is not a full path</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server is started from another folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the folder on the host that contains bin/java</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The program %1 failed to start: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The folder /var/tmp of the host is too small for the files that are sent</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Free some space there, or remove the option requiretty from the host&apos;s sudoers file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the password, or supply it as the secret ssh.password</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -9952,6 +9935,10 @@
     <message>
         <source>To apply the plan again, use the Deploy tab.</source>
         <translation>Para aplicar o plano novamente, use a aba Implantação.</translation>
+    </message>
+    <message>
+        <source>Choose a product pack</source>
+        <translation type="unfinished">Escolha um pacote do produto</translation>
     </message>
 </context>
 <context>
@@ -10519,6 +10506,18 @@ antes: %2</translation>
         <source>Password for sudo on %1</source>
         <translation>Senha do sudo em %1</translation>
     </message>
+    <message>
+        <source>Another deployment has not finished: %1</source>
+        <translation type="unfinished">Outra implantação não foi concluída: %1</translation>
+    </message>
+    <message>
+        <source>Continue only if nobody else is deploying to these nodes now.</source>
+        <translation type="unfinished">Continue somente se ninguém mais estiver implantando nestes nós agora.</translation>
+    </message>
+    <message>
+        <source>&amp;Continue anyway</source>
+        <translation type="unfinished">Continuar &amp;mesmo assim</translation>
+    </message>
 </context>
 <context>
     <name>das::ConnectionPanel</name>
@@ -10915,10 +10914,6 @@ antes: %2</translation>
         <translation>Atualizado</translation>
     </message>
     <message>
-        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
-        <translation>Via SSH, o Ansible deste computador configura todos os nós ou nenhum e depois os inicia em ordem. Ele faz login com sua chave ou senha SSH. Você pode parar e retomar a qualquer momento.</translation>
-    </message>
-    <message>
         <source>No pending changes</source>
         <translation>Sem alterações pendentes</translation>
     </message>
@@ -10954,6 +10949,10 @@ antes: %2</translation>
         <source>%1 password</source>
         <translation>Senha do %1</translation>
     </message>
+    <message>
+        <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
@@ -10982,10 +10981,6 @@ antes: %2</translation>
     <message>
         <source>If you stop, no incomplete files remain.</source>
         <translation>Se você parar, não restarão arquivos incompletos.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes</source>
@@ -11264,6 +11259,32 @@ antes: %2</translation>
     <message>
         <source>Solved: %1</source>
         <translation>Resolvido: %1</translation>
+    </message>
+</context>
+<context>
+    <name>das::FolderRun</name>
+    <message>
+        <source>The folders have changed since they were read, so the files that you have seen are out of date.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers are running</source>
+        <translation type="unfinished">
+            <numerusform>%n servidor está em execução</numerusform>
+            <numerusform>%n servidores estão em execução</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. Stop them first: a running server would use old and new values at once.</source>
+        <translation type="unfinished">%1. Pare-os primeiro: um servidor em execução usaria valores antigos e novos ao mesmo tempo.</translation>
+    </message>
+    <message>
+        <source>&amp;Continue anyway</source>
+        <translation type="unfinished">Continuar &amp;mesmo assim</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Cancelar</translation>
     </message>
 </context>
 <context>
@@ -11633,16 +11654,8 @@ antes: %2</translation>
 <context>
     <name>das::LocalDeployTarget</name>
     <message>
-        <source>earlier deployment interrupted</source>
-        <translation>implantação anterior interrompida</translation>
-    </message>
-    <message>
         <source>up to date</source>
         <translation>atualizado</translation>
-    </message>
-    <message>
-        <source>server is running (process %1)</source>
-        <translation>servidor em execução (processo %1)</translation>
     </message>
     <message>
         <source>will be changed</source>
@@ -11661,22 +11674,6 @@ antes: %2</translation>
         <translation>Lendo as pastas de instalação</translation>
     </message>
     <message>
-        <source>Restoring the files</source>
-        <translation>Restaurando os arquivos</translation>
-    </message>
-    <message>
-        <source>Restore the interrupted deployment first</source>
-        <translation>Restaure primeiro a implantação interrompida</translation>
-    </message>
-    <message>
-        <source>An earlier deployment was interrupted</source>
-        <translation>Uma implantação anterior foi interrompida</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>Resta&amp;urar</translation>
-    </message>
-    <message>
         <source>%1 cannot be changed</source>
         <translation>Não é possível alterar %1</translation>
     </message>
@@ -11691,22 +11688,6 @@ antes: %2</translation>
     <message>
         <source>&amp;Deploy</source>
         <translation>Impla&amp;ntar</translation>
-    </message>
-    <message>
-        <source>%1, process %2</source>
-        <translation>%1, processo %2</translation>
-    </message>
-    <message>
-        <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1. Pare-os primeiro: um servidor em execução usaria valores antigos e novos ao mesmo tempo.</translation>
-    </message>
-    <message>
-        <source>&amp;Continue anyway</source>
-        <translation>Continuar &amp;mesmo assim</translation>
-    </message>
-    <message>
-        <source>Preparing node %1 of %2: %3</source>
-        <translation>Preparando o nó %1 de %2: %3</translation>
     </message>
     <message>
         <source>The deployment failed</source>
@@ -11724,13 +11705,6 @@ antes: %2</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n nodes may have both old and new files. Restore the previous files first.</source>
-        <translation>
-            <numerusform>%n nó pode ter uma mistura de arquivos antigos e novos. Restaure primeiro os arquivos anteriores.</numerusform>
-            <numerusform>%n nós podem ter uma mistura de arquivos antigos e novos. Restaure primeiro os arquivos anteriores.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n nodes will be changed</source>
         <translation>
             <numerusform>%n nó será alterado</numerusform>
@@ -11745,33 +11719,11 @@ antes: %2</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>%n servidor está em execução</numerusform>
-            <numerusform>%n servidores estão em execução</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Deployed to %n nodes</source>
         <translation>
             <numerusform>Implantado em %n nó</numerusform>
             <numerusform>Implantado em %n nós</numerusform>
         </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>Restaurar %n nó?</numerusform>
-            <numerusform>Restaurar %n nós?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes get the files that they had before the interrupted deployment.</source>
-        <translation>Os nós recebem os arquivos que tinham antes da implantação interrompida.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
     </message>
     <message>
         <source>Choose a folder that contains the configuration of this node</source>
@@ -11780,10 +11732,6 @@ antes: %2</translation>
     <message>
         <source>Choose the zip of the product pack, which is unpacked into this folder</source>
         <translation>Escolha o zip do pacote do produto, que será descompactado nesta pasta</translation>
-    </message>
-    <message>
-        <source>The folder has changed since the review</source>
-        <translation>A pasta mudou desde a revisão</translation>
     </message>
     <message>
         <source>no folder chosen</source>
@@ -11804,10 +11752,6 @@ antes: %2</translation>
     <message>
         <source>In&amp;to DAS_HOME folders</source>
         <translation>Em pastas &amp;DAS_HOME</translation>
-    </message>
-    <message>
-        <source>Check the folders again</source>
-        <translation>Verifique as pastas novamente</translation>
     </message>
     <message>
         <source>Choose the folders</source>
@@ -11883,14 +11827,6 @@ antes: %2</translation>
         <translation>Interrompido. Nenhum nó foi configurado</translation>
     </message>
     <message>
-        <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
-        <translation>Todos os nós ainda têm seus arquivos anteriores. As pastas já descompactadas permanecem.</translation>
-    </message>
-    <message>
-        <source>Stop the server in %1 before the node moves</source>
-        <translation>Pare o servidor em %1 antes que o nó seja movido</translation>
-    </message>
-    <message>
         <source>moves from %1</source>
         <translation>será movido de %1</translation>
     </message>
@@ -11902,54 +11838,16 @@ antes: %2</translation>
         <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
         <translation>Um nó que é movido leva consigo suas configurações, ID do nó, índice e aplicações. A pasta antiga é mantida para desfazer.</translation>
     </message>
-</context>
-<context>
-    <name>das::LocalUndoController</name>
-    <message>
-        <source>and %1 more</source>
-        <translation>e mais %1</translation>
-    </message>
-    <message>
-        <source>They may have both old and new files. Restore the previous files.</source>
-        <translation>Os nós podem ter uma mistura de arquivos antigos e novos. Restaure os arquivos anteriores.</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>Resta&amp;urar</translation>
-    </message>
-    <message>
-        <source>&amp;Later</source>
-        <translation>Mai&amp;s tarde</translation>
-    </message>
-    <message>
-        <source>The files were not restored</source>
-        <translation>Os arquivos não foram restaurados</translation>
-    </message>
-    <message>
-        <source>If you restore the previous files, the edited ones are kept in the backup.</source>
-        <translation>Se você restaurar os arquivos anteriores, os editados serão mantidos no backup.</translation>
-    </message>
-    <message>
-        <source>&amp;Restore anyway</source>
-        <translation>R&amp;estaurar mesmo assim</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
     <message numerus="yes">
-        <source>The deployment to %n nodes was interrupted</source>
-        <translation>
-            <numerusform>A implantação em %n nó foi interrompida</numerusform>
-            <numerusform>A implantação em %n nós foi interrompida</numerusform>
+        <source>Writing the files of %n nodes</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n files were edited after the deployment</source>
-        <translation>
-            <numerusform>%n arquivo foi editado após a implantação</numerusform>
-            <numerusform>%n arquivos foram editados após a implantação</numerusform>
-        </translation>
+    <message>
+        <source>All nodes still have their previous files.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -12162,6 +12060,25 @@ antes: %2</translation>
             <numerusform>%n nó tem avisos.</numerusform>
             <numerusform>%n nós têm avisos.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Choose another Java folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes would start with a Java that does not fit</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A suitable JDK was found on each of their hosts, such as %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Use that JDK</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -13310,16 +13227,8 @@ antes: %2</translation>
         <translation>Indisponível com o Secure Vault</translation>
     </message>
     <message>
-        <source>Install Ansible on this computer</source>
-        <translation>Instale o Ansible neste computador</translation>
-    </message>
-    <message>
         <source>This plan cannot be deployed over SSH</source>
         <translation>Não é possível implantar este plano via SSH</translation>
-    </message>
-    <message>
-        <source>Ansible is not installed on this computer</source>
-        <translation>O Ansible não está instalado neste computador</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
@@ -13625,10 +13534,6 @@ antes: %2</translation>
         <translation>Mostrar ar&amp;quivos</translation>
     </message>
     <message>
-        <source>A restarting receiver accepts events and loses them. This temporary rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
-        <translation>Um receptor em reinicialização aceita eventos e os perde. Esta regra de firewall temporária bloqueia os clientes até que ele volte a armazenar eventos. Requer root e nft ou iptables no host.</translation>
-    </message>
-    <message>
         <source>Configures the nodes and starts their servers.</source>
         <translation>Configura os nós e inicia seus servidores.</translation>
     </message>
@@ -13645,12 +13550,40 @@ antes: %2</translation>
         <translation>Iniciando os servidores</translation>
     </message>
     <message>
-        <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
-        <translation>Fechar as portas de eventos no fire&amp;wall enquanto um receptor reinicia</translation>
-    </message>
-    <message>
         <source>Check the nodes again. Nothing was changed</source>
         <translation>Verifique os nós novamente. Nada foi alterado</translation>
+    </message>
+    <message>
+        <source>change of the Java folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All servers will stop, and then start again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster is down until they have started. The table shows the reason.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Java ho&amp;me</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Java of that user</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The folder of the JDK on the hosts, which contains bin/java. Leave it empty to use the Java of the user who runs the servers.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Close the event &amp;ports while a receiver restarts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

@@ -16,22 +16,6 @@
         <translation>方案中没有节点“%1”</translation>
     </message>
     <message>
-        <source>%1: restored after an interrupted deployment</source>
-        <translation>%1：已在部署中断后还原</translation>
-    </message>
-    <message>
-        <source>nothing was changed; stop the server, or use --yes</source>
-        <translation>未做任何更改；请停止服务器，或使用 --yes</translation>
-    </message>
-    <message>
-        <source>backup: %1</source>
-        <translation>备份：%1</translation>
-    </message>
-    <message>
-        <source>All nodes on this computer are up to date</source>
-        <translation>本机上的所有节点均为最新</translation>
-    </message>
-    <message>
         <source>errors: %1, warnings: %2, hints: %3</source>
         <translation>错误：%1，警告：%2，提示：%3</translation>
     </message>
@@ -56,14 +40,6 @@
         <translation>
             <numerusform>%1  %2  %n 个文件</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>was edited after the last deployment</source>
-        <translation>在上次部署后被编辑过</translation>
-    </message>
-    <message>
-        <source>nothing was changed; --force restores the files and keeps a backup of the edited ones</source>
-        <translation>未做任何更改；--force 可还原文件，并备份被编辑过的文件</translation>
     </message>
     <message>
         <source>Nothing to restore</source>
@@ -130,14 +106,6 @@
         <translation>保存每个页面的截图后退出。</translation>
     </message>
     <message>
-        <source>%1: the installation folder is missing; unpack the product pack there</source>
-        <translation>%1：安装目录不存在；请将产品包解压到该处</translation>
-    </message>
-    <message>
-        <source>was edited after the changes were computed; review them again</source>
-        <translation>在计算更改之后被编辑过；请重新审阅更改</translation>
-    </message>
-    <message>
         <source>%1 and %2 have the same installation folder; choose another one</source>
         <translation>%1 和 %2 的安装目录相同；请另选一个</translation>
     </message>
@@ -148,10 +116,6 @@
     <message>
         <source>is not a file list of a das-setup backup</source>
         <translation>不是 das-setup 备份的文件列表</translation>
-    </message>
-    <message>
-        <source>the file name contains a line break; rename it</source>
-        <translation>文件名包含换行符；请重命名</translation>
     </message>
     <message>
         <source>cannot be removed</source>
@@ -384,10 +348,6 @@
     <message>
         <source>the element %1 contains elements; its text cannot be set</source>
         <translation>元素 %1 包含子元素；无法设置其文本</translation>
-    </message>
-    <message>
-        <source>cluster/secureVault: playbooks do not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
-        <translation>cluster/secureVault：Secure Vault 会在每台主机上询问密钥库密码，playbook 不支持它；请创建节点包并按操作手册操作，或停用 Secure Vault</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid node name; use letters, digits and -</source>
@@ -3908,10 +3868,6 @@
         <translation>HBase 的 ZooKeeper</translation>
     </message>
     <message>
-        <source>Creates Ansible playbooks that deploy the bundles</source>
-        <translation>创建用于部署节点包的 Ansible playbook</translation>
-    </message>
-    <message>
         <source>README.md in the folder lists what to enter and what to run. No password is needed.</source>
         <translation>目录中的 README.md 列出了需要填写的内容和需要运行的命令。无需密码。</translation>
     </message>
@@ -4166,14 +4122,6 @@
     <message>
         <source>permission denied; run this as its owner or as root</source>
         <translation>权限不足；请以其所有者或 root 身份运行</translation>
-    </message>
-    <message>
-        <source>another das-setup is deploying here (process %1 on %2); try again later. If that process has ended, remove %3</source>
-        <translation>另一个 das-setup 正在此处部署（%2 上的进程 %1）；请稍后重试。如果该进程已结束，请删除 %3</translation>
-    </message>
-    <message>
-        <source>is damaged; nothing was changed</source>
-        <translation>已损坏；未做任何更改</translation>
     </message>
     <message>
         <source>MySQL 5.7 or newer</source>
@@ -5108,10 +5056,6 @@
         <translation>需要 Java，且方案中须有 JDBC 驱动</translation>
     </message>
     <message>
-        <source>Ansible ended without a message</source>
-        <translation>Ansible 已结束，未给出任何消息</translation>
-    </message>
-    <message>
         <source>On %1, the passwords in %2 are not encrypted</source>
         <translation>在 %1 上，%2 中的密码未加密</translation>
     </message>
@@ -5244,10 +5188,6 @@
         <translation>正在创建数据库和表</translation>
     </message>
     <message>
-        <source>%1 would leave the cluster, because its domain or membership settings change. Stop all servers, then deploy again</source>
-        <translation>%1 的集群域或成员设置有更改，会因此脱离集群。请停止所有服务器，然后重新部署</translation>
-    </message>
-    <message>
         <source>starts</source>
         <translation>将启动</translation>
     </message>
@@ -5348,14 +5288,6 @@
         <translation>在服务器上创建缺少的内容。对于 Oracle 和 SQL Server，改为输出 SQL</translation>
     </message>
     <message>
-        <source>%1: only its symbolic link changed</source>
-        <translation>%1：仅其符号链接有更改</translation>
-    </message>
-    <message>
-        <source>cannot create a symbolic link to %1</source>
-        <translation>无法创建指向 %1 的符号链接</translation>
-    </message>
-    <message>
         <source>%1 in %2</source>
         <translation>%1，位于 %2</translation>
     </message>
@@ -5408,14 +5340,6 @@
         <translation>
             <numerusform>有 %n 个节点不在方案中。是否停止其服务器并还原原始文件？</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>must not be a symbolic link; remove it</source>
-        <translation>不能是符号链接；请将其删除</translation>
-    </message>
-    <message>
-        <source>belongs to another user; deploy this node separately, as that user or as root</source>
-        <translation>属于其他用户；请以该用户或 root 身份单独部署此节点</translation>
     </message>
     <message>
         <source>the XPath of %1 matches different passwords in %2; use a separate alias and path for each</source>
@@ -6569,14 +6493,6 @@
         <translation>拥有安装目录并运行服务器的用户。需要 sudo。默认：各目录的所有者；除非 SSH 用户是 root，否则所有者必须是 SSH 用户</translation>
     </message>
     <message>
-        <source>root cannot switch to the owner of this folder; run das-setup as that user</source>
-        <translation>root 无法切换为此目录的所有者；请以该用户身份运行 das-setup</translation>
-    </message>
-    <message>
-        <source>was deployed to or restored in the meantime; nothing was changed</source>
-        <translation>在此期间已被部署或还原；未做任何更改</translation>
-    </message>
-    <message>
         <source>not all nodes returned a snapshot</source>
         <translation>部分节点未返回快照</translation>
     </message>
@@ -6617,10 +6533,6 @@
         <translation>--node 只能与 --local 一起使用</translation>
     </message>
     <message>
-        <source>Uses the installation folders on this computer instead of SSH</source>
-        <translation>使用本机上的安装目录，而不通过 SSH</translation>
-    </message>
-    <message>
         <source>Takes over the nodes from another deployment that has not finished</source>
         <translation>从另一次未完成的部署接管节点</translation>
     </message>
@@ -6629,16 +6541,8 @@
         <translation>SSH 用户。默认：取自方案或您的 SSH 配置</translation>
     </message>
     <message>
-        <source>Settings for the hosts, as in settings.yml of `das-setup ansible`</source>
-        <translation>主机的设置，格式同 `das-setup ansible` 的 settings.yml</translation>
-    </message>
-    <message>
         <source>With --local: only this node</source>
         <translation>与 --local 一起使用：仅限此节点</translation>
-    </message>
-    <message>
-        <source>Removes nodes without asking. With --local: deploys even if a server runs</source>
-        <translation>不经询问即移除节点。与 --local 一起使用：即使有服务器正在运行也进行部署</translation>
     </message>
     <message>
         <source>Deploys the plan over SSH, or to folders on this computer</source>
@@ -6669,26 +6573,6 @@
         <translation>--timeout：%1 无效；请输入大于 0 且不超过 3600 的秒数</translation>
     </message>
     <message>
-        <source>is a symbolic link that leads out of the installation folder; replace it with its target</source>
-        <translation>是指向安装目录之外的符号链接；请用其目标替换它</translation>
-    </message>
-    <message>
-        <source>; fix the cause, then run das-setup undo again</source>
-        <translation>；请排除原因，然后再次运行 das-setup undo</translation>
-    </message>
-    <message>
-        <source>was edited after an interrupted deployment; run das-setup undo here to see the differences</source>
-        <translation>在部署中断后被编辑过；请在此处运行 das-setup undo 查看差异</translation>
-    </message>
-    <message>
-        <source>an earlier deployment was interrupted; run das-setup undo first</source>
-        <translation>之前的部署已中断；请先运行 das-setup undo</translation>
-    </message>
-    <message>
-        <source>; not all files were restored (%1): fix the cause, then run das-setup undo</source>
-        <translation>；部分文件未能还原（%1）：请排除原因，然后运行 das-setup undo</translation>
-    </message>
-    <message>
         <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup deploy --local` on the node</source>
         <translation>%1：%2 需要其快照中没有的密码；请在该节点上运行 `das-setup deploy --local`</translation>
     </message>
@@ -6711,18 +6595,6 @@
     <message>
         <source>Try again</source>
         <translation>请重试</translation>
-    </message>
-    <message>
-        <source>correct this setting: %1</source>
-        <translation>请更正此设置：%1</translation>
-    </message>
-    <message>
-        <source>Its step was not awaited, and may still be running</source>
-        <translation>未等待其步骤完成，该步骤可能仍在运行</translation>
-    </message>
-    <message>
-        <source>Run the same command again to continue</source>
-        <translation>再次运行同一命令即可继续</translation>
     </message>
     <message>
         <source>Its deployment history in das-setup-backup is damaged, so it is unknown what to undo</source>
@@ -6829,18 +6701,6 @@
         <translation>一次导入最多登录 %1 个成员</translation>
     </message>
     <message>
-        <source>Write the settings as a YAML mapping of Ansible variables</source>
-        <translation>请将设置写成 Ansible 变量的 YAML 映射</translation>
-    </message>
-    <message>
-        <source>Give %1 a plain value. DAS Setup cannot evaluate templates or encrypted values in connection settings</source>
-        <translation>请为 %1 指定普通值。DAS Setup 无法解析连接设置中的模板或加密值</translation>
-    </message>
-    <message>
-        <source>Set ansible_port to a number from 1 to 65535</source>
-        <translation>请将 ansible_port 设为 1 到 65535 之间的数字</translation>
-    </message>
-    <message>
         <source>The host allows sudo only in a terminal</source>
         <translation>主机只允许在终端中使用 sudo</translation>
     </message>
@@ -6883,10 +6743,6 @@
     <message>
         <source>The host requires a password for sudo</source>
         <translation>主机要求提供 sudo 密码</translation>
-    </message>
-    <message>
-        <source>Enter the password, or set ansible_become_password in the settings file</source>
-        <translation>请输入密码，或在设置文件中设置 ansible_become_password</translation>
     </message>
     <message>
         <source>Access denied for %1</source>
@@ -6983,10 +6839,6 @@
     <message>
         <source>Install the OpenSSH client</source>
         <translation>请安装 OpenSSH 客户端</translation>
-    </message>
-    <message>
-        <source>The program ssh failed to start: %1</source>
-        <translation>ssh 程序启动失败：%1</translation>
     </message>
     <message>
         <source>The host did not finish the command within %1 s</source>
@@ -7499,10 +7351,6 @@
     <message>
         <source>Resume it with kill -CONT, or restart the server</source>
         <translation>请用 kill -CONT 使其继续运行，或重启服务器</translation>
-    </message>
-    <message>
-        <source>A deployment to this node has not finished (%1). Wait until it ends, or deploy again</source>
-        <translation>对此节点的部署尚未完成（%1）。请等待其结束，或重新部署</translation>
     </message>
     <message>
         <source>Check that the server has finished starting, that its port offset is the one in the plan, and that no firewall rejects the port</source>
@@ -8292,14 +8140,6 @@
         <translation>添加第二个仪表板节点</translation>
     </message>
     <message>
-        <source>%1: the product pack was unpacked in %2</source>
-        <translation>%1：产品包已解压到 %2</translation>
-    </message>
-    <message>
-        <source>%1: has moved to %2 with its settings, node ID, index and applications. %3 remains for undo; do not start its server</source>
-        <translation>%1：已连同其设置、节点 ID、索引和应用迁移到 %2。%3 保留以供撤销；请勿启动其中的服务器</translation>
-    </message>
-    <message>
         <source>Checks the plan, the product pack, the keystore and the installation folders</source>
         <translation>检查方案、产品包、密钥库和安装目录</translation>
     </message>
@@ -8384,10 +8224,6 @@
         <translation>为同一密钥创建新证书，其中包含所有节点的名称</translation>
     </message>
     <message>
-        <source>The node has returned from %1 to %2. Enter that folder in the plan</source>
-        <translation>节点已从 %1 迁回 %2。请将该目录填入方案</translation>
-    </message>
-    <message>
         <source>The nodes have started, and listen on all network interfaces. Sign in as admin, with admin.password from the file above.</source>
         <translation>节点已启动，正在监听所有网络接口。请以 admin 登录，密码为上述文件中的 admin.password。</translation>
     </message>
@@ -8468,10 +8304,6 @@
         <translation>请检查管理员密码（%1），并确认该用户有发布事件的权限。集群首次启动后，只能在管理控制台中更改密码</translation>
     </message>
     <message>
-        <source>The program ansible-playbook is not installed on this computer. Install the package ansible-core, or run `pipx install ansible-core`</source>
-        <translation>本机未安装 ansible-playbook 程序。请安装 ansible-core 软件包，或运行 `pipx install ansible-core`</translation>
-    </message>
-    <message>
         <source>A temporary firewall rule keeps Thrift and binary clients away from each restarting receiver. Events can still be lost if a client&apos;s queue fills up, or if they arrive in another way.</source>
         <translation>临时防火墙规则会阻止 Thrift 和二进制客户端连接正在重启的接收器。如果客户端队列已满，或事件通过其他方式到达，事件仍可能丢失。</translation>
     </message>
@@ -8532,26 +8364,6 @@
         <translation>%1 不能以原索引节点 ID 重新加入，该 ID 现由 %2 使用。请移走其安装目录，然后重新部署</translation>
     </message>
     <message>
-        <source>%1: unpack the product pack there, or choose its zip</source>
-        <translation>%1：请将产品包解压到该处，或选择其 zip</translation>
-    </message>
-    <message>
-        <source>stop the server of %1 first: it runs in %2, and moves to %3</source>
-        <translation>请先停止 %1 的服务器：它正在 %2 中运行，将迁移到 %3</translation>
-    </message>
-    <message>
-        <source>cannot be given to the owner of %1; deploy as that user</source>
-        <translation>无法将其所有权交给 %1 的所有者；请以该用户身份部署</translation>
-    </message>
-    <message>
-        <source>the node has moved here from %1; undo that over SSH, or run &quot;sh das-setup/node.sh undo&quot; in this folder</source>
-        <translation>节点是从 %1 迁移到此处的；请通过 SSH 撤销，或在此目录中运行 &quot;sh das-setup/node.sh undo&quot;</translation>
-    </message>
-    <message>
-        <source>the node has moved to %1; use that folder instead</source>
-        <translation>节点已迁移到 %1；请改用该目录</translation>
-    </message>
-    <message>
         <source>%1: it hands its index shards to the other indexers and stops, and its original files are restored</source>
         <translation>%1：将索引分片移交给其他索引器后停止，并还原其原始文件</translation>
     </message>
@@ -8562,10 +8374,6 @@
     <message>
         <source>starts, and rebuilds the index shards of its predecessor</source>
         <translation>将启动，并重建被替换节点的索引分片</translation>
-    </message>
-    <message>
-        <source>%1 cannot move to %2 while the database password changes. Deploy the new password first, with the previous installation folders</source>
-        <translation>更改数据库密码的同时，%1 不能迁移到 %2。请先使用原安装目录部署新密码</translation>
     </message>
     <message>
         <source>returns to %1 with its previous settings and its current index and applications; enter that folder in the plan afterwards</source>
@@ -9539,10 +9347,6 @@
         </translation>
     </message>
     <message>
-        <source>An earlier deployment was interrupted. Restore it first: choose &quot;Into DAS_HOME folders&quot; on the other tab</source>
-        <translation>之前的部署已中断。请先还原：在另一个选项卡中选择“写入 DAS_HOME 目录”</translation>
-    </message>
-    <message>
         <source>Accepts a risk without a question. The names are: %1</source>
         <translation>不经询问直接接受某项风险。可用名称：%1</translation>
     </message>
@@ -9553,10 +9357,6 @@
     <message>
         <source>All changes were made, but the cluster is not working.</source>
         <translation>所有更改均已完成，但集群未正常工作。</translation>
-    </message>
-    <message>
-        <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation>先检查所有节点，然后要么全部配置，要么全不配置。缺少的数据库和表会自动创建。正在运行的服务器仅在文件有更改时才逐个重启。按 Ctrl-C 可在当前步骤完成后停止；再次运行同一命令即可从该处继续。退出码 1：有节点失败，或集群在此之后未正常工作。</translation>
     </message>
     <message>
         <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
@@ -9758,6 +9558,188 @@
         <source>use `das-setup %1` instead of `das-setup %2`</source>
         <translation>请使用 `das-setup %1` 代替 `das-setup %2`</translation>
     </message>
+    <message>
+        <source>Creates an Ansible playbook that installs and starts the nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only installs the files into folders on this computer. It checks no host, starts no server, and changes nothing outside the folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removes nodes and stops all servers without asking. With --local: deploys even if a server runs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Checks only Java and the installation folder of each host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It checks all nodes first, and configures all of them or none. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop these servers?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart these servers, one after another?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This change needs all servers stopped. Stop them all, and start them again?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starts the stopped servers in the start order</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It changes no files. A host that cannot be reached does not keep the other servers from starting. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stops the servers in the reverse of the start order</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It asks first. Without a terminal, it needs --yes. Exit code 1: a node failed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restarts the servers one after another</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It asks first, and changes no files. A server restarts only while the nodes that share its roles are running. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only restores the files in folders on this computer, and stops or starts no server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>has its previous files again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start that node first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>gets the product pack</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>gets %n changed files in %1</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>gets another start command</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its server is running, and reads the changed files when it restarts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted</source>
+        <translation type="unfinished">之前的部署已中断</translation>
+    </message>
+    <message>
+        <source>Deploy again, or undo that deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its files were restored after an interrupted deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is up to date</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The node has moved to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To undo a deployment there, name that folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts together with all others, because the cluster domain or the membership settings change</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot move to %2 while all servers restart together. Deploy the other changes first, with the previous installation folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is already running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is already stopped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or use `das-setup stop` and `das-setup start`</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not a valid time limit</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time limit is a number of seconds from 1 to 86400.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use the default time limit</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Java folder &quot;%1&quot; is not a full path</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server is started from another folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the folder on the host that contains bin/java</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The program %1 failed to start: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The folder /var/tmp of the host is too small for the files that are sent</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Free some space there, or remove the option requiretty from the host&apos;s sudoers file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the password, or supply it as the secret ssh.password</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -9922,6 +9904,10 @@
     <message>
         <source>To apply the plan again, use the Deploy tab.</source>
         <translation>若要再次应用方案，请使用“部署”选项卡。</translation>
+    </message>
+    <message>
+        <source>Choose a product pack</source>
+        <translation type="unfinished">请选择产品包</translation>
     </message>
 </context>
 <context>
@@ -10478,6 +10464,18 @@ before: %2</source>
         <source>Password for sudo on %1</source>
         <translation>%1 的 sudo 密码</translation>
     </message>
+    <message>
+        <source>Another deployment has not finished: %1</source>
+        <translation type="unfinished">另一次部署尚未完成：%1</translation>
+    </message>
+    <message>
+        <source>Continue only if nobody else is deploying to these nodes now.</source>
+        <translation type="unfinished">仅当现在没有其他人向这些节点部署时才可继续。</translation>
+    </message>
+    <message>
+        <source>&amp;Continue anyway</source>
+        <translation type="unfinished">仍然继续(&amp;C)</translation>
+    </message>
 </context>
 <context>
     <name>das::ConnectionPanel</name>
@@ -10867,10 +10865,6 @@ before: %2</source>
         <translation>已是最新</translation>
     </message>
     <message>
-        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
-        <translation>选择“通过 SSH”时，本机上的 Ansible 要么配置全部节点，要么全不配置，然后按顺序启动节点。它使用您的 SSH 密钥或密码登录。您可以随时停止和继续。</translation>
-    </message>
-    <message>
         <source>No pending changes</source>
         <translation>没有待部署的更改</translation>
     </message>
@@ -10906,6 +10900,10 @@ before: %2</source>
         <source>%1 password</source>
         <translation>%1 密码</translation>
     </message>
+    <message>
+        <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
@@ -10934,10 +10932,6 @@ before: %2</source>
     <message>
         <source>If you stop, no incomplete files remain.</source>
         <translation>即使停止，也不会留下不完整的文件。</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes</source>
@@ -11214,6 +11208,31 @@ before: %2</source>
     <message>
         <source>Solved: %1</source>
         <translation>已解决：%1</translation>
+    </message>
+</context>
+<context>
+    <name>das::FolderRun</name>
+    <message>
+        <source>The folders have changed since they were read, so the files that you have seen are out of date.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers are running</source>
+        <translation type="unfinished">
+            <numerusform>有 %n 个服务器正在运行</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. Stop them first: a running server would use old and new values at once.</source>
+        <translation type="unfinished">%1。请先将其停止：运行中的服务器会混用新旧值。</translation>
+    </message>
+    <message>
+        <source>&amp;Continue anyway</source>
+        <translation type="unfinished">仍然继续(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">取消</translation>
     </message>
 </context>
 <context>
@@ -11577,16 +11596,8 @@ before: %2</source>
 <context>
     <name>das::LocalDeployTarget</name>
     <message>
-        <source>earlier deployment interrupted</source>
-        <translation>之前的部署已中断</translation>
-    </message>
-    <message>
         <source>up to date</source>
         <translation>已是最新</translation>
-    </message>
-    <message>
-        <source>server is running (process %1)</source>
-        <translation>服务器正在运行（进程 %1）</translation>
     </message>
     <message>
         <source>will be changed</source>
@@ -11605,22 +11616,6 @@ before: %2</source>
         <translation>正在读取安装目录</translation>
     </message>
     <message>
-        <source>Restoring the files</source>
-        <translation>正在还原文件</translation>
-    </message>
-    <message>
-        <source>Restore the interrupted deployment first</source>
-        <translation>请先还原中断的部署</translation>
-    </message>
-    <message>
-        <source>An earlier deployment was interrupted</source>
-        <translation>之前的部署已中断</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>还原(&amp;R)</translation>
-    </message>
-    <message>
         <source>%1 cannot be changed</source>
         <translation>无法更改 %1</translation>
     </message>
@@ -11637,22 +11632,6 @@ before: %2</source>
         <translation>部署(&amp;D)</translation>
     </message>
     <message>
-        <source>%1, process %2</source>
-        <translation>%1，进程 %2</translation>
-    </message>
-    <message>
-        <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1。请先将其停止：运行中的服务器会混用新旧值。</translation>
-    </message>
-    <message>
-        <source>&amp;Continue anyway</source>
-        <translation>仍然继续(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Preparing node %1 of %2: %3</source>
-        <translation>正在准备节点 %1/%2：%3</translation>
-    </message>
-    <message>
         <source>The deployment failed</source>
         <translation>部署失败</translation>
     </message>
@@ -11664,12 +11643,6 @@ before: %2</source>
         <source>%n nodes cannot be changed</source>
         <translation>
             <numerusform>有 %n 个节点无法更改</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes may have both old and new files. Restore the previous files first.</source>
-        <translation>
-            <numerusform>有 %n 个节点上可能新旧文件并存。请先还原之前的文件。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -11685,30 +11658,10 @@ before: %2</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>有 %n 个服务器正在运行</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Deployed to %n nodes</source>
         <translation>
             <numerusform>已部署到 %n 个节点</numerusform>
         </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>是否还原 %n 个节点？</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes get the files that they had before the interrupted deployment.</source>
-        <translation>节点将还原为中断的那次部署之前的文件。</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
     </message>
     <message>
         <source>Choose a folder that contains the configuration of this node</source>
@@ -11717,10 +11670,6 @@ before: %2</source>
     <message>
         <source>Choose the zip of the product pack, which is unpacked into this folder</source>
         <translation>请选择产品包的 zip，它将被解压到此目录</translation>
-    </message>
-    <message>
-        <source>The folder has changed since the review</source>
-        <translation>目录在审阅后已更改</translation>
     </message>
     <message>
         <source>no folder chosen</source>
@@ -11741,10 +11690,6 @@ before: %2</source>
     <message>
         <source>In&amp;to DAS_HOME folders</source>
         <translation>写入 DAS_HOME 目录(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Check the folders again</source>
-        <translation>重新检查目录</translation>
     </message>
     <message>
         <source>Choose the folders</source>
@@ -11817,14 +11762,6 @@ before: %2</source>
         <translation>已停止。未配置任何节点</translation>
     </message>
     <message>
-        <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
-        <translation>所有节点仍使用之前的文件。已解压的目录会保留。</translation>
-    </message>
-    <message>
-        <source>Stop the server in %1 before the node moves</source>
-        <translation>迁移节点前，请停止 %1 中的服务器</translation>
-    </message>
-    <message>
         <source>moves from %1</source>
         <translation>从 %1 迁移</translation>
     </message>
@@ -11836,52 +11773,15 @@ before: %2</source>
         <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
         <translation>迁移的节点会带上其设置、节点 ID、索引和应用。旧目录保留以供撤销。</translation>
     </message>
-</context>
-<context>
-    <name>das::LocalUndoController</name>
-    <message>
-        <source>and %1 more</source>
-        <translation>及另外 %1 个</translation>
-    </message>
-    <message>
-        <source>They may have both old and new files. Restore the previous files.</source>
-        <translation>这些节点上可能新旧文件并存。请还原之前的文件。</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>还原(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Later</source>
-        <translation>稍后(&amp;L)</translation>
-    </message>
-    <message>
-        <source>The files were not restored</source>
-        <translation>文件未还原</translation>
-    </message>
-    <message>
-        <source>If you restore the previous files, the edited ones are kept in the backup.</source>
-        <translation>如果还原之前的文件，被编辑过的文件会保留在备份中。</translation>
-    </message>
-    <message>
-        <source>&amp;Restore anyway</source>
-        <translation>仍然还原(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
     <message numerus="yes">
-        <source>The deployment to %n nodes was interrupted</source>
-        <translation>
-            <numerusform>对 %n 个节点的部署已中断</numerusform>
+        <source>Writing the files of %n nodes</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n files were edited after the deployment</source>
-        <translation>
-            <numerusform>有 %n 个文件在部署后被编辑过</numerusform>
-        </translation>
+    <message>
+        <source>All nodes still have their previous files.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -12080,6 +11980,24 @@ before: %2</source>
         <translation>
             <numerusform>%n 个节点有警告。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Choose another Java folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes would start with a Java that does not fit</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A suitable JDK was found on each of their hosts, such as %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Use that JDK</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -13216,16 +13134,8 @@ before: %2</source>
         <translation>使用 Secure Vault 时不可用</translation>
     </message>
     <message>
-        <source>Install Ansible on this computer</source>
-        <translation>请在本机安装 Ansible</translation>
-    </message>
-    <message>
         <source>This plan cannot be deployed over SSH</source>
         <translation>此方案无法通过 SSH 部署</translation>
-    </message>
-    <message>
-        <source>Ansible is not installed on this computer</source>
-        <translation>本机未安装 Ansible</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
@@ -13518,10 +13428,6 @@ before: %2</source>
         <translation>显示文件(&amp;I)</translation>
     </message>
     <message>
-        <source>A restarting receiver accepts events and loses them. This temporary rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
-        <translation>正在重启的接收器会接受事件却将其丢失。此临时规则会阻止客户端连接，直到它恢复存储事件。需要 root 权限，且主机上须有 nft 或 iptables。</translation>
-    </message>
-    <message>
         <source>Configures the nodes and starts their servers.</source>
         <translation>配置节点并启动其服务器。</translation>
     </message>
@@ -13538,12 +13444,40 @@ before: %2</source>
         <translation>正在启动服务器</translation>
     </message>
     <message>
-        <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
-        <translation>接收器重启期间用防火墙规则关闭事件端口(&amp;P)</translation>
-    </message>
-    <message>
         <source>Check the nodes again. Nothing was changed</source>
         <translation>请重新检查节点。未做任何更改</translation>
+    </message>
+    <message>
+        <source>change of the Java folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All servers will stop, and then start again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster is down until they have started. The table shows the reason.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Java ho&amp;me</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Java of that user</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The folder of the JDK on the hosts, which contains bin/java. Leave it empty to use the Java of the user who runs the servers.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Close the event &amp;ports while a receiver restarts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
