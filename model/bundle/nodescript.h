@@ -1,8 +1,8 @@
 #pragma once
 
 /// \file
-/// Generates das-setup/node.sh, the only script that runs on a node. Administrators, Ansible and
-/// the inspection of a cluster all run it. Its parts are in resources/node/.
+/// Generates das-setup/node.sh, the only script that runs on a node. Administrators, the exported
+/// playbook and DAS Setup itself all run it. Its parts are in resources/node/.
 
 #include "bundle/connections.h"
 #include "change/nodechanges.h"

@@ -3,8 +3,8 @@
 /// \file
 /// Computes how the files of a WSO2 installation must change to configure it as a cluster node.
 ///
-/// This component writes no files. model/apply, model/bundle and model/deploy deploy the changes,
-/// and the `diff` command and the review page display them.
+/// This component writes no files. model/bundle and model/deploy deploy the changes, and the
+/// `diff` command and the review page display them.
 #include "change/clusterkey.h"
 #include "change/fileeditor.h"
 #include "change/nodechanges.h"
