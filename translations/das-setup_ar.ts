@@ -9690,190 +9690,190 @@
     </message>
     <message>
         <source>Creates an Ansible playbook that installs and starts the nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>ينشئ ملف playbook لـ Ansible يثبّت العقد ويشغّلها</translation>
     </message>
     <message>
         <source>Only installs the files into folders on this computer. It checks no host, starts no server, and changes nothing outside the folders</source>
-        <translation type="unfinished"></translation>
+        <translation>يثبّت الملفات فقط في مجلدات على هذا الحاسوب. لا يفحص أي مضيف، ولا يشغّل أي خادم، ولا يغيّر شيئًا خارج المجلدات</translation>
     </message>
     <message>
         <source>Removes nodes and stops all servers without asking. With --local: deploys even if a server runs</source>
-        <translation type="unfinished"></translation>
+        <translation>يزيل العقد ويوقف كل الخوادم دون سؤال. مع --local: ينشر حتى لو كان أحد الخوادم قيد التشغيل</translation>
     </message>
     <message>
         <source>Checks only Java and the installation folder of each host</source>
-        <translation type="unfinished"></translation>
+        <translation>يفحص فقط Java ومجلد التثبيت على كل مضيف</translation>
     </message>
     <message>
         <source>It checks all nodes first, and configures all of them or none. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation type="unfinished"></translation>
+        <translation>يفحص كل العقد أولًا، ثم يكوّنها كلها أو لا يكوّن أيًا منها. عبر SSH، تُنشأ قواعد البيانات والجداول المفقودة، ويعاد تشغيل الخوادم العاملة واحدًا تلو الآخر إذا تغيرت ملفاتها. مع --local، لا يحتاج إلى امتيازات root ولا إلى Java ولا إلى شبكة. يوقف Ctrl-C العملية بعد الخطوة الحالية؛ ويستأنفها الأمر نفسه من حيث توقفت. رمز الخروج 1: فشلت إحدى العقد، أو لا يعمل العنقود بعد ذلك.</translation>
     </message>
     <message>
         <source>Stop these servers?</source>
-        <translation type="unfinished"></translation>
+        <translation>هل تريد إيقاف هذه الخوادم؟</translation>
     </message>
     <message>
         <source>Restart these servers, one after another?</source>
-        <translation type="unfinished"></translation>
+        <translation>هل تريد إعادة تشغيل هذه الخوادم، واحدًا تلو الآخر؟</translation>
     </message>
     <message>
         <source>This change needs all servers stopped. Stop them all, and start them again?</source>
-        <translation type="unfinished"></translation>
+        <translation>يتطلب هذا التغيير إيقاف كل الخوادم. هل تريد إيقافها كلها ثم تشغيلها من جديد؟</translation>
     </message>
     <message>
         <source>Starts the stopped servers in the start order</source>
-        <translation type="unfinished"></translation>
+        <translation>يشغّل الخوادم المتوقفة بترتيب التشغيل</translation>
     </message>
     <message>
         <source>It changes no files. A host that cannot be reached does not keep the other servers from starting. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يغيّر أي ملفات. تعذّر الوصول إلى مضيف لا يمنع تشغيل الخوادم الأخرى. رمز الخروج 1: فشلت إحدى العقد، أو لا يعمل العنقود بعد ذلك.</translation>
     </message>
     <message>
         <source>Stops the servers in the reverse of the start order</source>
-        <translation type="unfinished"></translation>
+        <translation>يوقف الخوادم بعكس ترتيب التشغيل</translation>
     </message>
     <message>
         <source>It asks first. Without a terminal, it needs --yes. Exit code 1: a node failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>يسأل أولًا. يتطلب --yes عند عدم وجود طرفية. رمز الخروج 1: فشلت إحدى العقد.</translation>
     </message>
     <message>
         <source>Restarts the servers one after another</source>
-        <translation type="unfinished"></translation>
+        <translation>يعيد تشغيل الخوادم واحدًا تلو الآخر</translation>
     </message>
     <message>
         <source>It asks first, and changes no files. A server restarts only while the nodes that share its roles are running. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation type="unfinished"></translation>
+        <translation>يسأل أولًا، ولا يغيّر أي ملفات. لا يعاد تشغيل خادم إلا والعقد التي تشاركه أدواره قيد التشغيل. رمز الخروج 1: فشلت إحدى العقد، أو لا يعمل العنقود بعد ذلك.</translation>
     </message>
     <message>
         <source>Only restores the files in folders on this computer, and stops or starts no server</source>
-        <translation type="unfinished"></translation>
+        <translation>يستعيد الملفات فقط في مجلدات على هذا الحاسوب، ولا يوقف أي خادم ولا يشغّله</translation>
     </message>
     <message>
         <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
-        <translation type="unfinished"></translation>
+        <translation>cluster/secureVault: لا يدعم النشر عبر SSH ميزة Secure Vault، التي تطلب كلمة مرور مخزن المفاتيح على كل مضيف؛ أنشئ رزمًا واتبع دليل التشغيل، أو عطّل Secure Vault</translation>
     </message>
     <message>
         <source>restarts</source>
-        <translation type="unfinished"></translation>
+        <translation>يعاد تشغيلها</translation>
     </message>
     <message>
         <source>has its previous files again</source>
-        <translation type="unfinished"></translation>
+        <translation>عادت إليها ملفاتها السابقة</translation>
     </message>
     <message>
         <source>Start that node first</source>
-        <translation type="unfinished"></translation>
+        <translation>شغّل تلك العقدة أولًا</translation>
     </message>
     <message>
         <source>gets the product pack</source>
-        <translation type="unfinished"></translation>
+        <translation>تتلقى حزمة المنتج</translation>
     </message>
     <message numerus="yes">
         <source>gets %n changed files in %1</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>لا تتلقى ملفات متغيرة في %1</numerusform>
+            <numerusform>تتلقى ملفًا متغيرًا واحدًا في %1</numerusform>
+            <numerusform>تتلقى ملفين متغيرين في %1</numerusform>
+            <numerusform>تتلقى %n ملفات متغيرة في %1</numerusform>
+            <numerusform>تتلقى %n ملفًا متغيرًا في %1</numerusform>
+            <numerusform>تتلقى %n ملف متغير في %1</numerusform>
         </translation>
     </message>
     <message>
         <source>gets another start command</source>
-        <translation type="unfinished"></translation>
+        <translation>تتلقى أمر تشغيل آخر</translation>
     </message>
     <message>
         <source>Its server is running, and reads the changed files when it restarts</source>
-        <translation type="unfinished"></translation>
+        <translation>خادمها قيد التشغيل، وسيقرأ الملفات المتغيرة عند إعادة تشغيله</translation>
     </message>
     <message>
         <source>An earlier deployment was interrupted</source>
-        <translation type="unfinished">انقطعت عملية نشر سابقة</translation>
+        <translation>انقطعت عملية نشر سابقة</translation>
     </message>
     <message>
         <source>Deploy again, or undo that deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>أعد النشر، أو تراجع عن عملية النشر تلك</translation>
     </message>
     <message>
         <source>Its files were restored after an interrupted deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>تمت استعادة ملفاتها بعد عملية نشر منقطعة</translation>
     </message>
     <message>
         <source>is up to date</source>
-        <translation type="unfinished"></translation>
+        <translation>محدَّثة</translation>
     </message>
     <message>
         <source>The node has moved to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>نُقلت العقدة إلى %1</translation>
     </message>
     <message>
         <source>To undo a deployment there, name that folder</source>
-        <translation type="unfinished"></translation>
+        <translation>للتراجع عن عملية نشر هناك، حدد ذلك المجلد</translation>
     </message>
     <message>
         <source>restarts together with all others, because the cluster domain or the membership settings change</source>
-        <translation type="unfinished"></translation>
+        <translation>يعاد تشغيلها مع كل العقد الأخرى، لأن نطاق العنقود أو إعدادات العضوية تتغير</translation>
     </message>
     <message>
         <source>%1 cannot move to %2 while all servers restart together. Deploy the other changes first, with the previous installation folders</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يمكن نقل %1 إلى %2 أثناء إعادة تشغيل كل الخوادم معًا. انشر التغييرات الأخرى أولًا، بمجلدات التثبيت السابقة</translation>
     </message>
     <message>
         <source>Deploy the plan first</source>
-        <translation type="unfinished"></translation>
+        <translation>انشر الخطة أولًا</translation>
     </message>
     <message>
         <source>is already running</source>
-        <translation type="unfinished"></translation>
+        <translation>قيد التشغيل بالفعل</translation>
     </message>
     <message>
         <source>is already stopped</source>
-        <translation type="unfinished"></translation>
+        <translation>متوقفة بالفعل</translation>
     </message>
     <message>
         <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or use `das-setup stop` and `das-setup start`</source>
-        <translation type="unfinished"></translation>
+        <translation>لم تتم إعادة تشغيل %1، لأن على %2 أن تحل محلها في هذه الأثناء ولا يُعرف إن كانت قيد التشغيل. شغّل تلك العقدة أولًا، أو استخدم `das-setup stop` ثم `das-setup start`</translation>
     </message>
     <message>
         <source>%1 is not a valid time limit</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ليست مهلة صالحة</translation>
     </message>
     <message>
         <source>The time limit is a number of seconds from 1 to 86400.</source>
-        <translation type="unfinished"></translation>
+        <translation>المهلة عدد من الثواني من 1 إلى 86400.</translation>
     </message>
     <message>
         <source>Use the default time limit</source>
-        <translation type="unfinished"></translation>
+        <translation>استخدام المهلة الافتراضية</translation>
     </message>
     <message>
         <source>The Java folder &quot;%1&quot; is not a full path</source>
-        <translation type="unfinished"></translation>
+        <translation>مجلد Java &quot;%1&quot; ليس مسارًا كاملًا</translation>
     </message>
     <message>
         <source>The server is started from another folder.</source>
-        <translation type="unfinished"></translation>
+        <translation>يُشغَّل الخادم من مجلد آخر.</translation>
     </message>
     <message>
         <source>Enter the folder on the host that contains bin/java</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل المجلد الذي يحتوي على bin/java على المضيف</translation>
     </message>
     <message>
         <source>The program %1 failed to start: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>فشل تشغيل البرنامج %1: %2</translation>
     </message>
     <message>
         <source>The folder /var/tmp of the host is too small for the files that are sent</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يتسع المجلد /var/tmp على المضيف للملفات المرسلة</translation>
     </message>
     <message>
         <source>Free some space there, or remove the option requiretty from the host&apos;s sudoers file</source>
-        <translation type="unfinished"></translation>
+        <translation>حرّر بعض المساحة هناك، أو أزل الخيار requiretty من ملف sudoers على المضيف</translation>
     </message>
     <message>
         <source>Enter the password, or supply it as the secret ssh.password</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل كلمة المرور، أو قدّمها بوصفها السر ssh.password</translation>
     </message>
 </context>
 <context>
@@ -10062,7 +10062,7 @@
     </message>
     <message>
         <source>Choose a product pack</source>
-        <translation type="unfinished">اختر حزمة منتج</translation>
+        <translation>اختر حزمة منتج</translation>
     </message>
 </context>
 <context>
@@ -10676,15 +10676,15 @@ before: %2</source>
     </message>
     <message>
         <source>Another deployment has not finished: %1</source>
-        <translation type="unfinished">هناك عملية نشر أخرى لم تنتهِ: %1</translation>
+        <translation>هناك عملية نشر أخرى لم تنتهِ: %1</translation>
     </message>
     <message>
         <source>Continue only if nobody else is deploying to these nodes now.</source>
-        <translation type="unfinished">لا تتابع إلا إذا لم يكن أحد غيرك ينشر على هذه العقد الآن.</translation>
+        <translation>لا تتابع إلا إذا لم يكن أحد غيرك ينشر على هذه العقد الآن.</translation>
     </message>
     <message>
         <source>&amp;Continue anyway</source>
-        <translation type="unfinished">متابعة على أي حال(&amp;C)</translation>
+        <translation>متابعة على أي حال(&amp;C)</translation>
     </message>
 </context>
 <context>
@@ -11147,7 +11147,7 @@ before: %2</source>
     </message>
     <message>
         <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
-        <translation type="unfinished"></translation>
+        <translation>مع الخيار &quot;عبر SSH&quot;، يكوّن DAS Setup كل العقد أو لا يكوّن أيًا منها، ثم يشغّلها بالترتيب. يسجّل الدخول بمفتاح SSH الخاص بك أو بكلمة مرورك. يمكنك الإيقاف والاستئناف في أي وقت.</translation>
     </message>
 </context>
 <context>
@@ -11469,11 +11469,11 @@ before: %2</source>
     <name>das::FolderRun</name>
     <message>
         <source>The folders have changed since they were read, so the files that you have seen are out of date.</source>
-        <translation type="unfinished"></translation>
+        <translation>تغيرت المجلدات منذ قراءتها، لذا لم تعد الملفات التي رأيتها محدَّثة.</translation>
     </message>
     <message numerus="yes">
         <source>%n servers are running</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>لا يعمل أي خادم</numerusform>
             <numerusform>خادم واحد قيد التشغيل</numerusform>
             <numerusform>خادمان قيد التشغيل</numerusform>
@@ -11484,15 +11484,15 @@ before: %2</source>
     </message>
     <message>
         <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation type="unfinished">%1. أوقف الخوادم أولًا: فالخادم العامل سيستخدم القيم القديمة والجديدة في آن واحد.</translation>
+        <translation>%1. أوقف الخوادم أولًا: فالخادم العامل سيستخدم القيم القديمة والجديدة في آن واحد.</translation>
     </message>
     <message>
         <source>&amp;Continue anyway</source>
-        <translation type="unfinished">متابعة على أي حال(&amp;C)</translation>
+        <translation>متابعة على أي حال(&amp;C)</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">إلغاء</translation>
+        <translation>إلغاء</translation>
     </message>
 </context>
 <context>
@@ -12100,18 +12100,18 @@ before: %2</source>
     </message>
     <message numerus="yes">
         <source>Writing the files of %n nodes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>جارٍ كتابة ملفات العقد</numerusform>
+            <numerusform>جارٍ كتابة ملفات عقدة واحدة</numerusform>
+            <numerusform>جارٍ كتابة ملفات عقدتين</numerusform>
+            <numerusform>جارٍ كتابة ملفات %n عقد</numerusform>
+            <numerusform>جارٍ كتابة ملفات %n عقدة</numerusform>
+            <numerusform>جارٍ كتابة ملفات %n عقدة</numerusform>
         </translation>
     </message>
     <message>
         <source>All nodes still have their previous files.</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تزال كل العقد بملفاتها السابقة.</translation>
     </message>
 </context>
 <context>
@@ -12383,26 +12383,26 @@ before: %2</source>
     </message>
     <message>
         <source>Choose another Java folder</source>
-        <translation type="unfinished"></translation>
+        <translation>اختر مجلد Java آخر</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes would start with a Java that does not fit</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>لن تبدأ أي عقدة بإصدار Java غير مناسب</numerusform>
+            <numerusform>ستبدأ عقدة واحدة بإصدار Java غير مناسب</numerusform>
+            <numerusform>ستبدأ عقدتان بإصدار Java غير مناسب</numerusform>
+            <numerusform>ستبدأ %n عقد بإصدار Java غير مناسب</numerusform>
+            <numerusform>ستبدأ %n عقدة بإصدار Java غير مناسب</numerusform>
+            <numerusform>ستبدأ %n عقدة بإصدار Java غير مناسب</numerusform>
         </translation>
     </message>
     <message>
         <source>A suitable JDK was found on each of their hosts, such as %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>عُثر على JDK مناسب على كل مضيف من مضيفاتها، مثل %1.</translation>
     </message>
     <message>
         <source>&amp;Use that JDK</source>
-        <translation type="unfinished"></translation>
+        <translation>استخدام JDK هذا(&amp;U)</translation>
     </message>
 </context>
 <context>
@@ -13979,35 +13979,35 @@ before: %2</source>
     </message>
     <message>
         <source>change of the Java folder</source>
-        <translation type="unfinished"></translation>
+        <translation>تغيير مجلد Java</translation>
     </message>
     <message>
         <source>All servers will stop, and then start again</source>
-        <translation type="unfinished"></translation>
+        <translation>ستتوقف كل الخوادم، ثم تبدأ من جديد</translation>
     </message>
     <message>
         <source>The cluster is down until they have started. The table shows the reason.</source>
-        <translation type="unfinished"></translation>
+        <translation>يبقى العنقود متوقفًا حتى تبدأ الخوادم. يعرض الجدول السبب.</translation>
     </message>
     <message>
         <source>Java ho&amp;me</source>
-        <translation type="unfinished"></translation>
+        <translation>مجلد Java(&amp;M)</translation>
     </message>
     <message>
         <source>the Java of that user</source>
-        <translation type="unfinished"></translation>
+        <translation>Java الخاص بذلك المستخدم</translation>
     </message>
     <message>
         <source>The folder of the JDK on the hosts, which contains bin/java. Leave it empty to use the Java of the user who runs the servers.</source>
-        <translation type="unfinished"></translation>
+        <translation>مجلد JDK على المضيفات، وهو الذي يحتوي على bin/java. اتركه فارغًا لاستخدام Java الخاص بالمستخدم الذي يشغّل الخوادم.</translation>
     </message>
     <message>
         <source>Close the event &amp;ports while a receiver restarts</source>
-        <translation type="unfinished"></translation>
+        <translation>إغلاق منافذ الأحداث أثناء إعادة تشغيل المستقبِل(&amp;P)</translation>
     </message>
     <message>
         <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
-        <translation type="unfinished"></translation>
+        <translation>يقبل المستقبِل الأحداث أثناء إعادة تشغيله ثم يفقدها. تحجب قاعدة جدار حماية مؤقتة العملاء إلى أن يعود إلى تخزين الأحداث. تتطلب امتيازات root، وnft أو iptables على المضيف.</translation>
     </message>
 </context>
 <context>

@@ -9586,186 +9586,186 @@
     </message>
     <message>
         <source>Creates an Ansible playbook that installs and starts the nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Erstellt ein Ansible-Playbook, das die Knoten installiert und startet</translation>
     </message>
     <message>
         <source>Only installs the files into folders on this computer. It checks no host, starts no server, and changes nothing outside the folders</source>
-        <translation type="unfinished"></translation>
+        <translation>Installiert nur die Dateien in Ordner auf diesem Computer. Prüft keinen Host, startet keinen Server und ändert nichts außerhalb der Ordner</translation>
     </message>
     <message>
         <source>Removes nodes and stops all servers without asking. With --local: deploys even if a server runs</source>
-        <translation type="unfinished"></translation>
+        <translation>Entfernt Knoten und stoppt alle Server ohne Rückfrage. Mit --local: stellt auch dann bereit, wenn ein Server läuft</translation>
     </message>
     <message>
         <source>Checks only Java and the installation folder of each host</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüft nur Java und den Installationsordner jedes Hosts</translation>
     </message>
     <message>
         <source>It checks all nodes first, and configures all of them or none. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Befehl prüft zuerst alle Knoten und konfiguriert alle oder keinen. Über SSH werden fehlende Datenbanken und Tabellen erstellt und laufende Server nacheinander neu gestartet, wenn sich ihre Dateien geändert haben. Mit --local benötigt er weder root-Rechte noch Java oder ein Netzwerk. Strg+C hält nach dem aktuellen Schritt an; derselbe Befehl setzt dort fort. Exit-Code 1: Auf einem Knoten ist ein Fehler aufgetreten, oder der Cluster funktioniert danach nicht.</translation>
     </message>
     <message>
         <source>Stop these servers?</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Server stoppen?</translation>
     </message>
     <message>
         <source>Restart these servers, one after another?</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Server nacheinander neu starten?</translation>
     </message>
     <message>
         <source>This change needs all servers stopped. Stop them all, and start them again?</source>
-        <translation type="unfinished"></translation>
+        <translation>Für diese Änderung müssen alle Server gestoppt sein. Alle stoppen und wieder starten?</translation>
     </message>
     <message>
         <source>Starts the stopped servers in the start order</source>
-        <translation type="unfinished"></translation>
+        <translation>Startet die gestoppten Server in der Startreihenfolge</translation>
     </message>
     <message>
         <source>It changes no files. A host that cannot be reached does not keep the other servers from starting. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Befehl ändert keine Dateien. Ein nicht erreichbarer Host hindert die anderen Server nicht am Start. Exit-Code 1: Auf einem Knoten ist ein Fehler aufgetreten, oder der Cluster funktioniert danach nicht.</translation>
     </message>
     <message>
         <source>Stops the servers in the reverse of the start order</source>
-        <translation type="unfinished"></translation>
+        <translation>Stoppt die Server in umgekehrter Startreihenfolge</translation>
     </message>
     <message>
         <source>It asks first. Without a terminal, it needs --yes. Exit code 1: a node failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Befehl fragt zuerst nach. Ohne Terminal benötigt er --yes. Exit-Code 1: Auf einem Knoten ist ein Fehler aufgetreten.</translation>
     </message>
     <message>
         <source>Restarts the servers one after another</source>
-        <translation type="unfinished"></translation>
+        <translation>Startet die Server nacheinander neu</translation>
     </message>
     <message>
         <source>It asks first, and changes no files. A server restarts only while the nodes that share its roles are running. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Befehl fragt zuerst nach und ändert keine Dateien. Ein Server wird nur neu gestartet, solange die Knoten laufen, die seine Rollen teilen. Exit-Code 1: Auf einem Knoten ist ein Fehler aufgetreten, oder der Cluster funktioniert danach nicht.</translation>
     </message>
     <message>
         <source>Only restores the files in folders on this computer, and stops or starts no server</source>
-        <translation type="unfinished"></translation>
+        <translation>Stellt nur die Dateien in Ordnern auf diesem Computer wieder her und stoppt oder startet keinen Server</translation>
     </message>
     <message>
         <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
-        <translation type="unfinished"></translation>
+        <translation>cluster/secureVault: Eine Bereitstellung über SSH unterstützt Secure Vault nicht, da es auf jedem Host das Keystore-Passwort abfragt; erstellen Sie Bundles und folgen Sie dem Runbook oder deaktivieren Sie Secure Vault</translation>
     </message>
     <message>
         <source>restarts</source>
-        <translation type="unfinished"></translation>
+        <translation>startet neu</translation>
     </message>
     <message>
         <source>has its previous files again</source>
-        <translation type="unfinished"></translation>
+        <translation>hat wieder seine vorherigen Dateien</translation>
     </message>
     <message>
         <source>Start that node first</source>
-        <translation type="unfinished"></translation>
+        <translation>Starten Sie zuerst jenen Knoten</translation>
     </message>
     <message>
         <source>gets the product pack</source>
-        <translation type="unfinished"></translation>
+        <translation>erhält das Produktpaket</translation>
     </message>
     <message numerus="yes">
         <source>gets %n changed files in %1</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>erhält %n geänderte Datei in %1</numerusform>
+            <numerusform>erhält %n geänderte Dateien in %1</numerusform>
         </translation>
     </message>
     <message>
         <source>gets another start command</source>
-        <translation type="unfinished"></translation>
+        <translation>erhält einen anderen Startbefehl</translation>
     </message>
     <message>
         <source>Its server is running, and reads the changed files when it restarts</source>
-        <translation type="unfinished"></translation>
+        <translation>Sein Server läuft und liest die geänderten Dateien beim Neustart</translation>
     </message>
     <message>
         <source>An earlier deployment was interrupted</source>
-        <translation type="unfinished">Eine frühere Bereitstellung wurde unterbrochen</translation>
+        <translation>Eine frühere Bereitstellung wurde unterbrochen</translation>
     </message>
     <message>
         <source>Deploy again, or undo that deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>Stellen Sie erneut bereit oder machen Sie diese Bereitstellung rückgängig</translation>
     </message>
     <message>
         <source>Its files were restored after an interrupted deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>Seine Dateien wurden nach einer unterbrochenen Bereitstellung wiederhergestellt</translation>
     </message>
     <message>
         <source>is up to date</source>
-        <translation type="unfinished"></translation>
+        <translation>ist aktuell</translation>
     </message>
     <message>
         <source>The node has moved to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Knoten wurde nach %1 verschoben</translation>
     </message>
     <message>
         <source>To undo a deployment there, name that folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Um dort eine Bereitstellung rückgängig zu machen, geben Sie diesen Ordner an</translation>
     </message>
     <message>
         <source>restarts together with all others, because the cluster domain or the membership settings change</source>
-        <translation type="unfinished"></translation>
+        <translation>startet zusammen mit allen anderen neu, da sich die Cluster-Domäne oder die Mitgliedschaftseinstellungen ändern</translation>
     </message>
     <message>
         <source>%1 cannot move to %2 while all servers restart together. Deploy the other changes first, with the previous installation folders</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 kann nicht nach %2 verschoben werden, während alle Server zusammen neu starten. Stellen Sie zuerst die anderen Änderungen mit den bisherigen Installationsordnern bereit</translation>
     </message>
     <message>
         <source>Deploy the plan first</source>
-        <translation type="unfinished"></translation>
+        <translation>Stellen Sie zuerst den Plan bereit</translation>
     </message>
     <message>
         <source>is already running</source>
-        <translation type="unfinished"></translation>
+        <translation>läuft bereits</translation>
     </message>
     <message>
         <source>is already stopped</source>
-        <translation type="unfinished"></translation>
+        <translation>ist bereits gestoppt</translation>
     </message>
     <message>
         <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or use `das-setup stop` and `das-setup start`</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 wurde nicht neu gestartet, da %2 währenddessen übernehmen muss und nicht bekannt ist, ob dieser Knoten läuft. Starten Sie ihn zuerst oder verwenden Sie `das-setup stop` und `das-setup start`</translation>
     </message>
     <message>
         <source>%1 is not a valid time limit</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ist kein gültiges Zeitlimit</translation>
     </message>
     <message>
         <source>The time limit is a number of seconds from 1 to 86400.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Zeitlimit ist eine Anzahl von Sekunden von 1 bis 86400.</translation>
     </message>
     <message>
         <source>Use the default time limit</source>
-        <translation type="unfinished"></translation>
+        <translation>Standard-Zeitlimit verwenden</translation>
     </message>
     <message>
         <source>The Java folder &quot;%1&quot; is not a full path</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Java-Ordner „%1“ ist kein vollständiger Pfad</translation>
     </message>
     <message>
         <source>The server is started from another folder.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Server wird aus einem anderen Ordner gestartet.</translation>
     </message>
     <message>
         <source>Enter the folder on the host that contains bin/java</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie den Ordner auf dem Host ein, der bin/java enthält</translation>
     </message>
     <message>
         <source>The program %1 failed to start: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Programm %1 konnte nicht gestartet werden: %2</translation>
     </message>
     <message>
         <source>The folder /var/tmp of the host is too small for the files that are sent</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Ordner /var/tmp des Hosts ist zu klein für die gesendeten Dateien</translation>
     </message>
     <message>
         <source>Free some space there, or remove the option requiretty from the host&apos;s sudoers file</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie dort Speicherplatz frei oder entfernen Sie die Option requiretty aus der sudoers-Datei des Hosts</translation>
     </message>
     <message>
         <source>Enter the password, or supply it as the secret ssh.password</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie das Passwort ein oder übergeben Sie es als Secret ssh.password</translation>
     </message>
 </context>
 <context>
@@ -9938,7 +9938,7 @@
     </message>
     <message>
         <source>Choose a product pack</source>
-        <translation type="unfinished">Wählen Sie ein Produktpaket</translation>
+        <translation>Wählen Sie ein Produktpaket</translation>
     </message>
 </context>
 <context>
@@ -10508,15 +10508,15 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Another deployment has not finished: %1</source>
-        <translation type="unfinished">Eine andere Bereitstellung ist nicht abgeschlossen: %1</translation>
+        <translation>Eine andere Bereitstellung ist nicht abgeschlossen: %1</translation>
     </message>
     <message>
         <source>Continue only if nobody else is deploying to these nodes now.</source>
-        <translation type="unfinished">Fahren Sie nur fort, wenn gerade niemand sonst auf diesen Knoten bereitstellt.</translation>
+        <translation>Fahren Sie nur fort, wenn gerade niemand sonst auf diesen Knoten bereitstellt.</translation>
     </message>
     <message>
         <source>&amp;Continue anyway</source>
-        <translation type="unfinished">Trotzd&amp;em fortfahren</translation>
+        <translation>Trotzd&amp;em fortfahren</translation>
     </message>
 </context>
 <context>
@@ -10951,7 +10951,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
-        <translation type="unfinished"></translation>
+        <translation>Bei „Über SSH“ konfiguriert DAS Setup alle Knoten oder keinen und startet sie dann der Reihe nach. Es meldet sich mit Ihrem SSH-Schlüssel oder Passwort an. Sie können jederzeit anhalten und fortsetzen.</translation>
     </message>
 </context>
 <context>
@@ -11265,26 +11265,26 @@ vorher: %2</translation>
     <name>das::FolderRun</name>
     <message>
         <source>The folders have changed since they were read, so the files that you have seen are out of date.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Ordner haben sich seit dem Lesen geändert, daher sind die Dateien, die Sie gesehen haben, veraltet.</translation>
     </message>
     <message numerus="yes">
         <source>%n servers are running</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n Server läuft</numerusform>
             <numerusform>%n Server laufen</numerusform>
         </translation>
     </message>
     <message>
         <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation type="unfinished">%1. Stoppen Sie sie zuerst: Ein laufender Server würde alte und neue Werte zugleich verwenden.</translation>
+        <translation>%1. Stoppen Sie sie zuerst: Ein laufender Server würde alte und neue Werte zugleich verwenden.</translation>
     </message>
     <message>
         <source>&amp;Continue anyway</source>
-        <translation type="unfinished">Trotzd&amp;em fortfahren</translation>
+        <translation>Trotzd&amp;em fortfahren</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Abbrechen</translation>
+        <translation>Abbrechen</translation>
     </message>
 </context>
 <context>
@@ -11840,14 +11840,14 @@ vorher: %2</translation>
     </message>
     <message numerus="yes">
         <source>Writing the files of %n nodes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Dateien von %n Knoten werden geschrieben</numerusform>
+            <numerusform>Dateien von %n Knoten werden geschrieben</numerusform>
         </translation>
     </message>
     <message>
         <source>All nodes still have their previous files.</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Knoten haben noch ihre vorherigen Dateien.</translation>
     </message>
 </context>
 <context>
@@ -12063,22 +12063,22 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Choose another Java folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie einen anderen Java-Ordner</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes would start with a Java that does not fit</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Knoten würde mit einem ungeeigneten Java starten</numerusform>
+            <numerusform>%n Knoten würden mit einem ungeeigneten Java starten</numerusform>
         </translation>
     </message>
     <message>
         <source>A suitable JDK was found on each of their hosts, such as %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Auf jedem ihrer Hosts wurde ein geeignetes JDK gefunden, etwa %1.</translation>
     </message>
     <message>
         <source>&amp;Use that JDK</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Dieses JDK verwenden</translation>
     </message>
 </context>
 <context>
@@ -13555,35 +13555,35 @@ vorher: %2</translation>
     </message>
     <message>
         <source>change of the Java folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Änderung des Java-Ordners</translation>
     </message>
     <message>
         <source>All servers will stop, and then start again</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Server werden gestoppt und dann wieder gestartet</translation>
     </message>
     <message>
         <source>The cluster is down until they have started. The table shows the reason.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Cluster ist außer Betrieb, bis sie gestartet sind. Die Tabelle zeigt den Grund.</translation>
     </message>
     <message>
         <source>Java ho&amp;me</source>
-        <translation type="unfinished"></translation>
+        <translation>Java-Um&amp;gebung</translation>
     </message>
     <message>
         <source>the Java of that user</source>
-        <translation type="unfinished"></translation>
+        <translation>das Java dieses Benutzers</translation>
     </message>
     <message>
         <source>The folder of the JDK on the hosts, which contains bin/java. Leave it empty to use the Java of the user who runs the servers.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Ordner des JDK auf den Hosts, der bin/java enthält. Lassen Sie das Feld leer, um das Java des Benutzers zu verwenden, der die Server ausführt.</translation>
     </message>
     <message>
         <source>Close the event &amp;ports while a receiver restarts</source>
-        <translation type="unfinished"></translation>
+        <translation>Ereignisports &amp;beim Neustart eines Receivers schließen</translation>
     </message>
     <message>
         <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein neu startender Receiver nimmt Ereignisse an und verliert sie. Eine temporäre Firewall-Regel hält Clients fern, bis er wieder Ereignisse speichert. Sie erfordert root-Rechte sowie nft oder iptables auf dem Host.</translation>
     </message>
 </context>
 <context>

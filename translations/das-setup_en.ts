@@ -187,9 +187,9 @@
     </message>
     <message numerus="yes">
         <source>gets %n changed files in %1</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>gets %n changed file in %1</numerusform>
+            <numerusform>gets %n changed files in %1</numerusform>
         </translation>
     </message>
 </context>
@@ -395,7 +395,7 @@
     <name>das::FolderRun</name>
     <message numerus="yes">
         <source>%n servers are running</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n server is running</numerusform>
             <numerusform>%n servers are running</numerusform>
         </translation>
@@ -508,9 +508,9 @@
     </message>
     <message numerus="yes">
         <source>Writing the files of %n nodes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Writing the files of %n node</numerusform>
+            <numerusform>Writing the files of %n nodes</numerusform>
         </translation>
     </message>
 </context>
@@ -619,9 +619,9 @@
     </message>
     <message numerus="yes">
         <source>%n nodes would start with a Java that does not fit</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n node would start with a Java that does not fit</numerusform>
+            <numerusform>%n nodes would start with a Java that does not fit</numerusform>
         </translation>
     </message>
 </context>

@@ -9586,186 +9586,186 @@
     </message>
     <message>
         <source>Creates an Ansible playbook that installs and starts the nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Crea un playbook de Ansible que instala e inicia los nodos</translation>
     </message>
     <message>
         <source>Only installs the files into folders on this computer. It checks no host, starts no server, and changes nothing outside the folders</source>
-        <translation type="unfinished"></translation>
+        <translation>Solo instala los archivos en carpetas de este equipo. No comprueba ningún host, no inicia ningún servidor ni cambia nada fuera de las carpetas</translation>
     </message>
     <message>
         <source>Removes nodes and stops all servers without asking. With --local: deploys even if a server runs</source>
-        <translation type="unfinished"></translation>
+        <translation>Quita nodos y detiene todos los servidores sin preguntar. Con --local: despliega aunque haya un servidor en ejecución</translation>
     </message>
     <message>
         <source>Checks only Java and the installation folder of each host</source>
-        <translation type="unfinished"></translation>
+        <translation>Comprueba solo Java y la carpeta de instalación de cada host</translation>
     </message>
     <message>
         <source>It checks all nodes first, and configures all of them or none. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation type="unfinished"></translation>
+        <translation>Primero comprueba todos los nodos y después configura todos o ninguno. Por SSH, se crean las bases de datos y tablas que faltan, y los servidores en ejecución se reinician uno tras otro si sus archivos cambiaron. Con --local, no requiere root, Java ni red. Ctrl-C detiene el proceso tras el paso actual; el mismo comando lo reanuda desde ahí. Código de salida 1: falló un nodo o el clúster no funciona después.</translation>
     </message>
     <message>
         <source>Stop these servers?</source>
-        <translation type="unfinished"></translation>
+        <translation>¿Detener estos servidores?</translation>
     </message>
     <message>
         <source>Restart these servers, one after another?</source>
-        <translation type="unfinished"></translation>
+        <translation>¿Reiniciar estos servidores, uno tras otro?</translation>
     </message>
     <message>
         <source>This change needs all servers stopped. Stop them all, and start them again?</source>
-        <translation type="unfinished"></translation>
+        <translation>Este cambio requiere que todos los servidores estén detenidos. ¿Detenerlos todos y volver a iniciarlos?</translation>
     </message>
     <message>
         <source>Starts the stopped servers in the start order</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicia los servidores detenidos en el orden de inicio</translation>
     </message>
     <message>
         <source>It changes no files. A host that cannot be reached does not keep the other servers from starting. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation type="unfinished"></translation>
+        <translation>No cambia ningún archivo. Un host inaccesible no impide que se inicien los demás servidores. Código de salida 1: falló un nodo o el clúster no funciona después.</translation>
     </message>
     <message>
         <source>Stops the servers in the reverse of the start order</source>
-        <translation type="unfinished"></translation>
+        <translation>Detiene los servidores en orden inverso al de inicio</translation>
     </message>
     <message>
         <source>It asks first. Without a terminal, it needs --yes. Exit code 1: a node failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>Primero pregunta. Sin un terminal, requiere --yes. Código de salida 1: falló un nodo.</translation>
     </message>
     <message>
         <source>Restarts the servers one after another</source>
-        <translation type="unfinished"></translation>
+        <translation>Reinicia los servidores uno tras otro</translation>
     </message>
     <message>
         <source>It asks first, and changes no files. A server restarts only while the nodes that share its roles are running. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation type="unfinished"></translation>
+        <translation>Primero pregunta, y no cambia ningún archivo. Un servidor solo se reinicia mientras los nodos que comparten sus roles están en ejecución. Código de salida 1: falló un nodo o el clúster no funciona después.</translation>
     </message>
     <message>
         <source>Only restores the files in folders on this computer, and stops or starts no server</source>
-        <translation type="unfinished"></translation>
+        <translation>Solo restaura los archivos en carpetas de este equipo, y no detiene ni inicia ningún servidor</translation>
     </message>
     <message>
         <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
-        <translation type="unfinished"></translation>
+        <translation>cluster/secureVault: un despliegue por SSH no admite Secure Vault, que pide la contraseña del keystore en cada host; cree paquetes y siga el runbook, o desactive Secure Vault</translation>
     </message>
     <message>
         <source>restarts</source>
-        <translation type="unfinished"></translation>
+        <translation>se reinicia</translation>
     </message>
     <message>
         <source>has its previous files again</source>
-        <translation type="unfinished"></translation>
+        <translation>vuelve a tener sus archivos anteriores</translation>
     </message>
     <message>
         <source>Start that node first</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicie primero ese nodo</translation>
     </message>
     <message>
         <source>gets the product pack</source>
-        <translation type="unfinished"></translation>
+        <translation>recibe la distribución del producto</translation>
     </message>
     <message numerus="yes">
         <source>gets %n changed files in %1</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>recibe %n archivo cambiado en %1</numerusform>
+            <numerusform>recibe %n archivos cambiados en %1</numerusform>
         </translation>
     </message>
     <message>
         <source>gets another start command</source>
-        <translation type="unfinished"></translation>
+        <translation>recibe otro comando de inicio</translation>
     </message>
     <message>
         <source>Its server is running, and reads the changed files when it restarts</source>
-        <translation type="unfinished"></translation>
+        <translation>Su servidor está en ejecución y leerá los archivos cambiados al reiniciarse</translation>
     </message>
     <message>
         <source>An earlier deployment was interrupted</source>
-        <translation type="unfinished">Se interrumpió un despliegue anterior</translation>
+        <translation>Se interrumpió un despliegue anterior</translation>
     </message>
     <message>
         <source>Deploy again, or undo that deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>Vuelva a desplegar o deshaga ese despliegue</translation>
     </message>
     <message>
         <source>Its files were restored after an interrupted deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>Sus archivos se restauraron tras un despliegue interrumpido</translation>
     </message>
     <message>
         <source>is up to date</source>
-        <translation type="unfinished"></translation>
+        <translation>está actualizado</translation>
     </message>
     <message>
         <source>The node has moved to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>El nodo se movió a %1</translation>
     </message>
     <message>
         <source>To undo a deployment there, name that folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Para deshacer un despliegue allí, indique esa carpeta</translation>
     </message>
     <message>
         <source>restarts together with all others, because the cluster domain or the membership settings change</source>
-        <translation type="unfinished"></translation>
+        <translation>se reinicia junto con todos los demás porque cambia el dominio del clúster o la configuración de membresía</translation>
     </message>
     <message>
         <source>%1 cannot move to %2 while all servers restart together. Deploy the other changes first, with the previous installation folders</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 no puede moverse a %2 mientras todos los servidores se reinician juntos. Despliegue primero los demás cambios, con las carpetas de instalación anteriores</translation>
     </message>
     <message>
         <source>Deploy the plan first</source>
-        <translation type="unfinished"></translation>
+        <translation>Despliegue primero el plan</translation>
     </message>
     <message>
         <source>is already running</source>
-        <translation type="unfinished"></translation>
+        <translation>ya está en ejecución</translation>
     </message>
     <message>
         <source>is already stopped</source>
-        <translation type="unfinished"></translation>
+        <translation>ya está detenido</translation>
     </message>
     <message>
         <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or use `das-setup stop` and `das-setup start`</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 no se reinició porque %2 debe relevarlo mientras tanto y no consta que esté en ejecución. Inicie primero ese nodo, o use `das-setup stop` y `das-setup start`</translation>
     </message>
     <message>
         <source>%1 is not a valid time limit</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 no es un límite de tiempo válido</translation>
     </message>
     <message>
         <source>The time limit is a number of seconds from 1 to 86400.</source>
-        <translation type="unfinished"></translation>
+        <translation>El límite de tiempo es un número de segundos de 1 a 86400.</translation>
     </message>
     <message>
         <source>Use the default time limit</source>
-        <translation type="unfinished"></translation>
+        <translation>Usar el límite de tiempo predeterminado</translation>
     </message>
     <message>
         <source>The Java folder &quot;%1&quot; is not a full path</source>
-        <translation type="unfinished"></translation>
+        <translation>La carpeta de Java &quot;%1&quot; no es una ruta completa</translation>
     </message>
     <message>
         <source>The server is started from another folder.</source>
-        <translation type="unfinished"></translation>
+        <translation>El servidor se inicia desde otra carpeta.</translation>
     </message>
     <message>
         <source>Enter the folder on the host that contains bin/java</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca la carpeta del host que contiene bin/java</translation>
     </message>
     <message>
         <source>The program %1 failed to start: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>El programa %1 no pudo iniciarse: %2</translation>
     </message>
     <message>
         <source>The folder /var/tmp of the host is too small for the files that are sent</source>
-        <translation type="unfinished"></translation>
+        <translation>La carpeta /var/tmp del host es demasiado pequeña para los archivos que se envían</translation>
     </message>
     <message>
         <source>Free some space there, or remove the option requiretty from the host&apos;s sudoers file</source>
-        <translation type="unfinished"></translation>
+        <translation>Libere espacio allí o quite la opción requiretty del archivo sudoers del host</translation>
     </message>
     <message>
         <source>Enter the password, or supply it as the secret ssh.password</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca la contraseña o proporciónela como el secreto ssh.password</translation>
     </message>
 </context>
 <context>
@@ -9938,7 +9938,7 @@
     </message>
     <message>
         <source>Choose a product pack</source>
-        <translation type="unfinished">Elija una distribución del producto</translation>
+        <translation>Elija una distribución del producto</translation>
     </message>
 </context>
 <context>
@@ -10508,15 +10508,15 @@ antes: %2</translation>
     </message>
     <message>
         <source>Another deployment has not finished: %1</source>
-        <translation type="unfinished">Hay otro despliegue sin terminar: %1</translation>
+        <translation>Hay otro despliegue sin terminar: %1</translation>
     </message>
     <message>
         <source>Continue only if nobody else is deploying to these nodes now.</source>
-        <translation type="unfinished">Continúe solo si nadie más está desplegando ahora en estos nodos.</translation>
+        <translation>Continúe solo si nadie más está desplegando ahora en estos nodos.</translation>
     </message>
     <message>
         <source>&amp;Continue anyway</source>
-        <translation type="unfinished">&amp;Continuar de todos modos</translation>
+        <translation>&amp;Continuar de todos modos</translation>
     </message>
 </context>
 <context>
@@ -10951,7 +10951,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
-        <translation type="unfinished"></translation>
+        <translation>Con &quot;Por SSH&quot;, DAS Setup configura todos los nodos o ninguno, y después los inicia en orden. Inicia sesión con su clave o contraseña de SSH. Puede detener y reanudar en cualquier momento.</translation>
     </message>
 </context>
 <context>
@@ -11265,26 +11265,26 @@ antes: %2</translation>
     <name>das::FolderRun</name>
     <message>
         <source>The folders have changed since they were read, so the files that you have seen are out of date.</source>
-        <translation type="unfinished"></translation>
+        <translation>Las carpetas cambiaron desde que se leyeron, por lo que los archivos que vio están desactualizados.</translation>
     </message>
     <message numerus="yes">
         <source>%n servers are running</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>Hay %n servidor en ejecución</numerusform>
             <numerusform>Hay %n servidores en ejecución</numerusform>
         </translation>
     </message>
     <message>
         <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation type="unfinished">%1. Deténgalos primero: un servidor en ejecución usaría valores antiguos y nuevos a la vez.</translation>
+        <translation>%1. Deténgalos primero: un servidor en ejecución usaría valores antiguos y nuevos a la vez.</translation>
     </message>
     <message>
         <source>&amp;Continue anyway</source>
-        <translation type="unfinished">&amp;Continuar de todos modos</translation>
+        <translation>&amp;Continuar de todos modos</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Cancelar</translation>
+        <translation>Cancelar</translation>
     </message>
 </context>
 <context>
@@ -11840,14 +11840,14 @@ antes: %2</translation>
     </message>
     <message numerus="yes">
         <source>Writing the files of %n nodes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Escribiendo los archivos de %n nodo</numerusform>
+            <numerusform>Escribiendo los archivos de %n nodos</numerusform>
         </translation>
     </message>
     <message>
         <source>All nodes still have their previous files.</source>
-        <translation type="unfinished"></translation>
+        <translation>Todos los nodos conservan sus archivos anteriores.</translation>
     </message>
 </context>
 <context>
@@ -12063,22 +12063,22 @@ antes: %2</translation>
     </message>
     <message>
         <source>Choose another Java folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Elija otra carpeta de Java</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes would start with a Java that does not fit</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n nodo se iniciaría con un Java inadecuado</numerusform>
+            <numerusform>%n nodos se iniciarían con un Java inadecuado</numerusform>
         </translation>
     </message>
     <message>
         <source>A suitable JDK was found on each of their hosts, such as %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Se encontró un JDK adecuado en cada uno de sus hosts, como %1.</translation>
     </message>
     <message>
         <source>&amp;Use that JDK</source>
-        <translation type="unfinished"></translation>
+        <translation>Utili&amp;zar ese JDK</translation>
     </message>
 </context>
 <context>
@@ -13555,35 +13555,35 @@ antes: %2</translation>
     </message>
     <message>
         <source>change of the Java folder</source>
-        <translation type="unfinished"></translation>
+        <translation>cambio de la carpeta de Java</translation>
     </message>
     <message>
         <source>All servers will stop, and then start again</source>
-        <translation type="unfinished"></translation>
+        <translation>Todos los servidores se detendrán y volverán a iniciarse</translation>
     </message>
     <message>
         <source>The cluster is down until they have started. The table shows the reason.</source>
-        <translation type="unfinished"></translation>
+        <translation>El clúster queda fuera de servicio hasta que se inicien. La tabla muestra el motivo.</translation>
     </message>
     <message>
         <source>Java ho&amp;me</source>
-        <translation type="unfinished"></translation>
+        <translation>Carpeta del JD&amp;K</translation>
     </message>
     <message>
         <source>the Java of that user</source>
-        <translation type="unfinished"></translation>
+        <translation>el Java de ese usuario</translation>
     </message>
     <message>
         <source>The folder of the JDK on the hosts, which contains bin/java. Leave it empty to use the Java of the user who runs the servers.</source>
-        <translation type="unfinished"></translation>
+        <translation>La carpeta del JDK en los hosts, que contiene bin/java. Déjela vacía para usar el Java del usuario que ejecuta los servidores.</translation>
     </message>
     <message>
         <source>Close the event &amp;ports while a receiver restarts</source>
-        <translation type="unfinished"></translation>
+        <translation>Cerrar los puertos de eventos al reiniciar &amp;un receptor</translation>
     </message>
     <message>
         <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
-        <translation type="unfinished"></translation>
+        <translation>Un receptor que se reinicia acepta eventos y los pierde. Una regla de firewall temporal bloquea a los clientes hasta que vuelve a almacenar eventos. Requiere root y nft o iptables en el host.</translation>
     </message>
 </context>
 <context>

@@ -9586,186 +9586,186 @@
     </message>
     <message>
         <source>Creates an Ansible playbook that installs and starts the nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Cria um playbook do Ansible que instala e inicia os nós</translation>
     </message>
     <message>
         <source>Only installs the files into folders on this computer. It checks no host, starts no server, and changes nothing outside the folders</source>
-        <translation type="unfinished"></translation>
+        <translation>Apenas instala os arquivos em pastas deste computador. Não verifica nenhum host, não inicia nenhum servidor e não altera nada fora das pastas</translation>
     </message>
     <message>
         <source>Removes nodes and stops all servers without asking. With --local: deploys even if a server runs</source>
-        <translation type="unfinished"></translation>
+        <translation>Remove nós e para todos os servidores sem perguntar. Com --local: implanta mesmo que um servidor esteja em execução</translation>
     </message>
     <message>
         <source>Checks only Java and the installation folder of each host</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifica apenas o Java e a pasta de instalação de cada host</translation>
     </message>
     <message>
         <source>It checks all nodes first, and configures all of them or none. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation type="unfinished"></translation>
+        <translation>Primeiro verifica todos os nós e depois configura todos ou nenhum. Via SSH, os bancos de dados e as tabelas que faltam são criados, e os servidores em execução são reiniciados um após o outro se seus arquivos mudaram. Com --local, não requer root, Java nem rede. Ctrl-C interrompe após a etapa atual; o mesmo comando retoma desse ponto. Código de saída 1: um nó falhou ou o cluster não funciona depois.</translation>
     </message>
     <message>
         <source>Stop these servers?</source>
-        <translation type="unfinished"></translation>
+        <translation>Parar estes servidores?</translation>
     </message>
     <message>
         <source>Restart these servers, one after another?</source>
-        <translation type="unfinished"></translation>
+        <translation>Reiniciar estes servidores, um após o outro?</translation>
     </message>
     <message>
         <source>This change needs all servers stopped. Stop them all, and start them again?</source>
-        <translation type="unfinished"></translation>
+        <translation>Esta alteração requer que todos os servidores estejam parados. Parar todos e iniciá-los novamente?</translation>
     </message>
     <message>
         <source>Starts the stopped servers in the start order</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicia os servidores parados na ordem de inicialização</translation>
     </message>
     <message>
         <source>It changes no files. A host that cannot be reached does not keep the other servers from starting. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation type="unfinished"></translation>
+        <translation>Não altera nenhum arquivo. Um host inacessível não impede que os outros servidores iniciem. Código de saída 1: um nó falhou ou o cluster não funciona depois.</translation>
     </message>
     <message>
         <source>Stops the servers in the reverse of the start order</source>
-        <translation type="unfinished"></translation>
+        <translation>Para os servidores na ordem inversa à de inicialização</translation>
     </message>
     <message>
         <source>It asks first. Without a terminal, it needs --yes. Exit code 1: a node failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>Primeiro pergunta. Sem um terminal, requer --yes. Código de saída 1: um nó falhou.</translation>
     </message>
     <message>
         <source>Restarts the servers one after another</source>
-        <translation type="unfinished"></translation>
+        <translation>Reinicia os servidores um após o outro</translation>
     </message>
     <message>
         <source>It asks first, and changes no files. A server restarts only while the nodes that share its roles are running. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation type="unfinished"></translation>
+        <translation>Primeiro pergunta, e não altera nenhum arquivo. Um servidor só é reiniciado enquanto os nós que compartilham suas funções estão em execução. Código de saída 1: um nó falhou ou o cluster não funciona depois.</translation>
     </message>
     <message>
         <source>Only restores the files in folders on this computer, and stops or starts no server</source>
-        <translation type="unfinished"></translation>
+        <translation>Apenas restaura os arquivos em pastas deste computador, sem parar nem iniciar nenhum servidor</translation>
     </message>
     <message>
         <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
-        <translation type="unfinished"></translation>
+        <translation>cluster/secureVault: uma implantação via SSH não oferece suporte ao Secure Vault, que pede a senha do keystore em cada host; crie bundles e siga o runbook, ou desative o Secure Vault</translation>
     </message>
     <message>
         <source>restarts</source>
-        <translation type="unfinished"></translation>
+        <translation>reinicia</translation>
     </message>
     <message>
         <source>has its previous files again</source>
-        <translation type="unfinished"></translation>
+        <translation>voltou a ter seus arquivos anteriores</translation>
     </message>
     <message>
         <source>Start that node first</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicie esse nó primeiro</translation>
     </message>
     <message>
         <source>gets the product pack</source>
-        <translation type="unfinished"></translation>
+        <translation>recebe o pacote do produto</translation>
     </message>
     <message numerus="yes">
         <source>gets %n changed files in %1</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>recebe %n arquivo alterado em %1</numerusform>
+            <numerusform>recebe %n arquivos alterados em %1</numerusform>
         </translation>
     </message>
     <message>
         <source>gets another start command</source>
-        <translation type="unfinished"></translation>
+        <translation>recebe outro comando de inicialização</translation>
     </message>
     <message>
         <source>Its server is running, and reads the changed files when it restarts</source>
-        <translation type="unfinished"></translation>
+        <translation>O servidor dele está em execução e lerá os arquivos alterados ao reiniciar</translation>
     </message>
     <message>
         <source>An earlier deployment was interrupted</source>
-        <translation type="unfinished">Uma implantação anterior foi interrompida</translation>
+        <translation>Uma implantação anterior foi interrompida</translation>
     </message>
     <message>
         <source>Deploy again, or undo that deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>Implante novamente ou desfaça essa implantação</translation>
     </message>
     <message>
         <source>Its files were restored after an interrupted deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>Seus arquivos foram restaurados após uma implantação interrompida</translation>
     </message>
     <message>
         <source>is up to date</source>
-        <translation type="unfinished"></translation>
+        <translation>está atualizado</translation>
     </message>
     <message>
         <source>The node has moved to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O nó foi movido para %1</translation>
     </message>
     <message>
         <source>To undo a deployment there, name that folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Para desfazer uma implantação lá, informe essa pasta</translation>
     </message>
     <message>
         <source>restarts together with all others, because the cluster domain or the membership settings change</source>
-        <translation type="unfinished"></translation>
+        <translation>reinicia junto com todos os outros, porque o domínio do cluster ou as configurações de associação mudam</translation>
     </message>
     <message>
         <source>%1 cannot move to %2 while all servers restart together. Deploy the other changes first, with the previous installation folders</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 não pode ser movido para %2 enquanto todos os servidores reiniciam juntos. Implante primeiro as outras alterações, com as pastas de instalação anteriores</translation>
     </message>
     <message>
         <source>Deploy the plan first</source>
-        <translation type="unfinished"></translation>
+        <translation>Implante o plano primeiro</translation>
     </message>
     <message>
         <source>is already running</source>
-        <translation type="unfinished"></translation>
+        <translation>já está em execução</translation>
     </message>
     <message>
         <source>is already stopped</source>
-        <translation type="unfinished"></translation>
+        <translation>já está parado</translation>
     </message>
     <message>
         <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or use `das-setup stop` and `das-setup start`</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 não foi reiniciado, porque %2 precisa assumir enquanto isso e não se sabe se está em execução. Inicie esse nó primeiro ou use `das-setup stop` e `das-setup start`</translation>
     </message>
     <message>
         <source>%1 is not a valid time limit</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 não é um limite de tempo válido</translation>
     </message>
     <message>
         <source>The time limit is a number of seconds from 1 to 86400.</source>
-        <translation type="unfinished"></translation>
+        <translation>O limite de tempo é um número de segundos de 1 a 86400.</translation>
     </message>
     <message>
         <source>Use the default time limit</source>
-        <translation type="unfinished"></translation>
+        <translation>Usar o limite de tempo padrão</translation>
     </message>
     <message>
         <source>The Java folder &quot;%1&quot; is not a full path</source>
-        <translation type="unfinished"></translation>
+        <translation>A pasta do Java &quot;%1&quot; não é um caminho completo</translation>
     </message>
     <message>
         <source>The server is started from another folder.</source>
-        <translation type="unfinished"></translation>
+        <translation>O servidor é iniciado a partir de outra pasta.</translation>
     </message>
     <message>
         <source>Enter the folder on the host that contains bin/java</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe a pasta do host que contém bin/java</translation>
     </message>
     <message>
         <source>The program %1 failed to start: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>O programa %1 falhou ao iniciar: %2</translation>
     </message>
     <message>
         <source>The folder /var/tmp of the host is too small for the files that are sent</source>
-        <translation type="unfinished"></translation>
+        <translation>A pasta /var/tmp do host é pequena demais para os arquivos enviados</translation>
     </message>
     <message>
         <source>Free some space there, or remove the option requiretty from the host&apos;s sudoers file</source>
-        <translation type="unfinished"></translation>
+        <translation>Libere espaço nela ou remova a opção requiretty do arquivo sudoers do host</translation>
     </message>
     <message>
         <source>Enter the password, or supply it as the secret ssh.password</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe a senha ou forneça-a como o segredo ssh.password</translation>
     </message>
 </context>
 <context>
@@ -9938,7 +9938,7 @@
     </message>
     <message>
         <source>Choose a product pack</source>
-        <translation type="unfinished">Escolha um pacote do produto</translation>
+        <translation>Escolha um pacote do produto</translation>
     </message>
 </context>
 <context>
@@ -10508,15 +10508,15 @@ antes: %2</translation>
     </message>
     <message>
         <source>Another deployment has not finished: %1</source>
-        <translation type="unfinished">Outra implantação não foi concluída: %1</translation>
+        <translation>Outra implantação não foi concluída: %1</translation>
     </message>
     <message>
         <source>Continue only if nobody else is deploying to these nodes now.</source>
-        <translation type="unfinished">Continue somente se ninguém mais estiver implantando nestes nós agora.</translation>
+        <translation>Continue somente se ninguém mais estiver implantando nestes nós agora.</translation>
     </message>
     <message>
         <source>&amp;Continue anyway</source>
-        <translation type="unfinished">Continuar &amp;mesmo assim</translation>
+        <translation>Continuar &amp;mesmo assim</translation>
     </message>
 </context>
 <context>
@@ -10951,7 +10951,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
-        <translation type="unfinished"></translation>
+        <translation>Via SSH, o DAS Setup configura todos os nós ou nenhum e depois os inicia em ordem. Ele faz login com sua chave ou senha SSH. Você pode parar e retomar a qualquer momento.</translation>
     </message>
 </context>
 <context>
@@ -11265,26 +11265,26 @@ antes: %2</translation>
     <name>das::FolderRun</name>
     <message>
         <source>The folders have changed since they were read, so the files that you have seen are out of date.</source>
-        <translation type="unfinished"></translation>
+        <translation>As pastas mudaram desde que foram lidas, por isso os arquivos que você viu estão desatualizados.</translation>
     </message>
     <message numerus="yes">
         <source>%n servers are running</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n servidor está em execução</numerusform>
             <numerusform>%n servidores estão em execução</numerusform>
         </translation>
     </message>
     <message>
         <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation type="unfinished">%1. Pare-os primeiro: um servidor em execução usaria valores antigos e novos ao mesmo tempo.</translation>
+        <translation>%1. Pare-os primeiro: um servidor em execução usaria valores antigos e novos ao mesmo tempo.</translation>
     </message>
     <message>
         <source>&amp;Continue anyway</source>
-        <translation type="unfinished">Continuar &amp;mesmo assim</translation>
+        <translation>Continuar &amp;mesmo assim</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Cancelar</translation>
+        <translation>Cancelar</translation>
     </message>
 </context>
 <context>
@@ -11840,14 +11840,14 @@ antes: %2</translation>
     </message>
     <message numerus="yes">
         <source>Writing the files of %n nodes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Gravando os arquivos de %n nó</numerusform>
+            <numerusform>Gravando os arquivos de %n nós</numerusform>
         </translation>
     </message>
     <message>
         <source>All nodes still have their previous files.</source>
-        <translation type="unfinished"></translation>
+        <translation>Todos os nós ainda têm seus arquivos anteriores.</translation>
     </message>
 </context>
 <context>
@@ -12063,22 +12063,22 @@ antes: %2</translation>
     </message>
     <message>
         <source>Choose another Java folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Escolha outra pasta do Java</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes would start with a Java that does not fit</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n nó iniciaria com um Java inadequado</numerusform>
+            <numerusform>%n nós iniciariam com um Java inadequado</numerusform>
         </translation>
     </message>
     <message>
         <source>A suitable JDK was found on each of their hosts, such as %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Foi encontrado um JDK adequado em cada um dos hosts deles, como %1.</translation>
     </message>
     <message>
         <source>&amp;Use that JDK</source>
-        <translation type="unfinished"></translation>
+        <translation>Usar esse JD&amp;K</translation>
     </message>
 </context>
 <context>
@@ -13555,35 +13555,35 @@ antes: %2</translation>
     </message>
     <message>
         <source>change of the Java folder</source>
-        <translation type="unfinished"></translation>
+        <translation>alteração da pasta do Java</translation>
     </message>
     <message>
         <source>All servers will stop, and then start again</source>
-        <translation type="unfinished"></translation>
+        <translation>Todos os servidores serão parados e depois iniciados novamente</translation>
     </message>
     <message>
         <source>The cluster is down until they have started. The table shows the reason.</source>
-        <translation type="unfinished"></translation>
+        <translation>O cluster fica fora do ar até que eles iniciem. A tabela mostra o motivo.</translation>
     </message>
     <message>
         <source>Java ho&amp;me</source>
-        <translation type="unfinished"></translation>
+        <translation>Pas&amp;ta do Java</translation>
     </message>
     <message>
         <source>the Java of that user</source>
-        <translation type="unfinished"></translation>
+        <translation>o Java desse usuário</translation>
     </message>
     <message>
         <source>The folder of the JDK on the hosts, which contains bin/java. Leave it empty to use the Java of the user who runs the servers.</source>
-        <translation type="unfinished"></translation>
+        <translation>A pasta do JDK nos hosts, que contém bin/java. Deixe em branco para usar o Java do usuário que executa os servidores.</translation>
     </message>
     <message>
         <source>Close the event &amp;ports while a receiver restarts</source>
-        <translation type="unfinished"></translation>
+        <translation>Fechar as portas de eventos enquanto u&amp;m receptor reinicia</translation>
     </message>
     <message>
         <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
-        <translation type="unfinished"></translation>
+        <translation>Um receptor em reinicialização aceita eventos e os perde. Uma regra de firewall temporária bloqueia os clientes até que ele volte a armazenar eventos. Requer root e nft ou iptables no host.</translation>
     </message>
 </context>
 <context>

@@ -9560,185 +9560,185 @@
     </message>
     <message>
         <source>Creates an Ansible playbook that installs and starts the nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>创建用于安装并启动节点的 Ansible playbook</translation>
     </message>
     <message>
         <source>Only installs the files into folders on this computer. It checks no host, starts no server, and changes nothing outside the folders</source>
-        <translation type="unfinished"></translation>
+        <translation>仅将文件安装到本机的目录中。不检查主机，不启动服务器，也不更改这些目录之外的任何内容</translation>
     </message>
     <message>
         <source>Removes nodes and stops all servers without asking. With --local: deploys even if a server runs</source>
-        <translation type="unfinished"></translation>
+        <translation>不经询问即移除节点并停止所有服务器。与 --local 一起使用：即使有服务器正在运行也进行部署</translation>
     </message>
     <message>
         <source>Checks only Java and the installation folder of each host</source>
-        <translation type="unfinished"></translation>
+        <translation>仅检查每台主机的 Java 和安装目录</translation>
     </message>
     <message>
         <source>It checks all nodes first, and configures all of them or none. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation type="unfinished"></translation>
+        <translation>先检查所有节点，然后要么全部配置，要么全不配置。通过 SSH 部署时，会创建缺少的数据库和表，正在运行的服务器如果文件有更改，则逐个重启。使用 --local 时，不需要 root 权限、Java 或网络。按 Ctrl-C 可在当前步骤完成后停止；再次运行同一命令即可从该处继续。退出码 1：有节点失败，或集群在此之后未正常工作。</translation>
     </message>
     <message>
         <source>Stop these servers?</source>
-        <translation type="unfinished"></translation>
+        <translation>要停止这些服务器吗？</translation>
     </message>
     <message>
         <source>Restart these servers, one after another?</source>
-        <translation type="unfinished"></translation>
+        <translation>要逐个重启这些服务器吗？</translation>
     </message>
     <message>
         <source>This change needs all servers stopped. Stop them all, and start them again?</source>
-        <translation type="unfinished"></translation>
+        <translation>此更改需要停止所有服务器。要全部停止后再重新启动吗？</translation>
     </message>
     <message>
         <source>Starts the stopped servers in the start order</source>
-        <translation type="unfinished"></translation>
+        <translation>按启动顺序启动已停止的服务器</translation>
     </message>
     <message>
         <source>It changes no files. A host that cannot be reached does not keep the other servers from starting. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation type="unfinished"></translation>
+        <translation>不更改任何文件。某台主机无法访问不会妨碍其他服务器启动。退出码 1：有节点失败，或集群在此之后未正常工作。</translation>
     </message>
     <message>
         <source>Stops the servers in the reverse of the start order</source>
-        <translation type="unfinished"></translation>
+        <translation>按与启动相反的顺序停止服务器</translation>
     </message>
     <message>
         <source>It asks first. Without a terminal, it needs --yes. Exit code 1: a node failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>执行前会先询问。没有终端时需要 --yes。退出码 1：有节点失败。</translation>
     </message>
     <message>
         <source>Restarts the servers one after another</source>
-        <translation type="unfinished"></translation>
+        <translation>逐个重启服务器</translation>
     </message>
     <message>
         <source>It asks first, and changes no files. A server restarts only while the nodes that share its roles are running. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation type="unfinished"></translation>
+        <translation>执行前会先询问，且不更改任何文件。仅当承担相同角色的节点正在运行时，服务器才会重启。退出码 1：有节点失败，或集群在此之后未正常工作。</translation>
     </message>
     <message>
         <source>Only restores the files in folders on this computer, and stops or starts no server</source>
-        <translation type="unfinished"></translation>
+        <translation>仅还原本机目录中的文件，不停止也不启动任何服务器</translation>
     </message>
     <message>
         <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
-        <translation type="unfinished"></translation>
+        <translation>cluster/secureVault：Secure Vault 会在每台主机上询问密钥库密码，通过 SSH 部署不支持它；请创建节点包并按操作手册操作，或停用 Secure Vault</translation>
     </message>
     <message>
         <source>restarts</source>
-        <translation type="unfinished"></translation>
+        <translation>将重启</translation>
     </message>
     <message>
         <source>has its previous files again</source>
-        <translation type="unfinished"></translation>
+        <translation>已还原为之前的文件</translation>
     </message>
     <message>
         <source>Start that node first</source>
-        <translation type="unfinished"></translation>
+        <translation>请先启动该节点</translation>
     </message>
     <message>
         <source>gets the product pack</source>
-        <translation type="unfinished"></translation>
+        <translation>将获得产品包</translation>
     </message>
     <message numerus="yes">
         <source>gets %n changed files in %1</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>将在 %1 中获得 %n 个更改后的文件</numerusform>
         </translation>
     </message>
     <message>
         <source>gets another start command</source>
-        <translation type="unfinished"></translation>
+        <translation>将改用其他启动命令</translation>
     </message>
     <message>
         <source>Its server is running, and reads the changed files when it restarts</source>
-        <translation type="unfinished"></translation>
+        <translation>其服务器正在运行，将在重启时读取更改后的文件</translation>
     </message>
     <message>
         <source>An earlier deployment was interrupted</source>
-        <translation type="unfinished">之前的部署已中断</translation>
+        <translation>之前的部署已中断</translation>
     </message>
     <message>
         <source>Deploy again, or undo that deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>请重新部署，或撤销该次部署</translation>
     </message>
     <message>
         <source>Its files were restored after an interrupted deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>其文件已在部署中断后还原</translation>
     </message>
     <message>
         <source>is up to date</source>
-        <translation type="unfinished"></translation>
+        <translation>已是最新</translation>
     </message>
     <message>
         <source>The node has moved to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>该节点已迁移到 %1</translation>
     </message>
     <message>
         <source>To undo a deployment there, name that folder</source>
-        <translation type="unfinished"></translation>
+        <translation>要撤销那里的部署，请指定该目录</translation>
     </message>
     <message>
         <source>restarts together with all others, because the cluster domain or the membership settings change</source>
-        <translation type="unfinished"></translation>
+        <translation>将与其他所有节点一起重启，因为集群域或成员发现设置有更改</translation>
     </message>
     <message>
         <source>%1 cannot move to %2 while all servers restart together. Deploy the other changes first, with the previous installation folders</source>
-        <translation type="unfinished"></translation>
+        <translation>所有服务器一起重启时，%1 不能迁移到 %2。请先使用原安装目录部署其他更改</translation>
     </message>
     <message>
         <source>Deploy the plan first</source>
-        <translation type="unfinished"></translation>
+        <translation>请先部署方案</translation>
     </message>
     <message>
         <source>is already running</source>
-        <translation type="unfinished"></translation>
+        <translation>已在运行</translation>
     </message>
     <message>
         <source>is already stopped</source>
-        <translation type="unfinished"></translation>
+        <translation>已处于停止状态</translation>
     </message>
     <message>
         <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or use `das-setup stop` and `das-setup start`</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 未重启，因为期间须由 %2 接管，但无法确认其正在运行。请先启动该节点，或使用 `das-setup stop` 和 `das-setup start`</translation>
     </message>
     <message>
         <source>%1 is not a valid time limit</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 不是有效的时限</translation>
     </message>
     <message>
         <source>The time limit is a number of seconds from 1 to 86400.</source>
-        <translation type="unfinished"></translation>
+        <translation>时限是 1 到 86400 之间的秒数。</translation>
     </message>
     <message>
         <source>Use the default time limit</source>
-        <translation type="unfinished"></translation>
+        <translation>使用默认时限</translation>
     </message>
     <message>
         <source>The Java folder &quot;%1&quot; is not a full path</source>
-        <translation type="unfinished"></translation>
+        <translation>Java 目录“%1”不是完整路径</translation>
     </message>
     <message>
         <source>The server is started from another folder.</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器是从另一个目录启动的。</translation>
     </message>
     <message>
         <source>Enter the folder on the host that contains bin/java</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入主机上包含 bin/java 的目录</translation>
     </message>
     <message>
         <source>The program %1 failed to start: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 程序启动失败：%2</translation>
     </message>
     <message>
         <source>The folder /var/tmp of the host is too small for the files that are sent</source>
-        <translation type="unfinished"></translation>
+        <translation>主机的 /var/tmp 目录空间不足，无法容纳发送的文件</translation>
     </message>
     <message>
         <source>Free some space there, or remove the option requiretty from the host&apos;s sudoers file</source>
-        <translation type="unfinished"></translation>
+        <translation>请释放该目录的部分空间，或从主机的 sudoers 文件中删除 requiretty 选项</translation>
     </message>
     <message>
         <source>Enter the password, or supply it as the secret ssh.password</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入密码，或通过机密 ssh.password 提供</translation>
     </message>
 </context>
 <context>
@@ -9907,7 +9907,7 @@
     </message>
     <message>
         <source>Choose a product pack</source>
-        <translation type="unfinished">请选择产品包</translation>
+        <translation>请选择产品包</translation>
     </message>
 </context>
 <context>
@@ -10466,15 +10466,15 @@ before: %2</source>
     </message>
     <message>
         <source>Another deployment has not finished: %1</source>
-        <translation type="unfinished">另一次部署尚未完成：%1</translation>
+        <translation>另一次部署尚未完成：%1</translation>
     </message>
     <message>
         <source>Continue only if nobody else is deploying to these nodes now.</source>
-        <translation type="unfinished">仅当现在没有其他人向这些节点部署时才可继续。</translation>
+        <translation>仅当现在没有其他人向这些节点部署时才可继续。</translation>
     </message>
     <message>
         <source>&amp;Continue anyway</source>
-        <translation type="unfinished">仍然继续(&amp;C)</translation>
+        <translation>仍然继续(&amp;C)</translation>
     </message>
 </context>
 <context>
@@ -10902,7 +10902,7 @@ before: %2</source>
     </message>
     <message>
         <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
-        <translation type="unfinished"></translation>
+        <translation>选择“通过 SSH”时，DAS Setup 要么配置全部节点，要么全不配置，然后按顺序启动节点。它使用您的 SSH 密钥或密码登录。您可以随时停止和继续。</translation>
     </message>
 </context>
 <context>
@@ -11214,25 +11214,25 @@ before: %2</source>
     <name>das::FolderRun</name>
     <message>
         <source>The folders have changed since they were read, so the files that you have seen are out of date.</source>
-        <translation type="unfinished"></translation>
+        <translation>目录在读取后已发生更改，因此您看到的文件已过时。</translation>
     </message>
     <message numerus="yes">
         <source>%n servers are running</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>有 %n 个服务器正在运行</numerusform>
         </translation>
     </message>
     <message>
         <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation type="unfinished">%1。请先将其停止：运行中的服务器会混用新旧值。</translation>
+        <translation>%1。请先将其停止：运行中的服务器会混用新旧值。</translation>
     </message>
     <message>
         <source>&amp;Continue anyway</source>
-        <translation type="unfinished">仍然继续(&amp;C)</translation>
+        <translation>仍然继续(&amp;C)</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">取消</translation>
+        <translation>取消</translation>
     </message>
 </context>
 <context>
@@ -11775,13 +11775,13 @@ before: %2</source>
     </message>
     <message numerus="yes">
         <source>Writing the files of %n nodes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>正在写入 %n 个节点的文件</numerusform>
         </translation>
     </message>
     <message>
         <source>All nodes still have their previous files.</source>
-        <translation type="unfinished"></translation>
+        <translation>所有节点仍使用之前的文件。</translation>
     </message>
 </context>
 <context>
@@ -11983,21 +11983,21 @@ before: %2</source>
     </message>
     <message>
         <source>Choose another Java folder</source>
-        <translation type="unfinished"></translation>
+        <translation>请选择其他 Java 目录</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes would start with a Java that does not fit</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n 个节点将使用不合适的 Java 启动</numerusform>
         </translation>
     </message>
     <message>
         <source>A suitable JDK was found on each of their hosts, such as %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>在这些节点的每台主机上都找到了合适的 JDK，例如 %1。</translation>
     </message>
     <message>
         <source>&amp;Use that JDK</source>
-        <translation type="unfinished"></translation>
+        <translation>使用该 JDK(&amp;U)</translation>
     </message>
 </context>
 <context>
@@ -13449,35 +13449,35 @@ before: %2</source>
     </message>
     <message>
         <source>change of the Java folder</source>
-        <translation type="unfinished"></translation>
+        <translation>更改 Java 目录</translation>
     </message>
     <message>
         <source>All servers will stop, and then start again</source>
-        <translation type="unfinished"></translation>
+        <translation>所有服务器将停止，然后重新启动</translation>
     </message>
     <message>
         <source>The cluster is down until they have started. The table shows the reason.</source>
-        <translation type="unfinished"></translation>
+        <translation>在它们启动完成前，集群不可用。原因见表格。</translation>
     </message>
     <message>
         <source>Java ho&amp;me</source>
-        <translation type="unfinished"></translation>
+        <translation>Java 目录(&amp;M)</translation>
     </message>
     <message>
         <source>the Java of that user</source>
-        <translation type="unfinished"></translation>
+        <translation>该用户的 Java</translation>
     </message>
     <message>
         <source>The folder of the JDK on the hosts, which contains bin/java. Leave it empty to use the Java of the user who runs the servers.</source>
-        <translation type="unfinished"></translation>
+        <translation>主机上包含 bin/java 的 JDK 目录。留空则使用服务器运行用户的 Java。</translation>
     </message>
     <message>
         <source>Close the event &amp;ports while a receiver restarts</source>
-        <translation type="unfinished"></translation>
+        <translation>接收器重启期间关闭事件端口(&amp;P)</translation>
     </message>
     <message>
         <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
-        <translation type="unfinished"></translation>
+        <translation>正在重启的接收器会接受事件却将其丢失。一条临时防火墙规则会阻止客户端连接，直到它恢复存储事件。需要 root 权限，且主机上须有 nft 或 iptables。</translation>
     </message>
 </context>
 <context>
