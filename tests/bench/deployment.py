@@ -1,6 +1,7 @@
-"""Measures the CPU seconds of a first deployment, of a second one that has nothing to do, and of "status". Run it as root.
+"""Measures the CPU seconds of a first deployment, of a second one that has nothing to do, of "status", and of "deploy --local".
+Run it as root.
 
-The hosts are simulated by tests/hosts/lab.py, and their servers use no CPU. Each program gets new hosts, the system's Ansible and
+The hosts are simulated by tests/hosts/lab.py, and their servers use no CPU. Each program gets new hosts and
 a sample plan that it has written itself. The host checks are off and the host keys are known. CPU time, unlike elapsed time,
 depends little on other load on this computer.
 """
@@ -18,7 +19,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'hosts'))
 import lab
 
-SSH_TIMEOUT_SECONDS = 120  # How long SSH and sudo may take to respond on a loaded computer.
+ANSIBLE_TIMEOUT_SECONDS = 120  # How long SSH and sudo may take to respond on a loaded computer.
 REFRESH_COUNT = 5
 MAX_WATCHED_HOSTS = 10  # The first refresh searches the whole large log on every host, which takes seconds for each.
 LOG_PATH = 'repository/logs/wso2carbon.log'
@@ -55,16 +56,38 @@ def create_lab(program, host_count):
     for _ in range(host_count):
         lab.Host(computer, has_python=True)
     computer.trust_host_keys()
-    computer.environment['ANSIBLE_TIMEOUT'] = str(SSH_TIMEOUT_SECONDS)
-    computer.settings.update(das_check_hosts=False,
-                             ansible_ssh_common_args=f'-oConnectTimeout={SSH_TIMEOUT_SECONDS} -oServerAliveInterval={SSH_TIMEOUT_SECONDS}')
+    if '--settings' in lab.run(computer.program, 'deploy', '--help'):
+        use_ansible_settings(computer)
     return computer
 
 
+def use_ansible_settings(computer):
+    """Sets up a baseline of version 2.0, which deploys with Ansible and reads its options from a file."""
+    settings = computer.work / 'settings.yml'
+    settings.write_text(json.dumps(dict(
+        das_free_megabytes=1, das_java_home='/opt/java', das_check_hosts=False,
+        ansible_ssh_common_args=f'-oConnectTimeout={ANSIBLE_TIMEOUT_SECONDS} -oServerAliveInterval={ANSIBLE_TIMEOUT_SECONDS}')))
+    computer.environment['ANSIBLE_TIMEOUT'] = str(ANSIBLE_TIMEOUT_SECONDS)
+    computer.common_options += ['--settings', str(settings)]
+
+
 def deploy(computer, plan):
-    result = computer.run_setup('deploy', plan)
+    result = computer.run_setup('deploy', plan, *([] if '--settings' in computer.common_options else ['--skip-host-checks']))
     if result.returncode != 0 or not all(host.server_pid() for host in computer.hosts):
         sys.exit(f'{result.stdout}\nThe deployment with {computer.program} has failed.')
+
+
+def measure_local_deployment(computer, plan):
+    """Returns the CPU seconds of a first deployment into one folder for each host. The product is unpacked there already."""
+    content = json.loads(plan.read_text())
+    lab.run('unzip', '-q', next(plan.parent.glob('*-sample.zip')), '-d', computer.work / 'pack')
+    for node in content['nodes']:
+        node['home'] = str(computer.work / f'local-{node["id"]}')
+        lab.run('cp', '-a', next((computer.work / 'pack').iterdir()), node['home'])
+    local_plan = plan.with_name('local.dasplan')
+    local_plan.write_text(json.dumps(content))
+    lab.run('cp', '-p', plan.with_suffix('.secrets.json'), local_plan.with_suffix('.secrets.json'))
+    return cpu_seconds_of(lambda: lab.run(computer.program, 'deploy', '--local', local_plan, env=computer.environment))
 
 
 def require_running_nodes(computer, status_json):
@@ -109,6 +132,7 @@ def measure(program, host_count):
     plan = computer.write_plan('alice')
     results = {task: cpu_seconds_of(lambda: deploy(computer, plan)) for task in ('first deployment', 'nothing to do')}
     results['`status`'] = cpu_seconds_of(lambda: require_running_nodes(computer, computer.run_setup('status', plan, '--json').stdout))
+    results['`deploy --local`'] = measure_local_deployment(computer, plan)
     if host_count <= MAX_WATCHED_HOSTS:
         results[SMALL_LOG_TASK] = measure_refresh(computer, plan, share_log(computer, megabytes=1))
         results[LARGE_LOG_TASK] = measure_refresh(computer, plan, share_log(computer, megabytes=1000))

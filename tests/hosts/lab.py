@@ -144,6 +144,7 @@ class Lab:
         self.work = work
         self.program = os.path.abspath(program)
         self.hosts = []
+        self.common_options = ['--user', 'admin', '--owner', 'wso2', '--new-keys']
         self.environment = dict(PATH='/usr/bin:/usr/sbin', HOME=f'{work}/me', TMPDIR=f'{work}/me',
                                 LC_ALL='C.UTF-8', DAS_SETUP_MYSQL_PASSWORD='mysql-secret', DAS_SETUP_SVN_PASSWORD='svn-secret')
         os.umask(0o022)
@@ -222,7 +223,7 @@ class Lab:
 
     def command_line(self, command, plan, *options):
         """Returns the words of a das-setup command that signs in as "admin", with the owner "wso2"."""
-        words = [self.program, command, str(plan), '--user', 'admin', '--owner', 'wso2', '--new-keys']
+        words = [self.program, command, str(plan), *self.common_options]
         return [*words, *options] if command == 'status' else [*words, '--no-databases', *options]
 
     def run_setup(self, command, plan, *options, typed_password=None):
