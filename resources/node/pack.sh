@@ -3,6 +3,7 @@
 # The pack is unpacked in das-setup-backup/pack, which is renamed to pack.ready when it is complete. Its entries are then moved up.
 # A run that is interrupted therefore never leaves a folder that looks complete. This also works if the folder is a mount point.
 # das-setup-backup/unpacked contains a checksum of the pack's files, followed by the folders that were created for it.
+# das-setup-backup/unpacked-by identifies the last attempt to unpack the pack.
 # das-setup-backup/deleting exists while the folder is being deleted again.
 
 # Runs a command as the owner of FOLDER.
@@ -41,14 +42,22 @@ checksum_of_pack() {
         sort | hash_of_input
 }
 
+# Succeeds if another attempt to unpack the pack has begun after this one. A host can take hours to notice a lost connection. The
+# attempt that still waits for its input must then leave the folder alone, because a server may run in it by now.
+is_superseded() { # ATTEMPT
+    last_attempt=$(cat -- "$backups/unpacked-by" 2>/dev/null)
+    [ "${last_attempt:-$1}" != "$1" ]
+}
+
 # Unpacks the product pack into the installation folder. The pack is read as a tar archive from file descriptor 4.
-extract_pack() { # CREATED-FOLDERS
+extract_pack() { # CREATED-FOLDERS ATTEMPT
     umask 022
     [ ! -e "$backups/deleting" ] || { delete_product && rm -f -- "$backups/deleting"; } || return 1
     if [ ! -d "$backups/pack.ready" ]; then
         rm -rf -- "$backups/pack"
-        (umask 077 && mkdir -p -- "$backups") && printf 'incomplete\n%s' "$1" >"$backups/unpacked" && mkdir -- "$backups/pack" &&
-            tar -x -o -f - -C "$backups/pack" <&4 || return 1
+        (umask 077 && mkdir -p -- "$backups") && say "$2" >"$backups/unpacked-by" &&
+            printf 'incomplete\n%s' "$1" >"$backups/unpacked" && mkdir -- "$backups/pack" || return 1
+        tar -x -o -f - -C "$backups/pack" <&4 && ! is_superseded "$2" || return 1
         # DAS Setup sends this file last. An archive that a lost connection has cut off can look complete to tar.
         [ -f "$backups/pack/bin/version.txt" ] || { echo "bin/version.txt is missing in it" && return 1; }
         flush_to_disk && mv -- "$backups/pack" "$backups/pack.ready" || return 1
@@ -76,8 +85,8 @@ unpack_home() {
     [ -n "$pack" ] || refuse "$folder_argument: bin/version.txt is missing: unpack the product pack there"
     create_home
     require_deployment_lock
-    if ! pack_errors=$({ print_pack | call_as_owner extract_pack "$created_folders" 4<&0; } 2>&1); then
-        remove_unpacked_home
+    if ! pack_errors=$({ print_pack | call_as_owner extract_pack "$created_folders" $$ 4<&0; } 2>&1); then
+        call_as_owner is_superseded $$ || remove_unpacked_home
         refuse "the product pack could not be unpacked in $home: $(say "$pack_errors" | sed -n 1p)"
     fi
     report changed yes

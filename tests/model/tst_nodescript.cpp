@@ -109,6 +109,22 @@ private slots:
                  qPrintable(m_lastRun.output));
     }
 
+    void unpacking_that_lost_its_connection_leaves_a_later_installation_alone()
+    {
+        const QString options = createPack();
+        m_fixture->home = m_fixture->folder.filePath(u"das"_s);
+        QProcess stalled;
+        stalled.start(u"sh"_s,
+                      m_fixture->arguments(u"install"_s, (options + u" --pack -"_s).split(u' ')));
+        QTRY_VERIFY_WITH_TIMEOUT(QFileInfo::exists(m_fixture->home + u"/das-setup-backup/pack"_s),
+                                 60000);
+        VERIFY_EXIT(0, u"install"_s, options);
+        stalled.closeWriteChannel();
+        QVERIFY(stalled.waitForFinished(-1));
+        QCOMPARE(stalled.exitCode(), 2);
+        QCOMPARE(configFileContent(), QByteArray("changed\n"));
+    }
+
     void killed_deletion_of_a_folder_is_finished_by_the_next_undo()
     {
         // Only root may kill all processes of the script.
