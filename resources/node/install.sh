@@ -338,6 +338,9 @@ write_files() {
     [ "$from_snapshot" = 1 ] || each_file restrict_unzipped_file || exit 3
     if [ -z "$pending_changes" ]; then
         [ -z "$applied_backups" ] || keep_script_copy # The script itself may have changed, or its last run was killed.
+        # A run repeats the command if it has lost the answer, and must still learn that it has changed the node.
+        read_record "$backups/$newest_name" run
+        [ -z "$run_id" ] || [ "$record_value" != "$run_id" ] || [ "${applied_backups##* }" != "$newest_name" ] || report changed yes
         note "$node: $home is up to date"
         exit 0
     fi

@@ -125,6 +125,16 @@ private slots:
         QCOMPARE(configFileContent(), QByteArray("changed\n"));
     }
 
+    void repeated_installation_still_reports_the_change_of_its_run()
+    {
+        for (int attempt = 0; attempt < 2; ++attempt) {
+            VERIFY_EXIT(0, u"install"_s, u"--run 1 --acquire"_s);
+            QVERIFY2(m_lastRun.output.contains("changed=yes"_L1), qPrintable(m_lastRun.output));
+        }
+        VERIFY_EXIT(0, u"install"_s, u"--run 2 --acquire --take-over 1"_s);
+        QVERIFY2(!m_lastRun.output.contains("changed=yes"_L1), qPrintable(m_lastRun.output));
+    }
+
     void killed_deletion_of_a_folder_is_finished_by_the_next_undo()
     {
         // Only root may kill all processes of the script.
