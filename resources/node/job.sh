@@ -293,6 +293,13 @@ print_job_result() {
     return 3
 }
 
+# Refuses to start a server that would ask for the password of Secure Vault on a console that it does not have (facts: vault, start).
+require_vault_password() {
+    as_owner grep -q -s '^[^#]*DefaultSecretCallbackHandler' "$home/$configuration/security/secret-conf.properties" || return 0
+    as_owner test -f "$server_home/password-tmp" || as_owner test -f "$server_home/password-persist" ||
+        refuse "with Secure Vault, the server cannot start without its keystore password: save it in $server_home/password-tmp"
+}
+
 # Checks that it will be possible to start the server, and exits with an error otherwise. A job calls this function before it
 # changes anything. One obstacle is a server that last ran as another user, because the folder's owner cannot write the files that
 # it left.
@@ -370,6 +377,7 @@ write_index_id() {
 run_start() {
     find_home
     require_startable
+    [ -n "$(server_process)" ] || require_vault_password
     require_suitable_java
     if is_first_commit_pending && can_start_alone; then
         start_goal=
@@ -399,6 +407,7 @@ run_stop() {
 run_restart() {
     find_home
     require_startable
+    require_vault_password
     require_suitable_java
     use_existing_service
     run_job ${closes_event_ports:+close} stop ${file_action:+"$file_action"} hosts service start

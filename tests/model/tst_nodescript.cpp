@@ -135,6 +135,24 @@ private slots:
         QVERIFY2(!m_lastRun.output.contains("changed=yes"_L1), qPrintable(m_lastRun.output));
     }
 
+    void server_with_secure_vault_is_not_stopped_for_a_start_that_must_fail()
+    {
+        m_fixture->addFakeStartScript();
+        const QString passwordFile = m_fixture->home + u"/password-tmp"_s;
+        BundleScriptFixture::createFile(passwordFile, "wso2carbon");
+        BundleScriptFixture::createFile(
+            m_fixture->home + u"/repository/conf/security/secret-conf.properties"_s,
+            "carbon.secretProvider=org.wso2.carbon.securevault.DefaultSecretCallbackHandler\n");
+        m_fixture->chownInstallationFolder(kDaemonUid);
+        VERIFY_EXIT(0, u"start"_s);
+        QVERIFY(QFile::remove(passwordFile)); // The real server deletes it.
+        VERIFY_EXIT(2, u"restart"_s);
+        QVERIFY(m_lastRun.output.contains(passwordFile));
+        VERIFY_EXIT(0, u"start"_s);
+        VERIFY_EXIT(0, u"stop"_s);
+        VERIFY_EXIT(2, u"start"_s);
+    }
+
     void killed_deletion_of_a_folder_is_finished_by_the_next_undo()
     {
         // Only root may kill all processes of the script.
