@@ -81,7 +81,8 @@ private:
     {
         const unsigned mode = unixModeOfEntry(m_zip.get(), index);
         if (S_ISLNK(mode))
-            return fail(Text::tr("is not a regular file; download the product pack again"),
+            return fail(Text::tr("is a symbolic link; use a product pack without links, or unpack "
+                                 "it on the nodes yourself"),
                         m_path + u'/' + name);
         zip_stat_t status;
         if (zip_stat_index(m_zip.get(), index, 0, &status) != 0)

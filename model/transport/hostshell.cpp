@@ -172,6 +172,7 @@ ProcessCall hostShellCall(const HostCommand &command, const HostShellOptions &op
         // therefore switches the terminal to raw mode first, and then prints a marker to request
         // the script. A raw terminal cannot signal the end of input, so `head` reads exact byte
         // counts. The login shell may be tcsh or fish, so only their common syntax is used.
+        call.needsCompleteInput = true;
         ProcessInput &code = call.input.first();
         code.awaitedOutput = options.marker + "-ready";
         call.program =
@@ -220,6 +221,8 @@ SshRefusal explainAbortedCall(const ProcessCallResult &exit, const ProcessCall &
             Text::tr("The host did not finish the command within %1 s").arg(call.timeout.count())};
     case ProcessCallResult::Reason::TooMuchOutput:
         return {Other, Text::tr("The host sent too much output")};
+    case ProcessCallResult::Reason::InputFailed:
+        return {Other, exit.inputError};
     case ProcessCallResult::Reason::Cancelled:
     case ProcessCallResult::Reason::Exited:
         break;

@@ -56,6 +56,8 @@ private:
                 input.stream.send([this](QByteArrayView bytes) { return write(bytes); });
             if (!sent) {
                 m_result.inputError = sent.error().text();
+                if (m_call.needsCompleteInput)
+                    end(ProcessCallResult::Reason::InputFailed);
                 return;
             }
         }

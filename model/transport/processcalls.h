@@ -28,11 +28,21 @@ struct ProcessCall {
     QList<ProcessInput> input = {};
     std::chrono::seconds timeout{};
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    /// True if the program would not notice that its input has ended early. It is then stopped if a
+    /// part of the input cannot be read.
+    bool needsCompleteInput = false;
 };
 
 /// Describes how an invocation of a program ended.
 struct ProcessCallResult {
-    enum class Reason : quint8 { Exited, NotStarted, TimedOut, TooMuchOutput, Cancelled };
+    enum class Reason : quint8 {
+        Exited,
+        NotStarted,
+        TimedOut,
+        TooMuchOutput,
+        InputFailed,
+        Cancelled
+    };
 
     Reason reason = Reason::Cancelled;
     int code = 0; ///< The exit code. It is kSshFailureCode if a signal has ended the program.
