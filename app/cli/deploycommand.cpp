@@ -119,7 +119,7 @@ Command deployCommand()
          Completion::node()},
         {u"--check"_s, OptionKind::Flag,
          Text::tr("Checks the nodes only: Java, disk space, clock, host names, ports, limits and "
-                  "connections")},
+                  "connections. With --local, it checks this computer")},
         {u"--dry-run"_s, OptionKind::Flag,
          Text::tr("Shows what would be done on each node, and changes nothing")},
         {u"--yes"_s, OptionKind::Flag,

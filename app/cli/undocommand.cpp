@@ -68,16 +68,13 @@ void printEditedFiles(const QStringList &homes, const CommandContext &context)
 void undoInLocalFolders(DeploymentInput work, CommandContext &context)
 {
     work.plan.nodes.removeIf(
-        [](const NodePlan &node) { return node.folderOnThisComputer().isEmpty(); });
+        [](const NodePlan &node) { return !QFileInfo(node.folderOnThisComputer()).isDir(); });
+    if (work.plan.nodes.isEmpty())
+        return context.reportError(
+            ExitUsage, {Text::tr("has no installation folder on this computer"), work.planFile});
     QStringList homes;
     for (const NodePlan &node : std::as_const(work.plan.nodes))
         homes.append(node.folderOnThisComputer());
-    for (const QString &home : std::as_const(homes)) {
-        if (!QFileInfo(home).isDir())
-            return context.reportError(
-                ExitUsage,
-                {Text::tr("is not a folder; choose the installation folder of a node"), home});
-    }
     if (context.hasFlag(u"--list"_s))
         return printBackupList(homes, context);
     if (context.hasFlag(u"--remove-restored"_s)) {
@@ -113,6 +110,19 @@ void undoOverSsh(CommandContext &context)
                   context);
 }
 
+/// Reports an option that the chosen task in local folders would ignore. Returns true if it did.
+bool rejectOptionsThatDoNotApply(CommandContext &context)
+{
+    if (context.hasFlag(u"--list"_s))
+        return rejectOptions({u"--force"_s, u"--remove-restored"_s}, u"--list"_s, context);
+    if (context.hasFlag(u"--json"_s)) {
+        context.reportError(ExitUsage, {Text::tr("--json can only be used with --list")});
+        return true;
+    }
+    return context.hasFlag(u"--remove-restored"_s) &&
+           rejectOptions({u"--force"_s}, u"--remove-restored"_s, context);
+}
+
 void runUndo(CommandContext &context)
 {
     const QStringList arguments = context.optionValues(u"PLAN"_s);
@@ -120,6 +130,8 @@ void runUndo(CommandContext &context)
     if (isPlanFile && !context.hasFlag(u"--local"_s))
         return undoOverSsh(context);
     if (rejectOptions(optionsThatNeedHosts(), isPlanFile ? u"--local"_s : u"FOLDER"_s, context))
+        return;
+    if (rejectOptionsThatDoNotApply(context))
         return;
     if (isPlanFile) {
         if (const std::optional<DeploymentInput> work =

@@ -106,6 +106,7 @@ NodeState readNodeState(const QString &node, const QList<KeyValueLine> &lines,
     state.isInstalled = value("installed"_L1) == "yes"_L1;
     state.currentHome = value("current_home"_L1);
     state.needsProductUnpacked = !state.isInstalled || value("planned_installed"_L1) == "no"_L1;
+    state.isHalfUnpacked = value("half_unpacked"_L1) == "yes"_L1;
     state.isHalfDeleted = value("half_deleted"_L1) == "yes"_L1;
     state.server = value("server"_L1);
     state.isHostPrepared = value("prepared"_L1) == "yes"_L1;

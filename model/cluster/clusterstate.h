@@ -58,6 +58,7 @@ struct NodeState {
     bool needsProductUnpacked = false;
     /// True if an undo was killed while it deleted the installation folder.
     bool isHalfDeleted = false;
+    bool isHalfUnpacked = false; ///< True if unpacking the product pack was interrupted.
     /// True if the hosts file, the symbolic links and the service are as the plan needs them.
     bool isHostPrepared = false;
     /// True if the node's working copy has artifacts that are in the Subversion repository.

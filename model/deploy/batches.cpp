@@ -306,8 +306,12 @@ void revertInstallation(DeploymentRun &run, const StepBatch &batch,
         recordStepResult(run, rollbackSteps[i], results[i]);
         NodeProgress &progress = run.progressForNode(rollbackSteps[i].node);
         progress.hasChangedFiles = results[i].failure.has_value();
+        const bool keepsPack =
+            run.isFilesOnly() &&
+            run.clusterStateWhenScheduled.find(progress.node)->needsProductUnpacked;
         if (!progress.hasFailed)
-            progress.message = Text::tr("has its previous files again");
+            progress.message = keepsPack ? Text::tr("contains the unchanged product pack")
+                                         : Text::tr("has its previous files again");
     }
 }
 

@@ -31,6 +31,11 @@ std::optional<FolderMove> localFolderMove(const NodeSource &source, const Cluste
 
 Result<DeploymentInput> inputForFolders(const QStringList &folders)
 {
+    for (const QString &folder : folders) {
+        if (!QFileInfo(folder).isDir())
+            return fail(Text::tr("is not a folder; choose the installation folder of a node"),
+                        folder);
+    }
     const Result<RecognisedPack> product =
         openPack(folders.first()).and_then([](const auto &pack) { return recognisePack(*pack); });
     if (!product)

@@ -197,6 +197,9 @@ Schedule scheduleFileUndo(const ClusterState &state)
             description = folderBefore(backups).isEmpty()
                               ? Text::tr("its previous files are restored")
                               : describeReturnToFolder(folderBefore(backups));
+        } else if (node.isHalfUnpacked || node.isHalfDeleted) {
+            steps.append({node.node, RestoreFiles{u"-"_s}});
+            description = Text::tr("its incomplete product is removed");
         }
         result.plannedActionMessages.append({node.node, 0, description});
     }

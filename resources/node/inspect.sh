@@ -144,6 +144,8 @@ run_inspect() {
         report_artifact_state
     elif [ -d "$home" ] && as_owner test -e "$backups/deleting"; then
         report half_deleted yes
+    elif [ -d "$home" ] && { is_home_incomplete || as_owner grep -q -s -x incomplete "$backups/unpacked"; }; then
+        report half_unpacked yes
     fi
     report_if_installed
 }

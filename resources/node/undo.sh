@@ -151,7 +151,10 @@ prepare_undo() {
 
 run_undo() {
     locate_home
-    [ -z "$is_missing" ] || [ -z "$is_for_deployment" ] || exit 0
+    if [ -n "$is_missing" ] && [ -n "$is_for_deployment" ]; then
+        [ -n "$is_check_only" ] || remove_unpacked_home || exit 3 # The unpacking may have been interrupted.
+        exit 0
+    fi
     find_home
     [ -n "$is_check_only" ] || require_deployment_lock
     prepare_undo || { say "$undo_preview" && exit 0; }

@@ -272,6 +272,26 @@ private slots:
             QCOMPARE(roleNames(importedPlan.nodes[i].roles), roleNames(m_plan.nodes[i].roles));
     }
 
+    void undo_removes_a_product_whose_unpacking_was_killed()
+    {
+        const QString folder = home(u"dashboard"_s);
+        QVERIFY(QDir(folder + u"/bin"_s).removeRecursively());
+        QVERIFY(QDir().mkpath(folder + u"/das-setup-backup/pack.ready/bin"_s));
+        QVERIFY_OK(writeFile(folder + u"/das-setup-backup/unpacked"_s,
+                             "incomplete\n" + folder.toUtf8() + '\n', kPrivateFileMode));
+        QVERIFY(QDir(home(u"indexer1"_s)).removeRecursively()); // A missing folder is no obstacle.
+        const CliRun run = runCliCommand({u"undo"_s, planFile(), u"--local"_s});
+        QVERIFY2(run.exitCode == ExitDone, (run.out + run.err).constData());
+        QVERIFY(!QFileInfo::exists(folder));
+    }
+
+    void undo_refuses_options_that_it_would_ignore()
+    {
+        QCOMPARE(runRestore({u"--json"_s}).exitCode, int(ExitUsage));
+        QCOMPARE(runRestore({u"--list"_s, u"--force"_s}).exitCode, int(ExitUsage));
+        QCOMPARE(runRestore({u"--remove-restored"_s, u"--force"_s}).exitCode, int(ExitUsage));
+    }
+
     void undo_rejects_a_file_among_its_folders()
     {
         QCOMPARE(runCliCommand({u"undo"_s, home(u"receiver1"_s), planFile()}).exitCode,
