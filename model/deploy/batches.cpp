@@ -473,6 +473,10 @@ void rejoinDroppedIndexers(DeploymentRun &run, const QStringList &observerNodes)
         const QString indexer = findIndexerMissingFromCluster(run, observerNodes);
         if (indexer.isEmpty())
             break;
+        // A start has no permission to stop a server that was running. The diagnosis names it.
+        if (run.options.kind == DeploymentKind::Start &&
+            run.clusterStateWhenScheduled.find(indexer)->isRunning())
+            break;
         if (++restartCounts[indexer] > kMaxIndexerRestarts) {
             run.fail(indexer, {Text::tr("It is still not in the group of indexers after two "
                                         "restarts, so searches may miss events"),
