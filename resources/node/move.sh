@@ -52,10 +52,13 @@ has_identity_of_node() {
 
 # Prints "RANK OWNER FOLDER" if FOLDER is an existing installation of this node. If there are several, the lowest rank is
 # preferred: 1 if its server is running, 2 if the option --from names it, and otherwise 3.
-print_predecessor() ( # FOLDER
-    porcelain=''
+print_predecessor() { # FOLDER
     # shellcheck disable=SC3013 # Every current shell has -ef.
-    [ -n "$1" ] && [ ! "$1" -ef "$home" ] && { [ "$1" = "$snapshot_home" ] || was_used_by_node "$1"; } || exit
+    [ -n "$1" ] && [ ! "$1" -ef "$home" ] && { [ "$1" = "$snapshot_home" ] || was_used_by_node "$1"; } && print_if_same_node "$1"
+}
+
+print_if_same_node() ( # FOLDER
+    porcelain=''
     home=$(CDPATH='' cd -- "$1" && pwd -P) && find_owner || exit
     found_version=$(as_owner head -n 1 -- "$home/bin/version.txt") && check_version && has_identity_of_node || exit
     follow_moves && set_home "$last_home"
