@@ -2,6 +2,13 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ar" sourcelanguage="en">
 <context>
+    <name>Text</name>
+    <message>
+        <source>is not a folder; choose the installation folder of a node</source>
+        <translation>ليس مجلدًا؛ اختر مجلد تثبيت إحدى العقد</translation>
+    </message>
+</context>
+<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -121,10 +128,6 @@
     <message>
         <source>is not a file list of a das-setup backup</source>
         <translation>ليس قائمة ملفات لنسخة احتياطية من das-setup</translation>
-    </message>
-    <message>
-        <source>cannot be removed</source>
-        <translation>تتعذر إزالته</translation>
     </message>
     <message>
         <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
@@ -5153,10 +5156,6 @@
         <translation>يعرض ما سيُنفَّذ على كل عقدة، ولا يغيّر شيئًا</translation>
     </message>
     <message>
-        <source>Checks the nodes only: Java, disk space, clock, host names, ports, limits and connections</source>
-        <translation>يكتفي بفحص العقد: Java ومساحة القرص والساعة وأسماء المضيفات والمنافذ والحدود والاتصالات</translation>
-    </message>
-    <message>
         <source>Does not create databases and tables</source>
         <translation>لا ينشئ قواعد البيانات والجداول</translation>
     </message>
@@ -9875,6 +9874,30 @@
         <source>Enter the password, or supply it as the secret ssh.password</source>
         <translation>أدخل كلمة المرور، أو قدّمها بوصفها السر ssh.password</translation>
     </message>
+    <message>
+        <source>Checks the nodes only: Java, disk space, clock, host names, ports, limits and connections. With --local, it checks this computer</source>
+        <translation>يكتفي بفحص العقد: Java ومساحة القرص والساعة وأسماء المضيفات والمنافذ والحدود والاتصالات. مع ‎--local‎ يفحص هذا الحاسوب</translation>
+    </message>
+    <message>
+        <source>has no installation folder on this computer</source>
+        <translation>ليس له مجلد تثبيت على هذا الحاسوب</translation>
+    </message>
+    <message>
+        <source>--json can only be used with --list</source>
+        <translation>لا يمكن استخدام --json إلا مع --list</translation>
+    </message>
+    <message>
+        <source>contains the unchanged product pack</source>
+        <translation>يحتوي على حزمة المنتج دون تغيير</translation>
+    </message>
+    <message>
+        <source>its incomplete product is removed</source>
+        <translation>يُزال منتجه غير المكتمل</translation>
+    </message>
+    <message>
+        <source>is a symbolic link; use a product pack without links, or unpack it on the nodes yourself</source>
+        <translation>رابط رمزي؛ استخدم حزمة منتج بلا روابط، أو فك ضغطها بنفسك على العقد</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -12401,8 +12424,8 @@ before: %2</source>
         <translation>عُثر على JDK مناسب على كل مضيف من مضيفاتها، مثل %1.</translation>
     </message>
     <message>
-        <source>&amp;Use that JDK</source>
-        <translation>استخدام JDK هذا(&amp;U)</translation>
+        <source>Use that JD&amp;K</source>
+        <translation>استخدام JDK هذا(&amp;K)</translation>
     </message>
 </context>
 <context>

@@ -2,6 +2,13 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="de" sourcelanguage="en">
 <context>
+    <name>Text</name>
+    <message>
+        <source>is not a folder; choose the installation folder of a node</source>
+        <translation>ist kein Ordner; wählen Sie den Installationsordner eines Knotens</translation>
+    </message>
+</context>
+<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -117,10 +124,6 @@
     <message>
         <source>is not a file list of a das-setup backup</source>
         <translation>ist keine Dateiliste einer Sicherung von das-setup</translation>
-    </message>
-    <message>
-        <source>cannot be removed</source>
-        <translation>kann nicht entfernt werden</translation>
     </message>
     <message>
         <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
@@ -5141,10 +5144,6 @@
         <translation>Zeigt, was auf jedem Knoten geschehen würde, und ändert nichts</translation>
     </message>
     <message>
-        <source>Checks the nodes only: Java, disk space, clock, host names, ports, limits and connections</source>
-        <translation>Prüft nur die Knoten: Java, Speicherplatz, Uhrzeit, Hostnamen, Ports, Limits und Verbindungen</translation>
-    </message>
-    <message>
         <source>Does not create databases and tables</source>
         <translation>Erstellt keine Datenbanken und Tabellen</translation>
     </message>
@@ -9767,6 +9766,30 @@
         <source>Enter the password, or supply it as the secret ssh.password</source>
         <translation>Geben Sie das Passwort ein oder übergeben Sie es als Secret ssh.password</translation>
     </message>
+    <message>
+        <source>Checks the nodes only: Java, disk space, clock, host names, ports, limits and connections. With --local, it checks this computer</source>
+        <translation>Prüft nur die Knoten: Java, Speicherplatz, Uhrzeit, Hostnamen, Ports, Limits und Verbindungen. Mit --local wird dieser Computer geprüft</translation>
+    </message>
+    <message>
+        <source>has no installation folder on this computer</source>
+        <translation>hat keinen Installationsordner auf diesem Computer</translation>
+    </message>
+    <message>
+        <source>--json can only be used with --list</source>
+        <translation>--json kann nur zusammen mit --list verwendet werden</translation>
+    </message>
+    <message>
+        <source>contains the unchanged product pack</source>
+        <translation>enthält das unveränderte Produktpaket</translation>
+    </message>
+    <message>
+        <source>its incomplete product is removed</source>
+        <translation>sein unvollständiges Produkt wird entfernt</translation>
+    </message>
+    <message>
+        <source>is a symbolic link; use a product pack without links, or unpack it on the nodes yourself</source>
+        <translation>ist ein symbolischer Link; verwenden Sie ein Produktpaket ohne Links, oder entpacken Sie es selbst auf den Knoten</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -12077,7 +12100,7 @@ vorher: %2</translation>
         <translation>Auf jedem ihrer Hosts wurde ein geeignetes JDK gefunden, etwa %1.</translation>
     </message>
     <message>
-        <source>&amp;Use that JDK</source>
+        <source>Use that JD&amp;K</source>
         <translation>&amp;Dieses JDK verwenden</translation>
     </message>
 </context>

@@ -2,6 +2,13 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="es" sourcelanguage="en">
 <context>
+    <name>Text</name>
+    <message>
+        <source>is not a folder; choose the installation folder of a node</source>
+        <translation>no es una carpeta; elija la carpeta de instalación de un nodo</translation>
+    </message>
+</context>
+<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -117,10 +124,6 @@
     <message>
         <source>is not a file list of a das-setup backup</source>
         <translation>no es una lista de archivos de una copia de seguridad de das-setup</translation>
-    </message>
-    <message>
-        <source>cannot be removed</source>
-        <translation>no se puede eliminar</translation>
     </message>
     <message>
         <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
@@ -5141,10 +5144,6 @@
         <translation>Muestra lo que se haría en cada nodo, sin cambiar nada</translation>
     </message>
     <message>
-        <source>Checks the nodes only: Java, disk space, clock, host names, ports, limits and connections</source>
-        <translation>Solo comprueba los nodos: Java, espacio en disco, reloj, nombres de host, puertos, límites y conexiones</translation>
-    </message>
-    <message>
         <source>Does not create databases and tables</source>
         <translation>No crea bases de datos ni tablas</translation>
     </message>
@@ -9767,6 +9766,30 @@
         <source>Enter the password, or supply it as the secret ssh.password</source>
         <translation>Introduzca la contraseña o proporciónela como el secreto ssh.password</translation>
     </message>
+    <message>
+        <source>Checks the nodes only: Java, disk space, clock, host names, ports, limits and connections. With --local, it checks this computer</source>
+        <translation>Solo comprueba los nodos: Java, espacio en disco, reloj, nombres de host, puertos, límites y conexiones. Con --local, comprueba este equipo</translation>
+    </message>
+    <message>
+        <source>has no installation folder on this computer</source>
+        <translation>no tiene ninguna carpeta de instalación en este equipo</translation>
+    </message>
+    <message>
+        <source>--json can only be used with --list</source>
+        <translation>--json solo se puede usar con --list</translation>
+    </message>
+    <message>
+        <source>contains the unchanged product pack</source>
+        <translation>contiene el paquete del producto sin cambios</translation>
+    </message>
+    <message>
+        <source>its incomplete product is removed</source>
+        <translation>se elimina su producto incompleto</translation>
+    </message>
+    <message>
+        <source>is a symbolic link; use a product pack without links, or unpack it on the nodes yourself</source>
+        <translation>es un enlace simbólico; use un paquete del producto sin enlaces o descomprímalo usted mismo en los nodos</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -12077,7 +12100,7 @@ antes: %2</translation>
         <translation>Se encontró un JDK adecuado en cada uno de sus hosts, como %1.</translation>
     </message>
     <message>
-        <source>&amp;Use that JDK</source>
+        <source>Use that JD&amp;K</source>
         <translation>Utili&amp;zar ese JDK</translation>
     </message>
 </context>

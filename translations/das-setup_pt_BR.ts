@@ -2,6 +2,13 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="pt_BR" sourcelanguage="en">
 <context>
+    <name>Text</name>
+    <message>
+        <source>is not a folder; choose the installation folder of a node</source>
+        <translation>não é uma pasta; escolha a pasta de instalação de um nó</translation>
+    </message>
+</context>
+<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -117,10 +124,6 @@
     <message>
         <source>is not a file list of a das-setup backup</source>
         <translation>não é uma lista de arquivos de um backup do das-setup</translation>
-    </message>
-    <message>
-        <source>cannot be removed</source>
-        <translation>não é possível remover</translation>
     </message>
     <message>
         <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
@@ -5141,10 +5144,6 @@
         <translation>Mostra o que seria feito em cada nó, sem alterar nada</translation>
     </message>
     <message>
-        <source>Checks the nodes only: Java, disk space, clock, host names, ports, limits and connections</source>
-        <translation>Apenas verifica os nós: Java, espaço em disco, relógio, nomes de host, portas, limites e conexões</translation>
-    </message>
-    <message>
         <source>Does not create databases and tables</source>
         <translation>Não cria bancos de dados nem tabelas</translation>
     </message>
@@ -9767,6 +9766,30 @@
         <source>Enter the password, or supply it as the secret ssh.password</source>
         <translation>Informe a senha ou forneça-a como o segredo ssh.password</translation>
     </message>
+    <message>
+        <source>Checks the nodes only: Java, disk space, clock, host names, ports, limits and connections. With --local, it checks this computer</source>
+        <translation>Apenas verifica os nós: Java, espaço em disco, relógio, nomes de host, portas, limites e conexões. Com --local, verifica este computador</translation>
+    </message>
+    <message>
+        <source>has no installation folder on this computer</source>
+        <translation>não tem nenhuma pasta de instalação neste computador</translation>
+    </message>
+    <message>
+        <source>--json can only be used with --list</source>
+        <translation>--json só pode ser usado com --list</translation>
+    </message>
+    <message>
+        <source>contains the unchanged product pack</source>
+        <translation>contém o pacote do produto sem alterações</translation>
+    </message>
+    <message>
+        <source>its incomplete product is removed</source>
+        <translation>seu produto incompleto é removido</translation>
+    </message>
+    <message>
+        <source>is a symbolic link; use a product pack without links, or unpack it on the nodes yourself</source>
+        <translation>é um link simbólico; use um pacote do produto sem links ou descompacte-o você mesmo nos nós</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -12077,7 +12100,7 @@ antes: %2</translation>
         <translation>Foi encontrado um JDK adequado em cada um dos hosts deles, como %1.</translation>
     </message>
     <message>
-        <source>&amp;Use that JDK</source>
+        <source>Use that JD&amp;K</source>
         <translation>Usar esse JD&amp;K</translation>
     </message>
 </context>

@@ -2,6 +2,13 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
+    <name>Text</name>
+    <message>
+        <source>is not a folder; choose the installation folder of a node</source>
+        <translation>不是目录；请选择节点的安装目录</translation>
+    </message>
+</context>
+<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -116,10 +123,6 @@
     <message>
         <source>is not a file list of a das-setup backup</source>
         <translation>不是 das-setup 备份的文件列表</translation>
-    </message>
-    <message>
-        <source>cannot be removed</source>
-        <translation>无法删除</translation>
     </message>
     <message>
         <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
@@ -5138,10 +5141,6 @@
         <translation>显示将在各节点上执行的操作，不做任何更改</translation>
     </message>
     <message>
-        <source>Checks the nodes only: Java, disk space, clock, host names, ports, limits and connections</source>
-        <translation>仅检查节点：Java、磁盘空间、时钟、主机名、端口、资源限制和连接</translation>
-    </message>
-    <message>
         <source>Does not create databases and tables</source>
         <translation>不创建数据库和表</translation>
     </message>
@@ -9740,6 +9739,30 @@
         <source>Enter the password, or supply it as the secret ssh.password</source>
         <translation>请输入密码，或通过机密 ssh.password 提供</translation>
     </message>
+    <message>
+        <source>Checks the nodes only: Java, disk space, clock, host names, ports, limits and connections. With --local, it checks this computer</source>
+        <translation>仅检查节点：Java、磁盘空间、时钟、主机名、端口、资源限制和连接。使用 --local 时检查此计算机</translation>
+    </message>
+    <message>
+        <source>has no installation folder on this computer</source>
+        <translation>在此计算机上没有安装文件夹</translation>
+    </message>
+    <message>
+        <source>--json can only be used with --list</source>
+        <translation>--json 只能与 --list 一起使用</translation>
+    </message>
+    <message>
+        <source>contains the unchanged product pack</source>
+        <translation>包含未更改的产品包</translation>
+    </message>
+    <message>
+        <source>its incomplete product is removed</source>
+        <translation>其不完整的产品将被移除</translation>
+    </message>
+    <message>
+        <source>is a symbolic link; use a product pack without links, or unpack it on the nodes yourself</source>
+        <translation>是符号链接；请使用不含链接的产品包，或自行在节点上解压</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -11996,8 +12019,8 @@ before: %2</source>
         <translation>在这些节点的每台主机上都找到了合适的 JDK，例如 %1。</translation>
     </message>
     <message>
-        <source>&amp;Use that JDK</source>
-        <translation>使用该 JDK(&amp;U)</translation>
+        <source>Use that JD&amp;K</source>
+        <translation>使用该 JDK(&amp;K)</translation>
     </message>
 </context>
 <context>

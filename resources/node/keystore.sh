@@ -1,4 +1,4 @@
-# Reads the public part of a keystore, for the commands "snapshot", "status" and "install".
+# Reads the public part of a keystore, for the commands "snapshot", "inspect" and "install".
 
 # Prints the public part of a keystore in hexadecimal. Nothing in it helps to find a key or a password:
 # - Of a JKS keystore, it prints the certificates that the server presents to every client, and the checksum. The checksum identifies

@@ -1,4 +1,4 @@
-# The part of "status" that the option --observe adds: the evidence from which DAS Setup diagnoses a node. These functions run as the
+# The part of "inspect" that the option --observe adds: the evidence from which DAS Setup diagnoses a node. These functions run as the
 # owner of the installation folder. model/cluster/clusterstate.cpp and remotelog.cpp read their output.
 
 # To limit the transfer, only this many bytes at the end of a log are sent in full. From the older part, only the lines that

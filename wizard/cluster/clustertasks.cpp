@@ -51,7 +51,7 @@ std::shared_ptr<ClusterTask> ClusterTasks::start(const Function &function)
     m_tasks.removeIf([](const std::weak_ptr<ClusterTask> &other) { return other.expired(); });
     m_tasks.append(task);
     DeploymentInput work = deploymentInputFromSession(m_session);
-    work.secrets.clear(); // Passwords are not needed, because no task writes files to the nodes.
+    work.secrets.clear(); // A task that writes files brings its own input, with the passwords.
     m_threadPool.start([function, task, work, options = createNodeAccess(*task)] {
         function(*task, work, options);
     });

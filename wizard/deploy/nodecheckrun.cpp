@@ -146,7 +146,7 @@ DeployMessage NodeCheckRun::message() const
                    int(proposals.size())),
                 tr("A suitable JDK was found on each of their hosts, such as %1.")
                     .arg(proposals.first()),
-                tr("&Use that JDK")};
+                tr("Use that JD&K")};
     if (const int count = countNodesNotReady(); count > 0)
         return {u"warning"_s, tr("%n nodes have issues", nullptr, count),
                 tr("Select a node and press Enter for details."), tr("Chec&k again")};
