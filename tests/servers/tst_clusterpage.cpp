@@ -108,10 +108,10 @@ class TestClusterPage : public QObject {
     test::StandInJava m_java;
     ClusterPlan m_plan;
 
-    Result<> controlServer(DeploymentKind kind, const QString &node) const
+    Result<> startServer(const QString &node) const
     {
         return deploy({m_plan, {}, {}, profileById(m_plan.product)},
-                      {.kind = kind, .isLocal = true, .selectedNode = node})
+                      {.kind = DeploymentKind::Start, .isLocal = true, .selectedNode = node})
             .and_then([](const DeploymentResult &result) {
                 return result.firstFailureText().isEmpty() ? Result<>()
                                                            : fail(result.firstFailureText());
@@ -289,11 +289,19 @@ private slots:
         const QString lock = m_plan.nodes[0].home + u"/das-setup-backup/deployment-lock"_s;
         QVERIFY(QDir().mkpath(lock));
         QVERIFY(writeFile(lock + u"/0123456789abcdef"_s, "alice@laptop\n", kPrivateFileMode));
-        const Result<> startResult = controlServer(DeploymentKind::Restart, m_plan.nodes[0].id);
+        QString holder;
+        const Result<DeploymentResult> result =
+            deploy({m_plan, {}, {}, profileById(m_plan.product)},
+                   {.kind = DeploymentKind::Restart,
+                    .isLocal = true,
+                    .selectedNode = m_plan.nodes[0].id,
+                    .confirmTakeOver = [&holder](const QString &name) {
+                        holder = name;
+                        return false;
+                    }});
         QVERIFY(QDir(lock).removeRecursively());
-        QVERIFY(!startResult);
-        QVERIFY2(startResult.error().message.contains("alice@laptop"_L1),
-                 qPrintable(startResult.error().message));
+        QVERIFY(result && result->outcome == DeploymentResult::Outcome::Declined);
+        QCOMPARE(holder, u"alice@laptop"_s);
     }
 
     void page_follows_a_running_cluster()
@@ -311,7 +319,7 @@ private:
     void running_cluster_is_green_only_while_it_is_watched()
     {
         for (const NodePlan &node : std::as_const(m_plan.nodes)) {
-            const Result<> startResult = controlServer(DeploymentKind::Start, node.id);
+            const Result<> startResult = startServer(node.id);
             QVERIFY2(startResult, qPrintable(startResult.error().text()));
         }
         // In a real cluster, only one analyzer leads Spark, but every fake server logs that it

@@ -176,6 +176,8 @@ private slots:
 
     void restart_fails_until_the_start_delay_is_over()
     {
+        m_fixture->plan.ssh.timeoutSeconds = 5;
+        m_fixture->regenerateBundle();
         BundleScriptFixture::createFile(
             m_fixture->home + u"/repository/conf/data-bridge/data-bridge-config.xml"_s,
             "<config name=\"waitingTimeInMilliSeconds\">60000</config>\n");
@@ -185,7 +187,7 @@ private slots:
                           readFile(launcher).value());
         QVERIFY(QFile::remove(m_fixture->home +
                               u"/repository/deployment/server/eventsink/ORDERS.xml"_s));
-        startNodeCommand(u"restart"_s, {u"--close-event-ports"_s, u"--timeout"_s, u"5"_s});
+        startNodeCommand(u"restart"_s, {u"--close-event-ports"_s});
         verifyExitWithOpenPorts(3, "does not show that it stores events");
         appendToServerLog(
             "Starting WSO2 Carbon...\nThrift port : 7611\nWSO2 Carbon started in 1 sec\n"

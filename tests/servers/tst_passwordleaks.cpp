@@ -61,6 +61,7 @@ private:
     void importing_snapshots_leaks_no_password();
     void failed_write_leaks_no_password();
     void kill_during_a_write_leaks_no_password(const QString &signal, int when);
+    void killed_installation_leaks_no_password();
     void refused_passwords_are_not_leaked();
     void broken_input_files_do_not_leak_their_passwords();
     void every_command_was_tested_for_leaks();
@@ -103,6 +104,10 @@ void TestPasswordLeaks::initTestCase()
     QVERIFY2(m_svn->start(), m_svn->output().constData());
     run({u"sample"_s, u"--out"_s, path(u"sample"_s)});
     m_plan = test::samplePlanWithHomes(path(u"cluster"_s));
+    // node.sh is slow under strace, so keep only enough nodes for each role.
+    m_plan.nodes.removeIf(
+        [](const NodePlan &node) { return node.id == "analyzer2"_L1 || node.id == "indexer2"_L1; });
+    m_plan.spark.masterCount = 1;
     m_plan.source = path(u"sample/"_s) + QDir(path(u"sample"_s)).entryList({u"*.zip"_s}).value(0);
     QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
     storeInKeyring(u"mysql://root@192.0.2.53:3306"_s,
@@ -143,6 +148,7 @@ void TestPasswordLeaks::no_command_leaks_a_password()
         for (const int when : {1, 5, 12})
             DAS_RUN_STEP(kill_during_a_write_leaks_no_password(signal, when));
     }
+    DAS_RUN_STEP(killed_installation_leaks_no_password());
     DAS_RUN_STEP(refused_passwords_are_not_leaked());
     DAS_RUN_STEP(broken_input_files_do_not_leak_their_passwords());
     DAS_RUN_STEP(every_command_was_tested_for_leaks());
@@ -168,6 +174,8 @@ void TestPasswordLeaks::deploy_leaks_no_password()
                          kPrivateFileMode | QFile::ExeOwner));
     const TracedRun refusedRun = run({u"deploy"_s, planFile()}, File);
     QVERIFY2(refusedRun.exitCode == 1 || refusedRun.exitCode == 3, refusedRun.err.constData());
+    for (const QString &command : {u"start"_s, u"stop"_s, u"restart"_s})
+        QVERIFY(run({command, planFile()}, Environment).exitCode != 0);
 }
 
 void TestPasswordLeaks::connection_test_leaks_no_password()
@@ -282,14 +290,10 @@ void TestPasswordLeaks::failed_write_leaks_no_password()
     QVERIFY_OK(writeFile(path(u"inTheWay"_s), "x", kPublicFileMode));
     QCOMPARE(run({u"bundle"_s, planFile(), u"--out"_s, path(u"inTheWay/x"_s)}, File).exitCode, 3);
     QCOMPARE(run({u"deploy"_s, u"--local"_s, planFile()}, File, PasswordLeakChecker::kNewPasswords,
-                 u"rename:error=EIO:when=4"_s)
+                 u"/^renameat:error=EIO"_s)
                  .exitCode,
-             3);
+             1);
 #if !DAS_HAS_SANITIZER // A sanitizer makes its own write() calls, and aborts if one fails.
-    QCOMPARE(run({u"deploy"_s, u"--local"_s, planFile()}, File, PasswordLeakChecker::kOldPasswords,
-                 u"write:error=ENOSPC:when=9..12"_s)
-                 .exitCode,
-             3);
     QCOMPARE(run({u"bundle"_s, planFile(), u"--out"_s, path(u"disk"_s)}, File,
                  PasswordLeakChecker::kOldPasswords, u"write:error=ENOSPC:when=2..5"_s)
                  .exitCode,
@@ -299,19 +303,19 @@ void TestPasswordLeaks::failed_write_leaks_no_password()
 
 void TestPasswordLeaks::kill_during_a_write_leaks_no_password(const QString &signal, int when)
 {
-    const QString faultInjectionSpec = u"rename:signal=%1:when=%2"_s.arg(signal).arg(when);
-    run({u"deploy"_s, u"--local"_s, planFile()}, File, PasswordLeakChecker::kOldPasswords,
-        faultInjectionSpec);
-    QStringList homes;
-    for (const NodePlan &node : m_plan.nodes)
-        homes.append(node.home);
-    QCOMPARE(run(QStringList{u"undo"_s} + homes).exitCode, 0);
-    for (const QString &home : std::as_const(homes))
-        QVERIFY(
-            !QDirIterator(home, {u"*.das-setup-new"_s}, QDir::Files, QDirIterator::Subdirectories)
-                 .hasNext());
     run({u"bundle"_s, planFile(), u"--out"_s, path(u"killed"_s)}, File,
-        PasswordLeakChecker::kNewPasswords, faultInjectionSpec);
+        PasswordLeakChecker::kNewPasswords, u"rename:signal=%1:when=%2"_s.arg(signal).arg(when));
+}
+
+/// tst_localfaults shows that a kill at other moments leaves nothing outside the backups either.
+void TestPasswordLeaks::killed_installation_leaks_no_password()
+{
+    run({u"deploy"_s, u"--local"_s, planFile()}, File, PasswordLeakChecker::kNewPasswords,
+        u"/^renameat:signal=KILL"_s);
+    QCOMPARE(run({u"undo"_s, planFile(), u"--local"_s}).exitCode, 0);
+    QVERIFY(!QDirIterator(path(u"cluster"_s), {u"*.das-setup-new"_s}, QDir::Files,
+                          QDirIterator::Subdirectories)
+                 .hasNext());
 }
 
 void TestPasswordLeaks::refused_passwords_are_not_leaked()
@@ -328,7 +332,7 @@ void TestPasswordLeaks::refused_passwords_are_not_leaked()
         QCOMPARE(run({u"deploy"_s, u"--local"_s, planFile()}, File,
                      PasswordLeakChecker::kPasswordsForErrorMessageTests)
                      .exitCode,
-                 3);
+                 2);
         QCOMPARE(
             run({u"diff"_s, planFile()}, File, PasswordLeakChecker::kPasswordsForErrorMessageTests)
                 .exitCode,

@@ -104,9 +104,13 @@ private slots:
         m_node.id = u"receiver 1%"_s;
         m_node.roles = Role::Receiver;
         const ClusterPlan plan;
+        // The bundle is the root folder, because the script is in one of its subfolders.
+        NodeChanges changes;
+        changes.files = {{u"srv/added.txt"_s, {}, "added\n", 0644, true, false, {}}};
+        createExecutableFile(u"/srv/added.txt"_s, "added\n");
         createExecutableFile(
             u"/srv/node.sh"_s,
-            NodeScripts(*profileById(kSamplePackProductId), plan).bundleScript(m_node, {}));
+            NodeScripts(*profileById(kSamplePackProductId), plan).bundleScript(m_node, changes));
         QVERIFY2(m_container.boot(), qPrintable(m_container.path(u"/../console"_s)));
     }
 
@@ -247,10 +251,12 @@ private:
         createExecutableFile(newHome + u"/das-setup-backup/moved-to"_s,
                              kHomeWithSpecialCharacters.toUtf8() + '\n');
         m_container.run({u"chown"_s, u"-R"_s, QString::number(kOwnerUid), newHome});
-        const QString output = m_container.run({u"sh"_s, u"/srv/node.sh"_s, u"move"_s, newHome});
+        const QString output = m_container.run(
+            {u"sh"_s, u"/srv/node.sh"_s, u"install"_s, u"--no-host-check"_s, newHome});
         QVERIFY2(unitProperty(u"ExecStart"_s).contains(newHome + u"/bin/wso2server.sh -"_s),
                  qPrintable(output));
-        m_container.run({u"sh"_s, u"/srv/node.sh"_s, u"undo"_s, newHome});
+        for (int i = 0; i < 2; ++i) // The first undo removes the file, and the second moves back.
+            m_container.run({u"sh"_s, u"/srv/node.sh"_s, u"undo"_s, newHome});
         QCOMPARE(readFile(unitFile).value(), originalUnit);
     }
 

@@ -27,6 +27,7 @@ const QStringList kAllowedPasswordFiles{
     // A deployment that is killed leaves *.das-setup-new files behind, so these may contain
     // passwords too.
     u"cluster/homes/[^/]+/"_s + kConfigFilePattern + u"\\.das-setup-new"_s,
+    u"cluster/homes/[^/]+/das-setup-backup/new/bundle/[0-9a-f]{64}"_s,
     u"(bundles|full|disk)/[^/]+\\.zip!(wso2das-3\\.0\\.0-sample/)?"_s + kConfigFilePattern,
     u"killed/(\\.das-setup-[^/]+/(new|old)/)?[^/]+\\.zip!"_s + kConfigFilePattern,
 };
@@ -129,7 +130,11 @@ void PasswordLeakChecker::verifyRunHasNoLeak(const TracedRun &run,
             u"(\\.das-setup-new|\\.tmp|\\.[A-Za-z]{6})$"_s);
         QString file = pathPattern.match(QString::fromUtf8(writeCall)).captured(1);
         file.remove(temporarySuffixPattern).remove(m_outputFolder.path() + u'/');
-        QVERIFY2(!containsPassword(writeCall, m_encodedPasswords) || isAllowedPasswordFile(file),
+        // The files reach node.sh through pipes, and wait in a temporary file that has no name.
+        static const QRegularExpression transientPattern(
+            uR"(write\(\d+<(pipe:|[^>]*>? ?\(deleted\)))"_s);
+        QVERIFY2(!containsPassword(writeCall, m_encodedPasswords) || isAllowedPasswordFile(file) ||
+                     QString::fromUtf8(writeCall.left(1000)).contains(transientPattern),
                  writeCall.constData());
     }
     QVERIFY2(run.insecureFileCreations.isEmpty(), run.insecureFileCreations.value(0).constData());

@@ -21,6 +21,12 @@ bool createsInsecureFile(const QByteArray &line)
         return false;
     if (line.contains(".gcda\", ")) // The coverage build writes its counters to these files.
         return false;
+    // A shell passes the mode 0666 whatever its umask is. These files of node.sh are in a private
+    // folder, were created by mktemp, or contain no password.
+    static const QRegularExpression fileOfScriptPattern(
+        uR"(/das-setup-backup/|/tmp\.\w{10}"|/das-setup/node\.sh)"_s);
+    if (QString::fromLatin1(line).contains(fileOfScriptPattern))
+        return false;
     static const QRegularExpression fileCreationPattern(
         u"\\b(?:openat|open)\\(.*O_(?:CREAT|TMPFILE)[^,]*, 0([0-7]+)|\\bcreat\\(.*, 0([0-7]+)"_s);
     const QRegularExpressionMatch match = fileCreationPattern.match(QString::fromLatin1(line));
@@ -66,7 +72,7 @@ TracedRun runTraced(const QString &program, const QStringList &arguments,
         u"-v"_s, u"-y"_s,
         u"-s"_s, u"1000000"_s,
         u"-o"_s, tracePath,
-        u"-e"_s, u"trace=execve,openat,open,creat,write,pwrite64,writev,rename"_s};
+        u"-e"_s, u"trace=execve,openat,open,creat,write,pwrite64,writev,/^rename"_s};
     if (!faultInjectionSpec.isEmpty())
         straceCommand += {u"-e"_s, u"inject="_s + faultInjectionSpec};
     QProcess process;
