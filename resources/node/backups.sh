@@ -264,7 +264,12 @@ restore_backup() {
     echo back >"$backup/open" && switch_files files && mv -- "$backup" "$backup.restored" && flush_to_disk
 }
 
+report_full_disk() {
+    [ "$(print_free_megabytes "$home")" != 0 ] || print_error "the disk of $home is full: free some space"
+}
+
 fail_incomplete_restore() {
+    report_full_disk
     print_error "failed: not all files were restored. Fix the cause, then run \"node.sh undo\". The backup is $backup"
     exit 3
 }

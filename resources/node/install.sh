@@ -344,10 +344,11 @@ write_files() {
         note "$node: $home is up to date"
         exit 0
     fi
-    prepare_backup || { print_error "failed; nothing was changed in $home" && exit 3; }
+    prepare_backup || { report_full_disk; print_error "failed; nothing was changed in $home" && exit 3; }
     backup=$backups/$(new_backup_name)
     mv -- "$new_backup" "$backup" || exit 3
     if ! switch_files written || ! rm -f -- "$backup/open"; then
+        report_full_disk
         switch_files files || fail_incomplete_restore
         mv -- "$backup" "$new_backup" # unlock_files deletes the unused backup.
         print_error "failed; all files of $home were restored"

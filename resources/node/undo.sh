@@ -91,6 +91,7 @@ restore_last_backup() {
     refuse_edited_files
     [ -e "$backup/open" ] && was_interrupted=1 || was_interrupted=0
     if ! : >"$backup/list.tmp" || ! each_backup_file keep_current_file || ! flush_to_disk || ! mv -f -- "$backup/list.tmp" "$backup/list"; then
+        report_full_disk
         print_error "failed; nothing was changed in $home"
         exit 3
     fi
