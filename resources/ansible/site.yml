@@ -36,11 +36,35 @@
         - name: Check the host
           ansible.builtin.import_tasks: tasks/check.yml
 
+        - name: Wait for the checks of all hosts
+          ansible.builtin.import_tasks: tasks/together.yml
+          vars:
+            das_step: check
+
         - name: Install the files
           ansible.builtin.import_tasks: tasks/install.yml
           when: not ansible_check_mode and not das_is_running
 
-        - name: Start the server
+        - name: Wait for the files of all hosts
+          ansible.builtin.import_tasks: tasks/together.yml
+          vars:
+            das_step: install
+
+        # Some versions finish a start only when a second node is there. With Subversion, the first start of this node also waits until
+        # it has committed the artifacts that the others check out.
+        - name: Start the first node, and wait for its cluster port
+          ansible.builtin.command:
+            argv: "{{ das_script + ['start', '--until', 'cluster'] + das_options }}"
+            chdir: /
+          changed_when: true
+          when: not ansible_check_mode and not das_is_running and 'das_first' in group_names
+
+        - name: Wait for the first node
+          ansible.builtin.import_tasks: tasks/together.yml
+          vars:
+            das_step: first start
+
+        - name: Start the other servers
           ansible.builtin.import_tasks: tasks/start.yml
           when: not ansible_check_mode and not das_is_running
       always:

@@ -2,15 +2,6 @@
 # Ansible finishes each task on all hosts before it begins the next, so these tasks are the start order. For a server that is
 # already running, "node.sh start" only waits until it has started.
 
-# Some versions finish a start only when a second node is there. With Subversion, the first start of this node also waits until
-# it has committed the artifacts that the others check out.
-- name: Start the first node, and wait for its cluster port
-  ansible.builtin.command:
-    argv: "{{ das_script + ['start', '--until', 'cluster'] + das_options }}"
-    chdir: /
-  changed_when: true
-  when: "'das_first' in group_names"
-
 - name: Start the receivers
   ansible.builtin.command:
     argv: "{{ das_script + ['start'] + das_options }}"
