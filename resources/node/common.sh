@@ -119,16 +119,21 @@ is_home_incomplete() {
     as_owner test -d "$backups/pack.ready" -o -e "$backups/deleting"
 }
 
+refuse_closed_folder() {
+    [ "$user" = 0 ] || refuse "$folder_argument cannot be opened: run this as its owner or as root"
+    refuse "root may not open $folder_argument, which is usual on NFS: sign in as the owner of that folder, and run the servers as that user"
+}
+
 # Sets `home` to the installation folder that was given on the command line, and finds its owner. Sets `is_missing` if no product
 # is unpacked there yet.
 locate_folder() {
     is_run_by_root=0 is_missing=1 become=''
     if [ ! -d "$folder_argument" ]; then
-        [ -x "$(existing_parent "$folder_argument")" ] || refuse "$folder_argument cannot be opened: run this as its owner or as root"
+        [ -x "$(existing_parent "$folder_argument")" ] || refuse_closed_folder
         set_home "${folder_argument%/}"
         return
     fi
-    resolved=$(CDPATH='' cd -- "$folder_argument" && pwd -P) || refuse "$folder_argument cannot be opened: run this as its owner or as root"
+    resolved=$(CDPATH='' cd -- "$folder_argument" && pwd -P) || refuse_closed_folder
     set_home "$resolved"
     find_owner
     if found_version=$(as_owner head -n 1 -- "$home/bin/version.txt" 2>/dev/null) && ! is_home_incomplete; then
