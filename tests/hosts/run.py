@@ -63,7 +63,8 @@ def playbook(computer):
     computer.trust_host_keys()
     folder = computer.work / 'playbook'
     lab.run(computer.program, 'ansible', computer.write_plan('alice'), '--out', folder, env=computer.environment)
-    (folder / 'group_vars/all/vault.yml').write_text('{vault_mysql_password: mysql-secret, vault_svn_password: svn-secret}')
+    (folder / 'group_vars/all/vault.yml').write_text(
+        '{vault_mysql_password: mysql-secret, vault_svn_password: svn-secret, vault_further_passwords: {admin.password: admin-secret}}')
     pack, = (computer.work / 'plan').glob('*.zip')
     command = [os.environ['DAS_ANSIBLE_PLAYBOOK'], 'site.yml', '--user', 'admin', '-e', f'das_user=wso2 das_pack_zip={pack}']
     for changed_host_count in (2, 0):
