@@ -8,6 +8,9 @@
 #include <QTcpServer>
 #include <QTest>
 
+#include <sched.h>
+#include <sys/mount.h>
+
 using namespace Qt::StringLiterals;
 
 namespace das::tst_checkscript {
@@ -171,6 +174,34 @@ private slots:
                                        m_fixture->plan.connection().port)};
         for (const QString &text : expected)
             QVERIFY2(run.output.contains(text), qPrintable(text + u'\n' + run.output));
+    }
+
+    void suitable_java_in_a_usual_folder_is_proposed_data() { test::addShellRows(); }
+    void suitable_java_in_a_usual_folder_is_proposed()
+    {
+        QFETCH(const QStringList, shell);
+        if (QProcess::execute(u"unshare"_s, {u"--mount"_s, u"true"_s}) != 0)
+            QSKIP("no right to mount");
+        QCOMPARE(runCheck("17.0.9").exitCode, 1);
+        const QString opt = m_fixture->folder.filePath(u"opt"_s);
+        BundleScriptFixture::createFile(opt + u"/jdk8/bin/java"_s,
+                                        "#!/bin/sh\necho 'openjdk version \"1.8.0_292\"' >&2\n",
+                                        0755);
+        // In its own mount namespace, the script finds only this JDK in the usual folders.
+        const auto mountJdk = [source = QFile::encodeName(opt)] {
+            if (::unshare(CLONE_NEWNS) != 0 ||
+                ::mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0)
+                ::_exit(1);
+            ::mount(source.constData(), "/opt", nullptr, MS_BIND, nullptr);
+            ::mount("none", "/usr/lib/jvm", "tmpfs", 0, nullptr);
+        };
+        const auto runWithJdk = [&](const QStringList &options) {
+            return m_fixture->run(shell, u"check"_s, options, {}, mountJdk);
+        };
+        const ScriptRun refusedRun = runWithJdk({});
+        QVERIFY2(refusedRun.output.contains("adding --java-home /opt/jdk8 "_L1),
+                 qPrintable(refusedRun.output));
+        QCOMPARE(runWithJdk({u"--java-home"_s, u"/opt/jdk8"_s}).exitCode, 0);
     }
 
     void heap_larger_than_the_host_memory_fails_data() { test::addShellRows(); }

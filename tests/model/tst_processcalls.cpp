@@ -53,6 +53,18 @@ private slots:
         QCOMPARE(result->output, "refused\n");
     }
 
+    void program_that_would_wait_for_unreadable_input_is_ended()
+    {
+        const auto failToSend = [](const InputStream::Receiver & /*receive*/) -> Result<> {
+            return fail(u"is damaged"_s);
+        };
+        ProcessCall call{u"sleep"_s, {u"600"_s}, {{{99, failToSend}}}, 60s};
+        call.needsCompleteInput = true;
+        const ProcessCallResult result = runProcessCalls({call}, {}).first();
+        QCOMPARE(result.reason, ProcessCallResult::Reason::InputFailed);
+        QCOMPARE(result.inputError, u"is damaged"_s);
+    }
+
     void unreadable_input_is_reported_and_ends_the_standard_input()
     {
         const auto sendAndFail = [](const InputStream::Receiver &receive) -> Result<> {
