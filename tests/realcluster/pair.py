@@ -109,9 +109,9 @@ class SmallCluster(Cluster):
 class DeployedPair(SmallCluster):
     """DAS Setup deploys a pair, changes it under adverse conditions, and undoes everything."""
 
-    STEPS = ('deploy_to_empty_hosts', 'synchronize_artifact', 'deploy_without_changes', 'change_database_user', 'lose_connection',
-             'add_node', 'deploy_wrong_password', 'remove_node', 'recover_from_power_cut', 'lose_task_server_count', 'turn_on_purging',
-             'undo_all_deployments')
+    STEPS = ('deploy_to_empty_hosts', 'synchronize_artifact', 'deploy_without_changes', 'control_servers', 'change_database_user',
+             'lose_connection', 'add_node', 'deploy_wrong_password', 'remove_node', 'recover_from_power_cut', 'lose_task_server_count',
+             'turn_on_purging', 'undo_all_deployments')
 
     def deploy_to_empty_hosts(self):
         self.set_nodes(*PAIR)
@@ -132,6 +132,15 @@ class DeployedPair(SmallCluster):
         before = self.servers()
         self.deploy()
         expect('no server restarted', self.servers() == before, (before, self.servers()))
+
+    def control_servers(self):
+        with self.record_restarts() as restarts:
+            self.deploy('--yes', command='restart')
+        expect('each node restarted once while the other one ran', restarts.restarted_one_by_one(*PAIR), restarts)
+        self.deploy('--yes', command='stop')
+        expect('no server runs', not self.servers(), self.servers())
+        self.deploy(command='start')
+        self.expect_running(*PAIR)
 
     def change_database_user(self):
         self.use_new_database_user('das2', 'second "password" $1')
@@ -174,7 +183,7 @@ class DeployedPair(SmallCluster):
     def deploy_wrong_password(self):
         before, password = self.servers(), self.password
         self.password = 'unknown to the database'
-        output = self.deploy(exit_code=1)
+        output = self.deploy('--yes', exit_code=1)
         expect('the connection test prevents the deployment', 'Access denied' in output and self.servers() == before, output)
         output = self.deploy('--no-databases', exit_code=1)
         self.password = password
