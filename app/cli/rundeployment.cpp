@@ -230,6 +230,23 @@ void printNextSteps(const DeploymentInput &work, const CommandContext &context)
         Text::tr("To check that events arrive, run the command \"status\" with --event."));
 }
 
+void printNodes(const DeploymentResult &result, const DeploymentOptions &options,
+                CommandContext &context)
+{
+    const QString indent(kStateColumnWidth, u' ');
+    const bool isCheck = options.kind == DeploymentKind::Check;
+    // In local folders, the details are the paths of the files that change.
+    const bool listsFiles =
+        changesOnlyFiles(options) && result.outcome == DeploymentResult::Outcome::Done;
+    for (const NodeProgress &node : result.nodes) {
+        context.print(formatProgressLine(node));
+        for (const QString &line : isCheck || listsFiles ? node.details : QStringList())
+            context.print(indent + line);
+        for (const QString &warning : isCheck ? node.warnings : QStringList())
+            context.print(indent + u"warning  "_s + warning);
+    }
+}
+
 void printResult(const DeploymentResult &result, const DeploymentOptions &options,
                  const DeploymentInput &work, CommandContext &context)
 {
@@ -240,22 +257,7 @@ void printResult(const DeploymentResult &result, const DeploymentOptions &option
         return;
     if (!result.warning.isEmpty())
         context.printMessage(result.warning);
-    for (const NodeProgress &node : result.nodes) {
-        context.print(formatProgressLine(node));
-        const QString indent(kStateColumnWidth, u' ');
-        // In local folders, the details are the paths of the files that change.
-        const bool listsFiles =
-            changesOnlyFiles(options) && result.outcome == DeploymentResult::Outcome::Done;
-        if (kind != DeploymentKind::Check) {
-            for (const QString &path : listsFiles ? node.details : QStringList())
-                context.print(indent + path);
-            continue;
-        }
-        for (const QString &line : node.details)
-            context.print(indent + line);
-        for (const QString &warning : node.warnings)
-            context.print(indent + u"warning  "_s + warning);
-    }
+    printNodes(result, options, context);
     if (result.outcome != DeploymentResult::Outcome::Done)
         context.exitCode = ExitIssuesFound;
     if (result.outcome == DeploymentResult::Outcome::NotWorking) {

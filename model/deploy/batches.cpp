@@ -234,6 +234,26 @@ void appendServerStateToRemedy(DeploymentRun &run, const QString &node, const No
         appendSentence(remedy, Text::tr("It is running again with its previous files"));
 }
 
+/// Adds what node.sh has reported about a successful step to the messages for the user.
+void recordMessages(const QList<KeyValueLine> &lines, NodeProgress &progress)
+{
+    if (const QString seconds = valuesForKey(lines, "started_in"_L1).value(0); !seconds.isEmpty())
+        progress.message = Text::tr("started in %1 s").arg(seconds);
+    if (!valuesForKey(lines, "repeated_start"_L1).isEmpty())
+        appendSentence(progress.message,
+                       Text::tr("it needed a second start, because it kept waiting for the other "
+                                "task servers"));
+    if (const QString keptFolder = valuesForKey(lines, "kept_folder"_L1).value(0);
+        !keptFolder.isEmpty())
+        progress.message =
+            Text::tr("its folder is now %1: delete it once nobody needs it").arg(keptFolder);
+    if (valuesForKey(lines, "released_shards"_L1).contains("no"_L1))
+        appendSentence(progress.message,
+                       Text::tr("its server did not start to hand its index shards back: the next "
+                                "indexer that you add takes them over"));
+    progress.warnings += valuesForKey(lines, "warning"_L1);
+}
+
 void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput &output)
 {
     const NodeActionDetails details = actionDetails(step);
@@ -255,21 +275,7 @@ void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput
     }
     if (details.installsFiles && !valuesForKey(lines, "changed"_L1).isEmpty())
         progress.hasChangedFiles = true;
-    if (const QString seconds = valuesForKey(lines, "started_in"_L1).value(0); !seconds.isEmpty())
-        progress.message = Text::tr("started in %1 s").arg(seconds);
-    if (!valuesForKey(lines, "repeated_start"_L1).isEmpty())
-        appendSentence(progress.message,
-                       Text::tr("it needed a second start, because it kept waiting for the other "
-                                "task servers"));
-    if (const QString keptFolder = valuesForKey(lines, "kept_folder"_L1).value(0);
-        !keptFolder.isEmpty())
-        progress.message =
-            Text::tr("its folder is now %1: delete it once nobody needs it").arg(keptFolder);
-    if (valuesForKey(lines, "released_shards"_L1).contains("no"_L1))
-        appendSentence(progress.message,
-                       Text::tr("its server did not start to hand its index shards back: the next "
-                                "indexer that you add takes them over"));
-    progress.warnings += valuesForKey(lines, "warning"_L1);
+    recordMessages(lines, progress);
     for (const QString &file : valuesForKey(lines, "update_notes"_L1))
         appendSentence(run.result.warning, step.node + u": "_s + readUpdateNotesHint(file));
     NodeState state = *run.state.find(step.node);

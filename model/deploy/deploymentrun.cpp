@@ -57,19 +57,20 @@ void DeploymentRun::showActivity(const QStringList &nodes, const QString &activi
 
 bool DeploymentRun::confirmTakeOver()
 {
-    for (const QString &node : nodeIds()) {
+    const QStringList nodes = nodeIds();
+    const auto lockedNode = std::ranges::find_if(nodes, [this](const QString &node) {
         const std::optional<DeploymentLock> &lock = state.find(node)->lock;
-        if (m_isTakeOverConfirmed || !lock || RunIdentity::isFinishedLocalRun(lock->runId))
-            continue;
-        m_isTakeOverConfirmed =
-            options.confirmTakeOver &&
-            options.confirmTakeOver(lock->holder.isEmpty() ? lock->runId : lock->holder);
-        if (!m_isTakeOverConfirmed) {
-            result.outcome = DeploymentResult::Outcome::Declined;
-            return false;
-        }
-    }
-    return true;
+        return lock && !RunIdentity::isFinishedLocalRun(lock->runId);
+    });
+    if (m_isTakeOverConfirmed || lockedNode == nodes.end())
+        return true;
+    const DeploymentLock lock = state.find(*lockedNode)->lock.value_or(DeploymentLock());
+    m_isTakeOverConfirmed =
+        options.confirmTakeOver &&
+        options.confirmTakeOver(lock.holder.isEmpty() ? lock.runId : lock.holder);
+    if (!m_isTakeOverConfirmed)
+        result.outcome = DeploymentResult::Outcome::Declined;
+    return m_isTakeOverConfirmed;
 }
 
 void DeploymentRun::fail(const QString &node, const NodeFailure &failure)

@@ -3,6 +3,7 @@
 #include "cluster/clusterinspector.h"
 #include "pack/packproduct.h"
 #include "support/literals.h"
+#include "support/text.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -1,5 +1,6 @@
 #include "pack/packarchive.h"
 
+#include "pack/packsource.h"
 #include "pack/ziparchive.h"
 #include "support/text.h"
 
