@@ -1,5 +1,6 @@
 #include "support/bundlescriptfixture.h"
 #include "support/exhaustive.h"
+#include "support/serverprocess.h"
 #include "support/standinserver.h"
 #include "support/testmain.h"
 
@@ -181,7 +182,7 @@ private slots:
     {
         QFETCH(const QStringList, shell);
         if (QProcess::execute(u"unshare"_s, {u"--mount"_s, u"true"_s}) != 0)
-            QSKIP("no right to mount");
+            DAS_SKIP_UNPRIVILEGED("no right to mount");
         QCOMPARE(runCheck("17.0.9").exitCode, 1);
         const QString opt = m_fixture->folder.filePath(u"opt"_s);
         BundleScriptFixture::createFile(opt + u"/jdk8/bin/java"_s,
