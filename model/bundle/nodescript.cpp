@@ -362,8 +362,8 @@ InputStream filesForNodeScript(const NodeChanges &changes)
     for (const QByteArray &part : std::as_const(parts))
         size += part.size();
     return {size, [parts](const InputStream::Receiver &receive) {
-                std::ignore =
-                    std::ranges::all_of(parts, receive); // It stops if the reader has gone.
+                // all_of() stops sending as soon as the receiver wants no more.
+                std::ignore = std::ranges::all_of(parts, receive);
                 return Result<>();
             }};
 }

@@ -22,9 +22,9 @@ struct NodeOutput {
 
 /// Selects what node.sh may change.
 enum class HostScope : quint8 {
-    Files,   ///< It changes nothing outside the installation folder.
-    Servers, ///< It may also start and stop the server, but does not set up the host.
-    Host,    ///< It also maintains the hosts file and the service, if the plan allows that.
+    Files,   ///< node.sh changes nothing outside the installation folder.
+    Servers, ///< node.sh may also start and stop the server, but does not set up the host.
+    Host,    ///< node.sh also maintains the hosts file and the service, if the plan allows that.
 };
 
 /// Describes how the nodes are reached.
