@@ -132,6 +132,7 @@ set(sources
     bundle/runbook.cpp
     bundle/runbooksteps.cpp
     bundle/samplepackzip.cpp
+    bundle/shelllibrary.cpp
     bundle/snapshotscript.cpp
     bundle/stagedfolder.cpp
     bundle/vaultsteps.cpp

@@ -1,6 +1,7 @@
 #include "bundle/nodescript.h"
 
 #include "bundle/nodefiles.h"
+#include "bundle/shelllibrary.h"
 #include "bundle/snapshotscript.h"
 #include "change/clusterkey.h"
 #include "change/peerfiles.h"
@@ -36,6 +37,9 @@ const QString kScriptHeader =
 /// The names of the shell files in resources/node/ that every variant of node.sh includes.
 const QString kCommonShellFileNames =
     u"output owner common server links hosts backups history pack move check undo service job events subversion status"_s;
+
+/// The names of the further shell files for the steps of DAS Setup that install no files.
+const QString kControlShellFileNames = u"deployment inspect keystore observe standby stream"_s;
 
 /// Before its first start, a node waits until a node that is earlier in the start order responds.
 /// This is the maximum number of earlier nodes that it tries to contact.
@@ -204,14 +208,13 @@ QString clusterShellVariables(const ClusterPlan &plan)
            shellFlagAssignment("mounts_registry"_L1, plan.databases.registry.isPlanned());
 }
 
-/// Returns deployment.sh, with the list of the nodes that it writes into the history.
-QString deploymentShellPart(const ClusterPlan &plan)
+/// Returns the variables of deployment.sh: the list of the nodes that it writes into the history.
+QString deploymentShellVariables(const ClusterPlan &plan)
 {
     QStringList nodes;
     for (const NodePlan &node : plan.nodes)
         nodes.append(u"node=%1\t%2\t%3"_s.arg(node.id, node.ip, node.home));
-    return u'\n' + shellAssignment("cluster_nodes"_L1, nodes.join(u'\n')) +
-           concatenateShellFiles(u"deployment"_s);
+    return u'\n' + shellAssignment("cluster_nodes"_L1, nodes.join(u'\n'));
 }
 
 QString inspectionShellVariables(const ProductProfile &profile, const ClusterPlan &plan)
@@ -233,7 +236,7 @@ NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan,
       m_clusterShellVariables(productShellVariables(profile) +
                               folderMoveShellVariables(profile, plan) +
                               clusterShellVariables(plan)),
-      m_deploymentPart(deploymentShellPart(plan))
+      m_deploymentVariables(deploymentShellVariables(plan))
 {
     for (const QList<NodePlan> &group : startOrder(plan))
         m_firstNodesInStartOrder += group;
@@ -247,29 +250,49 @@ QByteArray NodeScripts::bundleScript(const NodePlan &node, const NodeChanges &ch
 
 QByteArray NodeScripts::installationScript(const NodePlan &node, const NodeChanges &changes) const
 {
-    return script(node, changes, installationParts(changes) + m_deploymentPart);
+    return script(node, changes,
+                  installationParts(changes) + m_deploymentVariables +
+                      concatenateShellFiles(u"deployment"_s));
 }
 
 QByteArray NodeScripts::controlScript(const NodePlan &node, const NodeChanges &changes) const
 {
-    static const QString code = concatenateShellFiles(u"inspect keystore observe standby stream"_s);
     return script(node, changes,
-                  m_deploymentPart + inspectionShellVariables(m_profile, m_plan) + code);
+                  controlVariables() + concatenateShellFiles(kControlShellFileNames));
 }
 
-/// Returns a variant of node.sh: the variables and functions that describe the node and its
-/// cluster, the common parts, `ownParts`, and the code that runs the command.
+QByteArray NodeScripts::commandScript(const NodePlan &node, const NodeChanges &changes,
+                                      const QString &command) const
+{
+    static const ShellLibrary library(
+        concatenateShellFiles(kCommonShellFileNames + u' ' + kControlShellFileNames + u" main"_s));
+    return (preamble(node, changes) + controlVariables() + library.scriptFor(u"run_"_s + command))
+        .toUtf8();
+}
+
+/// Returns a variant of node.sh: the preamble, the common parts, `ownParts`, and the code that runs
+/// the command.
 QByteArray NodeScripts::script(const NodePlan &node, const NodeChanges &changes,
                                const QString &ownParts) const
 {
     static const QString commonCode = concatenateShellFiles(kCommonShellFileNames);
     static const QString mainCode = concatenateShellFiles(u"main"_s);
-    const QString text =
-        kScriptHeader + u"# Created by DAS Setup. To see the commands, run: sh node.sh --help\n"_s +
-        nodeShellVariables(node, changes) + m_clusterShellVariables +
-        symlinkListShellFunction(m_plan, node) + portListShellFunctions(node) + commonCode +
-        ownParts + mainCode;
-    return text.toUtf8();
+    return (preamble(node, changes) + commonCode + ownParts + mainCode).toUtf8();
+}
+
+/// Returns the start of node.sh: the variables and functions that describe the node and its
+/// cluster.
+QString NodeScripts::preamble(const NodePlan &node, const NodeChanges &changes) const
+{
+    return kScriptHeader +
+           u"# Created by DAS Setup. To see the commands, run: sh node.sh --help\n"_s +
+           nodeShellVariables(node, changes) + m_clusterShellVariables +
+           symlinkListShellFunction(m_plan, node) + portListShellFunctions(node);
+}
+
+QString NodeScripts::controlVariables() const
+{
+    return m_deploymentVariables + inspectionShellVariables(m_profile, m_plan);
 }
 
 /// Returns the list of the files to install, and the code that installs them.

@@ -39,10 +39,15 @@ public:
     /// Returns the script for all steps of DAS Setup that install no files. `changes` is used only
     /// to determine the server's start command.
     QByteArray controlScript(const NodePlan &node, const NodeChanges &changes) const;
+    /// Returns controlScript() with only the functions that `command`, such as "start", needs.
+    QByteArray commandScript(const NodePlan &node, const NodeChanges &changes,
+                             const QString &command) const;
 
 private:
     QByteArray script(const NodePlan &node, const NodeChanges &changes,
                       const QString &ownParts) const;
+    QString preamble(const NodePlan &node, const NodeChanges &changes) const;
+    QString controlVariables() const;
     QString installationParts(const NodeChanges &changes) const;
     QString nodeShellVariables(const NodePlan &node, const NodeChanges &changes) const;
     QString portListShellFunctions(const NodePlan &node) const;
@@ -54,7 +59,7 @@ private:
     QList<NetworkEndpoint> m_serviceEndpoints;
     QList<NodePlan> m_firstNodesInStartOrder; ///< The first few nodes in the start order.
     QString m_clusterShellVariables;
-    QString m_deploymentPart;
+    QString m_deploymentVariables;
 };
 
 /// Returns the files of `changes` in the form that node.sh reads from its standard input with the

@@ -174,10 +174,8 @@ HostCommand ClusterInspector::nodeScriptCommand(const NodeCommandLine &command)
     const QString &name = command.node;
     const QStringList arguments = command.arguments + commonArguments(name);
     if (command.changes == nullptr) {
-        QByteArray &script = m_scriptCache[name];
-        if (script.isEmpty())
-            script = m_scripts.controlScript(node(name),
-                                             m_predictedStartScriptChangesByNode.value(name));
+        const QByteArray script = m_scripts.commandScript(
+            node(name), m_predictedStartScriptChangesByNode.value(name), arguments.first());
         return hostCommand(name, script, arguments);
     }
     HostCommand result =

@@ -102,7 +102,6 @@ private:
     /// The installation folder that the last inspection found, by node ID.
     QHash<QString, QString> m_currentFolderByNode;
     QHash<QString, NodeChanges> m_predictedStartScriptChangesByNode;
-    QHash<QString, QByteArray> m_scriptCache;
     QHash<QString, RemoteLog> m_serverLogByNode;
 };
 
