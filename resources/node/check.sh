@@ -90,7 +90,7 @@ check_missing_home() {
     elif [ "$user" = 0 ]; then
         failed "$(home=$parent_folder && find_owner && call_as_owner explain_unwritable "$parent_folder")"
     else
-        failed "$user_name may not create $home: choose another installation folder, or enter the user who runs the servers, so that sudo is used"
+        failed "$account may not create $home: choose another installation folder, or enter the user who runs the servers, so that sudo is used"
     fi
 }
 
@@ -323,7 +323,6 @@ check_clock() {
 
 # Sets `account` to the user who runs the server. Fails if that user cannot be used.
 check_server_user() {
-    user_name=$(id -un)
     if [ -n "$wanted_owner" ] && ! id -u -- "$wanted_owner" >/dev/null 2>&1; then
         failed "create the user $wanted_owner: it does not exist on this host"
         return 1
@@ -331,16 +330,16 @@ check_server_user() {
         failed "$home belongs to $account, but the server runs as $wanted_owner. To change the owner, run: chown -R $wanted_owner: '$home'"
         return 1
     elif [ "$user" != 0 ]; then
-        account=$user_name
+        account=$(id -un)
     elif [ -n "$wanted_owner" ]; then
         account=$wanted_owner
     elif [ ! -d "$home" ]; then
-        account=$(home=$(existing_parent "$home") && find_owner && say "$account")
+        account=$(home=$(existing_parent "$home") && read_owner && say "$account")
     fi
 }
 
 check_root_server() {
-    [ "$user" = 0 ] && [ "$(id -u -- "$account" 2>/dev/null)" = 0 ] || return 0
+    [ "$account_id" = 0 ] || return 0
     report runs_as_root yes
     if [ -n "$is_missing" ]; then
         warned "$home will belong to root, so the server will run as root: choose another user with --owner, or with \"Run servers as\""
@@ -351,6 +350,8 @@ check_root_server() {
 
 print_checks() {
     check_server_user || return
+    account_id= # Only root can run the checks as the server's user.
+    [ "$user" != 0 ] || account_id=$(id -u -- "$account" 2>/dev/null)
     check_root_server
     find_java
     find_if_manages_hosts
@@ -361,8 +362,8 @@ print_checks() {
     each_link check_link
     [ -z "$planned_home" ] || check_move
     [ -n "$skips_host_check" ] || check_clock
-    if [ "$user" = 0 ] && id -u -- "$account" >/dev/null 2>&1; then
-        run_in_new_shell "su -s /usr/bin/env -- $account" check_as_server_user # Unlike setpriv, su applies the user's limits.
+    if [ -n "$account_id" ]; then
+        run_in_new_shell "$account_id" "su -s /usr/bin/env -- $account" check_as_server_user # Unlike setpriv, su applies the user's limits.
     else
         call_as_owner check_as_server_user
     fi || failed "the checks could not be run as $account"

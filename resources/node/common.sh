@@ -7,33 +7,31 @@ newline='
 shared_variables='porcelain is_check_only skips_host_check is_forced file_action wants_service keeps_folder acquires_lock needs_restart
 shows_members is_for_deployment wanted_owner java_home timeout needed_megabytes controller_time hosts_file pack run_id job_id run_by
 replaced_run seen_backup deployment undo_target start_goal index_id awaited_members records log_cursor log_texts
-home backups server_home log_file owner account is_run_by_root is_missing file_table manages_hosts stopped_server
-is_files_only input_size reads_passwords earlier_home planned_home next_home'
+home backups server_home log_file owner account become is_run_by_root is_missing file_table manages_hosts stopped_server
+is_files_only input_size reads_passwords earlier_home planned_home next_home first_synchronization'
 
 trap '' PIPE # The reader of the output can disappear at any time.
 
-# Runs a function of this script in a new shell. PREFIX is the command that starts the shell, for example as another user. That
+# Runs a function of this script in a new shell. PREFIX is the command that starts the shell as the user with the ID USER. That
 # user may be unable to read the script file, so the script is passed through a pipe.
-run_in_new_shell() ( # PREFIX FUNCTION [ARGUMENT...]
-    prefix=$1
+run_in_new_shell() ( # USER PREFIX FUNCTION [ARGUMENT...]
+    new_user=$1 prefix=$2
     cd / || exit 3 # The new user may not be allowed to enter the current folder.
-    shift
+    shift 2
+    [ "$new_user" = "$user" ] || become='' is_run_by_root=1
     # shellcheck disable=SC2086,SC2163 # The list must be split into names.
     export $shared_variables
     # shellcheck disable=SC2016,SC2086 # The new shell expands the text.
     printf '%s\n' "$das_script" | $prefix sh -c '
-        das_script=$(cat) is_library=1 become=
+        das_script=$(cat) is_library=1 user=$1
+        shift
         eval "$das_script"
-        "$@" </dev/null' node.sh "$@"
+        "$@" </dev/null' node.sh "$new_user" "$@"
 )
 
 # Runs a function of this script in a subshell, as the owner of the installation folder.
 call_as_owner() { # FUNCTION [ARGUMENT...]
-    if [ -z "$become" ]; then
-        ("$@")
-    else
-        (is_run_by_root=1 && run_in_new_shell "$become" "$@")
-    fi
+    if [ -z "$become" ]; then ("$@"); else run_in_new_shell "$owner" "$become" "$@"; fi
 }
 
 find_hash_command() {
@@ -136,6 +134,11 @@ locate_folder() {
     resolved=$(CDPATH='' cd -- "$folder_argument" && pwd -P) || refuse_closed_folder
     set_home "$resolved"
     find_owner
+    find_product
+}
+
+# Clears `is_missing` if the installation folder contains the whole product. Refuses a folder that contains something else.
+find_product() {
     if found_version=$(as_owner head -n 1 -- "$home/bin/version.txt" 2>/dev/null) && ! is_home_incomplete; then
         is_missing=
         check_version
@@ -152,7 +155,7 @@ locate_home() {
 }
 
 check_version() {
-    found_version=${found_version%"$(printf '\r')"}
+    found_version=${found_version%[[:space:]]} # The line may end with a carriage return.
     case $found_version in
     "$version_line" | *\$\{* | *SNAPSHOT) ;; # Some packs were published without their version. Their files are checked later.
     *) refuse "$home contains \"$found_version\", but this bundle is for \"$version_line\"" ;;

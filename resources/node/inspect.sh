@@ -93,6 +93,7 @@ print_lines_of() { # KEY FILE
 }
 
 print_folder_state() {
+    print_lock
     find_backups
     report server "$(server_instance)"
     report newest_backup "$newest_name"
@@ -116,7 +117,17 @@ FOLDERS
         [ ! -f "$home/$path" ] || { report index_id "$(tr -d '[:space:]' <"$home/$path")" && break; }
     done
     [ -z "$shows_members$awaited_members" ] || wait_for_members
+    report_artifact_state
     [ -z "$log_cursor" ] || print_observations
+}
+
+print_incomplete_folder_state() {
+    print_lock
+    if [ -e "$backups/deleting" ]; then
+        report half_deleted yes
+    elif is_home_incomplete || grep -q -s -x incomplete "$backups/unpacked"; then
+        report half_unpacked yes
+    fi
 }
 
 is_link_ready() { # LINK KIND
@@ -138,14 +149,11 @@ run_inspect() {
     if [ -z "$is_missing" ]; then
         # An earlier deployment that lost its SSH connection may have left a background job running. Wait for that job before
         # reporting the state, because it may still change the node.
-        [ -z "$shows_members$awaited_members" ] || ! is_job_running || wait_for_job
+        [ -z "$shows_members$awaited_members" ] || wait_for_job
         call_as_owner print_folder_state || exit
         ! is_host_prepared || report prepared yes
-        report_artifact_state
-    elif [ -d "$home" ] && as_owner test -e "$backups/deleting"; then
-        report half_deleted yes
-    elif [ -d "$home" ] && { is_home_incomplete || as_owner grep -q -s -x incomplete "$backups/unpacked"; }; then
-        report half_unpacked yes
+    elif [ -d "$home" ]; then
+        call_as_owner print_incomplete_folder_state
     fi
     report_if_installed
 }

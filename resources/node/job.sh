@@ -14,18 +14,18 @@ fatal_log_pattern='Cannot start User Manager Core bundle|Error in activating ana
 leader_log_pattern='Checking for leader of the Group : __ANALYTICS|My Analytics Node ID|Indexing Initialized|Data [Pp]urging'
 task_log_pattern='Waiting for [0-9]+ .* task executor nodes|All task servers activated'
 
+print_log_size() {
+    as_owner stat -L -c %s -- "$log_file" 2>/dev/null || say 0
+}
+
 # Prints what the server has logged since the byte offset `log_offset`.
 print_new_log() {
-    size=$(as_owner wc -c "$log_file" 2>/dev/null)
-    size=${size%% *}
-    [ "${size:-0}" -ge "$log_offset" ] || log_offset=0 # The log was rotated at midnight.
+    [ "$log_offset" = 0 ] || [ "$(print_log_size)" -ge "$log_offset" ] || log_offset=0 # The log was rotated at midnight.
     as_owner tail -c "+$((log_offset + 1))" "$log_file" 2>/dev/null
 }
 
 mark_log_end() {
-    log_offset=$(as_owner wc -c "$log_file" 2>/dev/null)
-    log_offset=${log_offset%% *}
-    log_offset=${log_offset:-0}
+    log_offset=$(print_log_size)
 }
 
 show_log_end() {
@@ -54,10 +54,10 @@ launch() { # COMMAND
     launcher_output=$(mktemp) && exec 5<"$launcher_output" 6>"$launcher_output" && rm -f -- "$launcher_output" || return 1
     (
         # shellcheck disable=SC2086 # The list must be split into names.
-        launch_as=$account launch_in=$home && JAVA_HOME=$java_home && unset $shared_variables && export JAVA_HOME
+        launch_as=${become:+$account} launch_in=$home && JAVA_HOME=$java_home && unset $shared_variables && export JAVA_HOME
         if [ "$uses_service" = 1 ]; then
             systemctl start "$service"
-        elif [ -z "$become" ]; then
+        elif [ -z "$launch_as" ]; then
             cd -- "$launch_in" && sh -c "$1"
         else
             cd -- "$launch_in" && su "$launch_as" -s /bin/sh -c "$1" # Unlike setpriv, su applies the user's limits.
@@ -110,10 +110,10 @@ watch_start() {
     while sleep 1; do
         log_matches=$(print_new_log | grep -a -E -o "$start_log_pattern|$fatal_log_pattern|$leader_log_pattern") # Read the log first, or a server could start in between.
         server=$(server_process)
-        fatal_error=$(say "$log_matches" | grep -E "$fatal_log_pattern" | sed -n 1p)
+        fatal_error=$(say "$log_matches" | grep -E "$fatal_log_pattern")
         now=$(date +%s)
         if [ -n "$fatal_error" ]; then
-            print_error "the server has logged \"$fatal_error\"" && return 1
+            print_error "the server has logged \"${fatal_error%%"$newline"*}\"" && return 1
         elif [ -n "$server" ]; then
             was_server_seen=1
         elif [ "$was_server_seen" = 1 ] || [ -n "$log_matches" ]; then
@@ -122,10 +122,12 @@ watch_start() {
             print_error "the server is still not running after 60 s. To see why, run this in $home without \"start\": $current_command" && return 1
         fi
         case $log_matches in
-        *"$goal"* | *"started in"*)
-            report started_in "$(say "$log_matches" | sed -n 's/.*started in \([0-9]*\) sec/\1/p' | tail -n 1)"
+        *"started in "*)
+            start_seconds=${log_matches##*started in }
+            report started_in "${start_seconds%% *}"
             return 0
             ;;
+        *"$goal"*) return 0 ;;
         esac
         if [ "$repeat_count" -lt 5 ] && is_waiting_for_task_servers; then
             repeat_count=$((repeat_count + 1))
@@ -232,6 +234,7 @@ PROCESS
         undo) { move_node undo && undo_files; } || recover_from_failure ;;
         hosts) update_hosts_file || recover_from_failure ;;
         service) [ -z "$wants_service" ] || ensure_service || recover_from_failure ;;
+        synchronizer) find_first_synchronization ;;
         start)
             hold_back_applications
             start_server || { show_log_end && recover_from_failure; }
@@ -245,18 +248,19 @@ PROCESS
 
 run_detached_job() { # STEP...
     trap '' HUP
-    checked_owner=$owner
-    find_owner
-    [ "$owner" = "$checked_owner" ] || exit 3
+    has_same_owner "$home" || exit 3
     (run_job_steps "$@") 2>&1 | as_owner tee -a -- "$backups/job/output" ${next_home:+"$next_home/das-setup-backup/job/output"} >/dev/null
 }
 
+# The pattern is only a part of the name run_detached_job, or every command that waits for a job would be sent with its code.
 is_job_running() {
-    job_process=$(as_owner cat -- "$backups/job/process" 2>/dev/null | tr -c -d 0-9)
-    [ -n "$job_process" ] && grep -q -s run_detached_job "/proc/$job_process/cmdline"
+    job_process=$(as_owner cat -- "$backups/job/process" 2>/dev/null)
+    job_process=${job_process%%[!0-9]*}
+    [ -n "$job_process" ] && grep -q -s detached_job "/proc/$job_process/cmdline"
 }
 
 wait_for_job() {
+    is_job_running || return 0
     deadline=$(($(date +%s) + 3 * timeout))
     while is_job_running; do
         [ "$(date +%s)" -le "$deadline" ] || refuse "another start or stop of this server is still running: try again later"
@@ -265,6 +269,7 @@ wait_for_job() {
 }
 
 create_job_folder() {
+    [ -z "$run_id" ] || verify_deployment_lock
     umask 077
     rm -rf -- "$backups/job"
     mkdir -p -- "$backups/job" && say "$job_id" >"$backups/job/id" && : >"$backups/job/output" &&
@@ -320,6 +325,7 @@ LAST
 # Checks that the requested installation or undo is possible, and exits with an error if not. It runs before the server is
 # stopped, so that a refusal causes no downtime.
 prepare_file_action() {
+    require_deployment_lock
     case $file_action in
     install)
         open_bundle
@@ -334,11 +340,10 @@ prepare_file_action() {
 run_job() { # STEP...
     if [ -z "$job_id" ] || [ "$(as_owner cat -- "$backups/job/id" 2>/dev/null)" != "$job_id" ]; then
         wait_for_job
-        require_deployment_lock
-        prepare_file_action
+        [ -z "$file_action" ] || prepare_file_action
         call_as_owner create_job_folder || exit
         [ -z "$next_home" ] || call_as_owner share_job_folder || exit
-        run_in_new_shell "$(command -v setsid)" run_detached_job "$@" </dev/null >/dev/null 2>&1 &
+        run_in_new_shell "$user" "$(command -v setsid)" run_detached_job "$@" </dev/null >/dev/null 2>&1 &
         wait
     fi
     wait_for_job
@@ -379,7 +384,8 @@ run_start() {
     require_startable
     [ -n "$(server_process)" ] || require_vault_password
     require_suitable_java
-    if is_first_commit_pending && can_start_alone; then
+    find_first_synchronization
+    if [ "$first_synchronization" = commit ] && can_start_alone; then
         start_goal=
         note "$node starts, and makes the first commit to Subversion. This can take several minutes. Start no other node until then."
     else
@@ -410,6 +416,6 @@ run_restart() {
     require_vault_password
     require_suitable_java
     use_existing_service
-    run_job ${closes_event_ports:+close} stop ${file_action:+"$file_action"} hosts service start
+    run_job ${closes_event_ports:+close} stop ${file_action:+"$file_action"} hosts service synchronizer start
     [ -n "$porcelain" ] || say "$node is running."
 }

@@ -77,8 +77,9 @@ find_predecessor() {
     candidates=$({
         for candidate in "$earlier_home" "$snapshot_home" "$parent"/*; do print_predecessor "$candidate"; done
         each_link print_linked_predecessor
-    } 2>/dev/null | sort -u)
+    } 2>/dev/null)
     [ -n "$candidates" ] || return 0
+    candidates=$(say "$candidates" | sort -u)
     candidates=$(say "$candidates" | grep "^${candidates%% *} " | cut -d ' ' -f 2-)
     last_account=${candidates%% *} last_home=${candidates#* }
     if [ "$candidates" != "${candidates%"$newline"*}" ]; then

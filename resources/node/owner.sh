@@ -1,16 +1,19 @@
 # For security, this script never accesses another user's installation folder as root, but switches to the folder's owner. The
 # owner could otherwise plant a symbolic link that tricks root into reading or overwriting other files.
 
-user=$(id -u)
+[ -n "${is_library:-}" ] || user=$(id -u) # run_in_new_shell passes the ID to its shell.
 
-# Sets `owner` and `account` to the ID and the name of the user who owns $home, and `become` to the command prefix for as_owner.
+# Sets `owner`, `group` and `account` to the user ID, the group ID and the user name of the owner of $home.
+read_owner() {
+    read -r owner group account <<OWNER
+$(stat -L -c '%u %g %U' -- "$home")
+OWNER
+    [ "$account" != UNKNOWN ] || account=$owner
+}
+
+# Calls read_owner, and sets `become` to the command prefix for as_owner. Refuses to continue if this user cannot act as the owner.
 find_owner() {
-    read -r _ _ owner group _ <<NUMBERS
-$(ls -ldnL -- "$home")
-NUMBERS
-    read -r _ _ account _ <<NAMES
-$(ls -ldL -- "$home")
-NAMES
+    read_owner
     if [ "$user" != 0 ] && [ "$user" != "$owner" ]; then
         refuse "$home belongs to $account: run this as that user or as root"
     fi

@@ -28,7 +28,7 @@ create_home() {
     folder=$home
     until [ -e "$folder" ]; do
         created_folders=$created_folders$folder$newline
-        folder=$(dirname -- "$folder")
+        find_parent "$folder" && folder=$parent
     done
     (umask 022 && as_owner_of "$parent_folder" mkdir -p -- "$home") || refuse "$home cannot be created: check the permissions of $parent_folder"
     if [ "$user" = 0 ] && [ -n "$wanted_owner" ]; then
@@ -90,7 +90,7 @@ unpack_home() {
         refuse "the product pack could not be unpacked in $home: $(say "$pack_errors" | sed -n 1p)"
     fi
     report changed yes
-    locate_folder
+    find_product
     [ -z "$is_missing" ] || refuse "$folder_argument: bin/version.txt is missing: unpack the product pack there"
 }
 

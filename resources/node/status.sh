@@ -23,14 +23,13 @@ print_summary() {
     [ -n "$server" ]
 }
 
-# Finds the node's folder, and reports it if it is not the requested one. Also reports the deployment lock.
+# Finds the node's folder, and reports it if it is not the requested one.
 report_folder() {
     locate_home
     if [ -n "$planned_home" ]; then
         report current_home "$home"
         [ -z "$is_planned_missing" ] || report planned_installed no
     fi
-    [ ! -d "$home" ] || call_as_owner print_lock
 }
 
 report_if_installed() {
@@ -44,6 +43,7 @@ run_status() {
         exit
     fi
     report_folder
+    [ ! -d "$home" ] || call_as_owner print_lock
     [ -n "$is_missing" ] || report server "$(server_instance)"
     report_if_installed
 }

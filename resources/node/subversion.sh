@@ -41,13 +41,16 @@ is_synchronizer_option_on() { # NAME
     [ "$(print_setting carbon.xml "$1" DeploymentSynchronizer)" = true ]
 }
 
-is_first_commit_pending() {
-    has_only_local_artifacts && is_synchronizer_option_on Enabled && is_synchronizer_option_on AutoCommit
-}
-
-is_first_checkout_pending() {
-    ! as_owner test -e "$server_home/$artifact_path/.svn" && has_only_local_artifacts &&
-        is_synchronizer_option_on Enabled && is_synchronizer_option_on AutoCheckout && ! is_synchronizer_option_on AutoCommit
+# Sets `first_synchronization` to "commit" or "checkout" if the server has yet to make its first one, and otherwise clears it.
+find_first_synchronization() {
+    first_synchronization=
+    if ! has_only_local_artifacts || ! is_synchronizer_option_on Enabled; then
+        return 0
+    elif is_synchronizer_option_on AutoCommit; then
+        first_synchronization=commit
+    elif is_synchronizer_option_on AutoCheckout && ! as_owner test -e "$server_home/$artifact_path/.svn"; then
+        first_synchronization=checkout
+    fi
 }
 
 print_working_copy_state() {
@@ -69,7 +72,7 @@ count_failed_runs() {
 # Waits until the started server has committed its artifacts. The time limit begins anew whenever the working copy changes. Fails
 # when three more runs of the synchronizer have failed.
 wait_for_first_commit() {
-    [ "$start_goal" != cluster ] && is_first_commit_pending || return 0
+    [ "$start_goal" != cluster ] && [ "$first_synchronization" = commit ] || return 0
     log_offset=${log_offset:-0} previous_state='' last_progress=$(date +%s)
     failure_limit=$(($(count_failed_runs) + 3))
     until has_synchronized_artifacts; do
@@ -101,7 +104,7 @@ rename_applications() { # OLD_EXTENSION NEW_EXTENSION
 # Hides the node's own Carbon applications from a server that is about to make its first checkout. The server would otherwise
 # deploy them while the checkout replaces their folders (facts: subversion, first checkout).
 hold_back_applications() {
-    [ "$start_goal" != cluster ] && [ -z "$(server_process)" ] && is_first_checkout_pending || return 0
+    [ "$start_goal" != cluster ] && [ "$first_synchronization" = checkout ] && [ -z "$(server_process)" ] || return 0
     held_applications=$(rename_applications car "$held_extension")
 }
 
