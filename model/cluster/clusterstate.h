@@ -85,6 +85,8 @@ struct NodeState {
     Result<LogFacts> log = LogFacts();
     qint64 logAgeSeconds = 0;       ///< The seconds since the log was last written.
     qint64 serverUptimeSeconds = 0; ///< The seconds since the running process has started.
+    /// The process IDs of all servers that run in the installation folder.
+    QStringList serverProcessIds = {};
     /// True if the server process has been paused by a signal such as SIGSTOP.
     bool isServerSuspended = false;
     /// The ports on which the server process listens, or std::nullopt if they could not be

@@ -124,6 +124,13 @@ QList<Issue> findHostIssues(const ProductProfile &profile, const ClusterPlan &pl
         issues.append({.id = u"start.suspended"_s,
                        .message = Text::tr("The server's process is suspended"),
                        .fix = {Text::tr("Resume it with kill -CONT, or restart the server")}});
+    if (state.serverProcessIds.size() > 1)
+        issues.append(
+            {.id = u"start.several"_s,
+             .message =
+                 Text::tr("Several servers run in the installation folder, as the processes %1")
+                     .arg(state.serverProcessIds.join(u", "_s)),
+             .fix = {Text::tr("Restart the node, which stops all of them and starts one")}});
     if (serverState == ServerState::Running && state.openPorts) {
         QList<EffectivePort> ports = effectivePorts(profile, plan, *plan.node(state.node));
         ports.removeIf([&plan](const EffectivePort &port) { return !isEssentialPort(port, plan); });

@@ -33,9 +33,11 @@ show_log_end() {
 }
 
 stop_server() {
-    server=$(server_process)
-    [ -n "$server" ] || return 0
-    as_owner kill "$server" 2>/dev/null || kill "$server" # A server of an earlier version may run as root.
+    servers=$(print_servers)
+    [ -n "$servers" ] || return 0
+    for server in $servers; do
+        as_owner kill "$server" 2>/dev/null || kill "$server" # A server of an earlier version may run as root.
+    done
     report changed yes
     deadline=$(($(date +%s) + timeout))
     while [ -n "$(server_process)" ]; do

@@ -123,9 +123,11 @@ print_observations() {
     now=$(date +%s)
     report free_megabytes "$(print_free_megabytes "$server_home")"
     print_server_certificate
-    server=$(server_process)
+    servers=$(print_servers)
+    server=${servers%% *}
     if [ -n "$server" ]; then
-        report server_age "$((now - $(stat -c %Y -- "$server_home/wso2carbon.pid")))"
+        report server_processes "$servers"
+        report server_age "$((now - $(stat -c %Y -- "$server_home/wso2carbon.pid" 2>/dev/null || say "$now")))"
         ! grep -q -s '^State:.T (stopped)' "/proc/$server/status" || report suspended yes
         print_open_ports "$server"
         print_ended_executors

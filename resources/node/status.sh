@@ -12,8 +12,10 @@ print_if_edited() { # BEFORE AFTER PATH
 }
 
 print_summary() {
-    server=$(server_process)
+    servers=$(print_servers)
+    server=${servers%% *}
     if [ -n "$server" ]; then say "$node is running, as process $server."; else say "$node is stopped."; fi
+    [ "${servers% }" = "$server" ] || say "Restart $node: several servers run in its folder, as the processes ${servers% }."
     find_backups
     if [ -z "$applied_backups" ]; then say "There is no backup in $home."; else say "The last backup is $backup."; fi
     for listed in $applied_backups; do

@@ -188,6 +188,38 @@ private slots:
                                  120'000);
     }
 
+    void server_is_found_without_its_pid_file()
+    {
+        killServer();
+        const test::StandInServer server(m_plan.nodes[0].home);
+        QVERIFY(QFile::remove(pathInInstallation(u"wso2carbon.pid"_s)));
+        const auto monitor = createMonitor();
+        QVERIFY(!monitor->refresh().nodes[0].hasIssue("start.several"_L1));
+        QCOMPARE(monitor->state().nodes[0].server.section(u':', 0, 0),
+                 QString::number(server.process()));
+    }
+
+    void tool_and_server_of_another_folder_are_not_the_server()
+    {
+        killServer();
+        const test::StandInServer tool(m_plan.nodes[0].home, -1, {},
+                                       "org.wso2.ciphertool.CipherTool");
+        QVERIFY(QFile::remove(pathInInstallation(u"wso2carbon.pid"_s)));
+        const test::StandInServer other(m_folder->path());
+        const auto monitor = createMonitor();
+        monitor->refresh();
+        QVERIFY(monitor->state().nodes[0].isInstalled);
+        QVERIFY(!monitor->state().nodes[0].isRunning());
+    }
+
+    void two_servers_in_one_folder_are_an_error()
+    {
+        killServer();
+        const test::StandInServer first(m_plan.nodes[0].home);
+        const test::StandInServer second(m_plan.nodes[0].home);
+        QVERIFY(createMonitor()->refresh().nodes[0].hasIssue("start.several"_L1));
+    }
+
     void host_reports_open_ports_and_free_disk_space()
     {
         const auto monitor = createMonitor();

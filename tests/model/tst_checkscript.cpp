@@ -325,12 +325,14 @@ private slots:
                          m_dummyTcpListener.serverPort())),
                      qPrintable(run.output));
         }
-        const test::StandInServer server(m_fixture->home, m_dummyTcpListener.socketDescriptor());
+        auto server = std::make_unique<test::StandInServer>(m_fixture->home,
+                                                            m_dummyTcpListener.socketDescriptor());
         const ScriptRun run = runCheck();
         QVERIFY2(run.exitCode == 0, qPrintable(run.output));
-        QVERIFY(
-            run.output.contains(u"the server is running, as process %1\n"_s.arg(server.process())));
+        QVERIFY(run.output.contains(
+            u"the server is running, as process %1\n"_s.arg(server->process())));
         // A PID file can outlive its server, and another process may reuse the PID.
+        server.reset();
         const QByteArray testPid = QByteArray::number(QCoreApplication::applicationPid());
         BundleScriptFixture::createFile(m_fixture->home + u"/wso2carbon.pid"_s, testPid + '\n');
         QCOMPARE(runCheck().exitCode, 1);
@@ -355,6 +357,27 @@ private slots:
         QCOMPARE(secondStart.exitCode, 0);
         QCOMPARE(secondStart.output, u"receiver's 1 is running.\n"_s);
         QVERIFY(!QFileInfo::exists(m_fixture->home + u"/started-as"_s));
+    }
+
+    void stop_ends_every_server_of_the_folder_data() { test::addShellRows(); }
+    void stop_ends_every_server_of_the_folder()
+    {
+        QFETCH(const QStringList, shell);
+        m_fixture->chownInstallationFolder(0);
+        const test::StandInServer first(m_fixture->home);
+        const test::StandInServer second(m_fixture->home);
+        QCOMPARE(m_fixture->run(shell, u"stop"_s).exitCode, 0);
+        for (const qint64 process : {first.process(), second.process()})
+            QCOMPARE(readFile(u"/proc/%1/cmdline"_s.arg(process)).value_or(QByteArray()),
+                     QByteArray());
+    }
+
+    void process_of_another_user_cannot_pose_as_the_server()
+    {
+        const test::StandInServer impostor(m_fixture->home);
+        QVERIFY(QFile::remove(m_fixture->home + u"/wso2carbon.pid"_s));
+        const ScriptRun status = m_fixture->run({u"dash"_s}, u"status"_s);
+        QVERIFY2(status.output.contains("is stopped"_L1), qPrintable(status.output));
     }
 
     /// On its very first start, a node must wait until the plan's first node is up. Otherwise, both
