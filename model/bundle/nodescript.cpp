@@ -36,7 +36,7 @@ const QString kScriptHeader =
 
 /// The names of the shell files in resources/node/ that every variant of node.sh includes.
 const QString kCommonShellFileNames =
-    u"output owner common server links hosts backups history pack move check undo service job events subversion status"_s;
+    u"output owner common server links hosts backups history pack move check undo units service job events subversion status"_s;
 
 /// The names of the further shell files for the steps of DAS Setup that install no files.
 const QString kControlShellFileNames = u"deployment inspect keystore observe standby stream"_s;

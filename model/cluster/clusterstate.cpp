@@ -110,6 +110,9 @@ NodeState readNodeState(const QString &node, const QList<KeyValueLine> &lines,
     state.isHalfUnpacked = value("half_unpacked"_L1) == "yes"_L1;
     state.isHalfDeleted = value("half_deleted"_L1) == "yes"_L1;
     state.server = value("server"_L1);
+    state.unit = value("unit"_L1);
+    state.runsOutsideUnit = value("outside_unit"_L1) == "yes"_L1;
+    state.isUnitBusy = value("unit_is_busy"_L1) == "yes"_L1;
     state.isHostPrepared = value("prepared"_L1) == "yes"_L1;
     state.hasSynchronizedArtifacts = value("artifacts"_L1) == "synchronized"_L1;
     state.awaitsFirstCommit = value("artifacts"_L1) == "local"_L1;

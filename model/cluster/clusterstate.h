@@ -67,6 +67,10 @@ struct NodeState {
     bool awaitsFirstCommit = false;
     /// An ID of the running server process, or empty if the server is stopped.
     QString server = {};
+    QString unit = {};            ///< The systemd unit that starts the server, if there is one.
+    bool runsOutsideUnit = false; ///< True if the running server was not started by that unit.
+    /// True if no server runs, but its unit is not stopped. systemd may then start it at any time.
+    bool isUnitBusy = false;
     std::optional<DeploymentLock> lock = {};
     QString newestBackup = u"-"_s; ///< The name of the last backup, even if it was restored.
     NodeHistory history = {};

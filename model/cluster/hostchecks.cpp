@@ -131,6 +131,14 @@ QList<Issue> findHostIssues(const ProductProfile &profile, const ClusterPlan &pl
                  Text::tr("Several servers run in the installation folder, as the processes %1")
                      .arg(state.serverProcessIds.join(u", "_s)),
              .fix = {Text::tr("Restart the node, which stops all of them and starts one")}});
+    if (state.runsOutsideUnit)
+        issues.append({.id = u"start.outside-unit"_s,
+                       .severity = Severity::Warning,
+                       .message = Text::tr("The server runs outside its systemd unit %1, so "
+                                           "systemd neither stops it nor restarts it after a crash")
+                                      .arg(state.unit),
+                       .fix = {Text::tr(
+                           "Restart the node with DAS Setup, which starts it through the unit")}});
     if (serverState == ServerState::Running && state.openPorts) {
         QList<EffectivePort> ports = effectivePorts(profile, plan, *plan.node(state.node));
         ports.removeIf([&plan](const EffectivePort &port) { return !isEssentialPort(port, plan); });

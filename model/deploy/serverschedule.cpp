@@ -62,12 +62,19 @@ Schedule scheduleStart(const ClusterPlan &plan, const ClusterState &state, const
 Schedule scheduleStop(const ClusterPlan &plan, const ClusterState &state, const QStringList &nodes)
 {
     ScheduleBuilder builder(plan, state);
-    for (const QString &node : nodesInState(builder, nodes, false))
-        builder.describeUntouchedServer(node, Text::tr("is already stopped"));
+    QStringList nodesToStop = nodesInState(builder, nodes, true);
+    for (const QString &node : nodesInState(builder, nodes, false)) {
+        // After a crash, systemd starts the server again unless its unit is stopped.
+        if (const NodeState *nodeState = state.find(node);
+            nodeState != nullptr && nodeState->isUnitBusy)
+            nodesToStop.append(node);
+        else
+            builder.describeUntouchedServer(node, Text::tr("is already stopped"));
+    }
     QList<QList<NodePlan>> groups = startOrder(plan);
     std::ranges::reverse(groups);
     for (const QList<NodePlan> &group : std::as_const(groups)) {
-        QStringList running = nodesInState(builder, nodes, true);
+        QStringList running = nodesToStop;
         running.removeIf([&group](const QString &node) {
             return std::ranges::find(group, node, &NodePlan::id) == group.end();
         });

@@ -360,6 +360,7 @@ print_checks() {
         failed "$hosts_file cannot be written: make it writable, or add the names to DNS and set ssh.manageHostsFile to false in the plan"
     fi
     each_link check_link
+    [ -n "$is_files_only" ] || check_unit
     [ -z "$planned_home" ] || check_move
     [ -n "$skips_host_check" ] || check_clock
     if [ -n "$account_id" ]; then

@@ -141,7 +141,7 @@ is_host_prepared() {
     find_if_manages_hosts
     each_link is_link_ready || return 1
     [ -z "$manages_hosts" ] || is_hosts_block_current "$(print_hosts_block)" || return 1
-    [ -z "$wants_service" ] || ! can_manage_service || { find_java && is_unit_current; }
+    [ -z "$wants_service" ] || ! maintains_own_unit || { find_java && is_unit_current; }
 }
 
 run_inspect() {
@@ -151,6 +151,8 @@ run_inspect() {
         # reporting the state, because it may still change the node.
         [ -z "$shows_members$awaited_members" ] || wait_for_job
         call_as_owner print_folder_state || exit
+        [ -n "$is_files_only" ] || find_units
+        report_unit_state
         ! is_host_prepared || report prepared yes
     elif [ -d "$home" ]; then
         call_as_owner print_incomplete_folder_state

@@ -383,7 +383,7 @@ offer_root_steps() {
     if ! is_hosts_block_current "$(print_hosts_block)" && confirm "Add the names of the cluster to /etc/hosts?" no; then
         update_hosts_file
     fi
-    if [ -d /run/systemd/system ] && confirm "Start the server at boot, as the service $service?" no; then
+    if has_systemd && confirm "Start the server at boot, as a systemd service?" no; then
         install_service
     fi
 }
@@ -426,7 +426,7 @@ run_install() {
     move_and_install || exit
     trap - EXIT HUP INT TERM
     update_hosts_file || exit 3
-    [ -z "$wants_service" ] || [ -z "$(server_process)" ] || ensure_service || exit 3
+    [ -z "$wants_service" ] || [ -z "$(server_process)" ] || { find_units && ensure_service; } || exit 3
     offer_root_steps
     [ -n "$porcelain" ] || [ -z "$(server_process)" ] || say "The server is running. It reads changed files when it restarts."
 }

@@ -32,15 +32,18 @@ show_log_end() {
     print_new_log | grep -a -v '^[[:space:]]*at ' | tail -n 60 | cut -c 1-500 | sed "s/^/${porcelain:+log=}/"
 }
 
+# Stops the server's units, and every server that runs outside them. Waits until all have ended.
 stop_server() {
     servers=$(print_servers)
-    [ -n "$servers" ] || return 0
+    [ -n "$servers" ] || is_any_unit_busy || return 0
+    stop_units || return 1
     for server in $servers; do
-        as_owner kill "$server" 2>/dev/null || kill "$server" # A server of an earlier version may run as root.
+        # A server of an earlier version may run as root. The unit may have ended the server already.
+        is_stopped_by_unit "$server" || as_owner kill "$server" 2>/dev/null || [ ! -d "/proc/$server" ] || kill "$server"
     done
     report changed yes
     deadline=$(($(date +%s) + timeout))
-    while [ -n "$(server_process)" ]; do
+    while [ -n "$(server_process)" ] || is_any_unit_busy; do
         if [ "$(date +%s)" -gt "$deadline" ]; then
             print_error "the server was told to stop, but has not ended within $timeout s. It may still end later: check it, then try again"
             return 1
@@ -49,22 +52,24 @@ stop_server() {
     done
 }
 
-# Runs the server's start command. Its output goes to a deleted temporary file, because a pipe would stay open for as long as the
-# server runs.
+# Runs the server's start command, or starts its unit. The output goes to a deleted temporary file, because a pipe would stay open for
+# as long as the server runs. The unit is restarted, because that of an init script stays active after its server has ended.
 launch() { # COMMAND
     # shellcheck disable=SC2094 # The temporary file is written first and read later.
     launcher_output=$(mktemp) && exec 5<"$launcher_output" 6>"$launcher_output" && rm -f -- "$launcher_output" || return 1
     (
+        launch_as=${become:+$account} launch_in=$home launch_unit=$unit JAVA_HOME=$java_home
         # shellcheck disable=SC2086 # The list must be split into names.
-        launch_as=${become:+$account} launch_in=$home && JAVA_HOME=$java_home && unset $shared_variables && export JAVA_HOME
-        if [ "$uses_service" = 1 ]; then
-            systemctl start "$service"
+        unset $shared_variables && export JAVA_HOME
+        if [ -n "$launch_unit" ]; then
+            systemctl --no-ask-password restart -- "$launch_unit"
         elif [ -z "$launch_as" ]; then
             cd -- "$launch_in" && sh -c "$1"
         else
             cd -- "$launch_in" && su "$launch_as" -s /bin/sh -c "$1" # Unlike setpriv, su applies the user's limits.
         fi
     ) </dev/null >&6 2>&6 3<&- 5<&- 6>&- && return
+    [ -z "$unit" ] || set -- "systemctl restart $unit"
     print_error "\"$1\" has failed: $(tr '\n' ' ' <&5)"
     return 1
 }
@@ -78,10 +83,12 @@ start_server() {
     else
         mark_log_end
         as_owner rm -f -- "$server_home/wso2carbon.pid" # The launcher starts nothing while any process has the number in this file.
-        launch "$current_command" || return 1
+        launch "$current_command" || { stop_units; return 1; }
         report changed yes
     fi
-    watch_start
+    watch_start && return
+    [ -n "$(server_process)" ] || stop_units # systemd would otherwise repeat the failed start forever.
+    return 1
 }
 
 # Succeeds if a restarted server has been waiting for over 30 seconds for other servers to register for scheduled tasks. This
@@ -121,7 +128,9 @@ watch_start() {
         elif [ "$was_server_seen" = 1 ] || [ -n "$log_matches" ]; then
             print_error "the server has ended; the last lines of its log show why" && return 1
         elif [ $((now - begin)) -gt 60 ]; then
-            print_error "the server is still not running after 60 s. To see why, run this in $home without \"start\": $current_command" && return 1
+            start_advice="run this in $home without \"start\": $current_command"
+            [ -z "$unit" ] || start_advice="run: journalctl -u $unit"
+            print_error "the server is still not running after 60 s. To see why, $start_advice" && return 1
         fi
         case $log_matches in
         *"started in "*)
@@ -147,9 +156,10 @@ watch_start() {
 }
 
 # Makes an indexer that is being removed hand its index shards to the other indexers. For that, its server is started once with all
-# roles disabled (facts: event store, removed indexer). If this start fails, the node is removed nevertheless.
+# roles disabled (facts: event store, removed indexer). This is the only start outside the server's unit. If it fails, the node is
+# removed nevertheless.
 release_shards() {
-    if (temporary_command=$roleless_command && require_startable && start_server) >/dev/null; then
+    if (temporary_command=$roleless_command unit='' && require_startable && start_server) >/dev/null; then
         report released_shards yes
     else
         report released_shards no
@@ -161,6 +171,12 @@ release_shards() {
 # files and write its result even if the disk has filled up.
 delete_reserve_file() {
     as_owner rm -f -- "$reserve"
+}
+
+# Prepares the unit for a start. A unit that was found only through the running server is kept, unless the node has moved.
+refresh_service() {
+    [ -z "$has_moved" ] || find_units
+    ensure_service
 }
 
 # Rolls back after a failed step, and exits. If the job has stopped the server, the function restores the previous configuration
@@ -175,7 +191,7 @@ recover_from_failure() {
         undo_target=$backup_before
         undo_files >/dev/null || { print_error "the previous files could not be restored: run \"node.sh undo\"" && exit 3; }
     fi
-    [ -z "$wants_service" ] || ensure_service
+    refresh_service
     find_java
     (require_startable) && start_server >/dev/null || exit 3 # The command "stop" does not call require_startable.
     wait_until_events_are_stored
@@ -191,7 +207,14 @@ print_last_applied() {
 # Undoes a deployment's changes to the host: the systemd unit, the lines in /etc/hosts, and the installation folder if the
 # deployment unpacked it.
 remove_from_host() {
-    [ -z "$wants_service" ] || [ "$user" != 0 ] || [ ! -e "$unit" ] || remove_unit || return 1
+    own_unit=$(print_own_unit)
+    if [ -n "$wants_service" ] && [ -n "$own_unit" ]; then
+        if [ "$user" = 0 ]; then
+            remove_unit || return 1
+        else
+            report warning "Only root can remove the service. Run: sudo systemctl disable $own_unit && sudo rm $unit_folder/$own_unit"
+        fi
+    fi
     find_if_manages_hosts
     if call_as_owner has_no_backup; then
         [ -z "$manages_hosts" ] || write_hosts_block '' || return 1
@@ -212,7 +235,7 @@ end_job() {
 run_job_steps() { # STEP...
     trap end_job EXIT
     trap 'exit 3' TERM
-    was_stopped=0 is_cluster_stuck=0 uses_service=0 repeat_count=0 backup_before='' has_moved='' reserve=$backups/job/reserve
+    was_stopped=0 is_cluster_stuck=0 repeat_count=0 backup_before='' has_moved='' reserve=$backups/job/reserve
     as_owner tee -- "$backups/job/process" ${next_home:+"$next_home/das-setup-backup/job/process"} >/dev/null <<PROCESS
 $$
 PROCESS
@@ -235,7 +258,7 @@ PROCESS
             ;;
         undo) { move_node undo && undo_files; } || recover_from_failure ;;
         hosts) update_hosts_file || recover_from_failure ;;
-        service) [ -z "$wants_service" ] || ensure_service || recover_from_failure ;;
+        service) refresh_service || recover_from_failure ;;
         synchronizer) find_first_synchronization ;;
         start)
             hold_back_applications
@@ -384,7 +407,8 @@ write_index_id() {
 run_start() {
     find_home
     require_startable
-    [ -n "$(server_process)" ] || require_vault_password
+    find_units
+    [ -n "$(server_process)" ] || { require_vault_password; require_usable_unit start; require_server_outlasts_session; }
     require_suitable_java
     find_first_synchronization
     if [ "$first_synchronization" = commit ] && can_start_alone; then
@@ -394,7 +418,6 @@ run_start() {
         wait_for_first_node
     fi
     [ -z "$index_id" ] || [ -z "$index_id_files" ] || call_as_owner write_index_id || exit 2
-    use_existing_service
     [ -n "$porcelain" ] || [ -n "$(server_process)" ] || say "Waiting for the log to say that the server has started, for up to $timeout s: $log_file"
     run_job service start
     [ -n "$porcelain" ] || say "$node is running."
@@ -407,6 +430,8 @@ run_stop() {
         exit 0
     fi
     find_home
+    find_units
+    ! is_any_unit_busy || require_usable_unit stop
     run_job stop ${releases_shards:+release} ${file_action:+"$file_action"}
     [ "$file_action" != undo ] || remove_from_host || exit 3
     [ -n "$porcelain" ] || say "$node is stopped."
@@ -417,7 +442,9 @@ run_restart() {
     require_startable
     require_vault_password
     require_suitable_java
-    use_existing_service
+    find_units
+    require_usable_unit restart
+    require_server_outlasts_session
     run_job ${closes_event_ports:+close} stop ${file_action:+"$file_action"} hosts service synchronizer start
     [ -n "$porcelain" ] || say "$node is running."
 }

@@ -127,9 +127,20 @@ verify_link_is_writable() { # LINK KIND
     ! is_link_into_home "$1" || [ -w "$(existing_parent "$1")" ] || refuse "the symbolic link $1 must lead to $next_home: run this as root"
 }
 
-is_unit_for_home() {
-    grep -q -s -F -e "ExecStart=/bin/sh $(unit_program "$home")" "$unit"
-}
+# Refuses a move after which a unit would still start the server in $home. Only root can change the own unit, and a unit of the
+# administrator is never changed.
+verify_units_follow_move() (
+    find_units
+    if [ -n "$own_unit" ] && [ -n "$is_files_only" ]; then
+        refuse "$unit_folder/$own_unit would still start the server in $home: deploy over SSH or with a bundle, which also change the service"
+    fi
+    [ "$user" = 0 ] || [ -z "$own_unit" ] || refuse "the service $own_unit must start the server in $next_home: run this as root"
+    for other_unit in $units; do
+        if [ "$other_unit" != "$own_unit" ] && systemctl -q is-enabled -- "$other_unit" 2>/dev/null && ! names_folder "$other_unit" "$next_home"; then
+            refuse "$other_unit would start the server in $home at boot: disable it, or change it to $next_home"
+        fi
+    done
+)
 
 print_data_megabytes() {
     du -s -k -- "$server_home"/repository/data* "$server_home/cep_persistence" 2>/dev/null | awk '{ sum += $1 } END { print int(sum / 1024) + 1 }'
@@ -142,12 +153,7 @@ verify_move() {
     [ -d "$next_home" ] && next_parent=$next_home || next_parent=$(existing_parent "$next_home")
     [ -w "$next_parent" ] || refuse "$(explain_unwritable "$next_parent")"
     each_link verify_link_is_writable
-    if [ -n "$is_files_only" ] && other_service=$(grep -l -s -F -e "ExecStart=/bin/sh $(unit_program "$home")" /etc/systemd/system/*.service); then
-        refuse "$other_service would still start the server in $home: deploy over SSH or with a bundle, which also change the service"
-    fi
-    [ "$user" = 0 ] || ! is_unit_for_home || refuse "the service $service must start the server in $next_home: run this as root"
-    other_service=$(plan_home='' && find_other_service)
-    [ -z "$other_service" ] || refuse "$other_service would start the server in $home at boot: disable it, or change it to $next_home"
+    verify_units_follow_move || exit
     needed=$(call_as_owner print_data_megabytes) free=$(print_free_megabytes "$next_parent")
     [ "$free" -gt "$needed" ] || refuse "$next_parent has $free MB free, but the copy of the index needs $needed MB: free some disk space"
 }
@@ -190,7 +196,11 @@ prepare_move_back() {
 }
 
 require_stopped_for_move() { # OPTION
-    [ -n "$(server_process)" ] || return 0
+    if [ -z "$(server_process)" ]; then
+        find_units
+        ! is_any_unit_busy || refuse "$unit is not stopped, and may start the server in $home at any time: stop that unit first"
+        return 0
+    fi
     [ -z "$is_files_only" ] || refuse "the server runs in $home: stop it first, because the node moves to another folder"
     refuse "the server runs in $home: stop it first, or use \"node.sh restart $1\""
 }
@@ -413,17 +423,17 @@ retarget_link() { # LINK KIND
     if as_owner test -w "$(existing_parent "$1")"; then as_owner ln -s -f -n -- "$link_target" "$1"; else ln -s -f -n -- "$link_target" "$1"; fi
 }
 
-# Makes the systemd unit start the server from the new installation folder. Only the path in ExecStart changes, so the unit keeps
-# its Java and its options.
+# Makes the own unit start the server from the new installation folder. Only its paths change, so it keeps its Java and its options.
 retarget_unit() (
-    is_unit_for_home || exit 0
-    umask 022
-    while IFS= read -r line; do
+    own_unit=$(print_own_unit)
+    [ -n "$own_unit" ] || exit 0
+    unit_lines=$(while IFS= read -r line; do
         case $line in
-        ExecStart=*) line="ExecStart=/bin/sh $(unit_program "$next_home")${line##*\"}" ;;
+        ExecStartPre=*) print_guard_setting "$next_home" ;;
+        ExecStart=*) say "$(print_start_setting "$next_home")${line##*\"}" ;;
+        *) say "$line" ;;
         esac
-        printf '%s\n' "$line" || exit
-    done <"$unit" >"$unit.new" && mv -- "$unit.new" "$unit" && systemctl daemon-reload
+    done <"$unit_folder/$own_unit") && say "$unit_lines" | replace_unit_file
 )
 
 # Makes $next_home the node's current installation folder: transfers the deployment lock to it, and leaves a file moved-to in the

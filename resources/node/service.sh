@@ -1,6 +1,5 @@
-# The command "service": makes the server a systemd service, so that it starts at boot. A running server is left alone.
-
-unit=/etc/systemd/system/$service.service
+# The command "service": makes the server a systemd service, so that it starts at boot and after a crash. A running server is left
+# alone. These functions write only the unit that units.sh finds as `own_unit`.
 
 # Escapes TEXT for a unit file, in which % starts a specifier.
 unit_text() { # TEXT
@@ -11,16 +10,29 @@ unit_word() { # TEXT
     printf '"%s"' "$(unit_text "$1" | sed 's/["\\]/\\&/g')"
 }
 
-# Prints the path of the server's start script in FOLDER, quoted and escaped for the ExecStart line of a systemd unit.
-unit_program() { # FOLDER
-    unit_word "$1/$launcher" | sed 's/\$/$$/g'
+# Prints TEXT, quoted and escaped as an argument of a command in a systemd unit.
+unit_argument() { # TEXT
+    unit_word "$1" | sed 's/\$/$$/g'
 }
 
-# Extracts the options and the SPARK_LOCAL_IP assignment from the server's start command, for use in the systemd unit. Special
-# characters are dropped, because an unprivileged user can edit that command.
-read_start_command() {
+# Prints the setting of the unit that runs the launcher in FOLDER, without its options.
+print_start_setting() { # FOLDER
+    say "ExecStart=/bin/sh $(unit_argument "$1/$launcher")"
+}
+
+# Prints the setting of the unit that prevents a second server in FOLDER. A server has its own folder as the working directory.
+print_guard_setting() { # FOLDER
+    # shellcheck disable=SC2016 # The text is for the shell that systemd runs.
+    guard='for path in $(grep -l -s "carbon[.]bootstrap[.]Bootstrap" /proc/[0-9]*/cmdline); do
+if [ "${path%/*}/cwd" -ef "$0" ]; then echo "A server already runs in $0"; exit 1; fi; done'
+    say "ExecStartPre=/bin/sh -c $(unit_argument "$guard") $(unit_argument "$1${analytics_folder:+/$analytics_folder}")"
+}
+
+# Extracts the options and the SPARK_LOCAL_IP assignment from a start command, for use in the systemd unit. Special characters are
+# dropped, because an unprivileged user can edit that command.
+read_start_command() { # COMMAND
     launcher_options='' spark_setting=''
-    for word in $(call_as_owner current_start_command | tr -c 'A-Za-z0-9=._:/-' ' '); do
+    for word in $(say "$1" | tr -c 'A-Za-z0-9=._:/-' ' '); do
         case $word in
         -*) launcher_options="$launcher_options $word" ;;
         SPARK_LOCAL_IP=*) spark_setting=$word ;;
@@ -29,15 +41,14 @@ read_start_command() {
 }
 
 # Prints the systemd unit of the server. The reasons for its settings are:
-# Restart: the start script restarts Java by itself on exit code 121, and otherwise exits successfully. systemd therefore restarts
-# the server only if that script was killed.
+# Restart: the launcher exits successfully however Java has ended, so systemd cannot tell a crash (facts: launcher, exit code).
 # RestartSec: the other nodes must first notice that this node is gone, or it would form a separate cluster.
 # TimeoutStopSec: a stopping server may wait one minute each for requests, deployments and tasks.
 # LimitNOFILE and LimitNPROC: the values come from WSO2's performance guide.
-print_unit() {
-    read_start_command
+print_unit() { # NAME
+    read_start_command "$(call_as_owner current_start_command)"
     cat <<UNIT
-# Written by DAS Setup. Add your own settings with: systemctl edit $service
+# Written by DAS Setup. Add your own settings with: systemctl edit $1
 [Unit]
 Description=$(unit_text "$node") ($product)
 Wants=network-online.target
@@ -46,8 +57,9 @@ After=network-online.target remote-fs.target time-sync.target
 [Service]
 User=$account
 Environment=$(unit_word "JAVA_HOME=$java_home")${spark_setting:+ $(unit_word "$spark_setting")}
-ExecStart=/bin/sh $(unit_program "$home")$launcher_options
-Restart=on-failure
+$(print_guard_setting "$home")
+$(print_start_setting "$home")$launcher_options
+Restart=always
 RestartSec=10
 TimeoutStopSec=5min
 LimitNOFILE=65535
@@ -59,49 +71,55 @@ WantedBy=multi-user.target
 UNIT
 }
 
-# Prints the path of an existing systemd unit or init script that starts this server and was not written by DAS Setup. Adding a
-# unit next to it would start the server twice at boot.
-find_other_service() {
-    [ ! -e "$unit" ] || return 0
-    grep -l -s -F -e "/$launcher" /etc/systemd/system/*.service /usr/lib/systemd/system/*.service /etc/init.d/* | while IFS= read -r file; do
-        if ! grep -q '^# Written by DAS Setup' "$file" &&
-            grep -v '^[[:space:]]*#' "$file" | grep -q -F -e "$home/$launcher" -e "${plan_home:-$home}/$launcher" &&
-            systemctl -q is-enabled "${file##*/}" 2>/dev/null; then
-            say "$file"
-            break
-        fi
+is_unit_name_taken() { # NAME
+    [ -e "$unit_folder/$1" ] || systemctl cat -- "$1" >/dev/null 2>&1
+}
+
+# Prints the name for the server's own unit. If another unit has the usual name, such as that of another cluster's node with the same
+# ID, a number is appended.
+print_unit_name() {
+    unit_name=${own_unit:-$service.service} number=1
+    while [ -z "$own_unit" ] && is_unit_name_taken "$unit_name"; do
+        number=$((number + 1))
+        unit_name=$service-$number.service
     done
+    say "$unit_name"
 }
 
+# Succeeds if the own unit needs no change. It must be enabled only if the caller has asked for a service.
 is_unit_current() {
-    [ -e "$unit" ] && print_unit | cmp -s - "$unit" && systemctl -q is-enabled "$service"
+    [ -n "$own_unit" ] && print_unit "$own_unit" | cmp -s - "$unit_folder/$own_unit" &&
+        { [ -z "$wants_service" ] || systemctl -q is-enabled -- "$own_unit"; }
 }
 
-write_unit() (
-    [ "$owner" != 0 ] || require_root_owns "$home"
+# Replaces the own unit with the standard input. systemd applies the new settings to a running server without a restart.
+replace_unit_file() (
     umask 022
-    print_unit >"$unit.new" && mv -- "$unit.new" "$unit" && systemctl daemon-reload && systemctl -q enable "$service" || exit 3
+    cat >"$unit_folder/$own_unit.new" && mv -- "$unit_folder/$own_unit.new" "$unit_folder/$own_unit" && systemctl daemon-reload
 )
 
+write_unit() {
+    [ "$owner" != 0 ] || (require_root_owns "$home") || return
+    own_unit=$(print_unit_name)
+    print_unit "$own_unit" | replace_unit_file && { [ -z "$wants_service" ] || systemctl -q enable -- "$own_unit"; } || return 3
+    find_units
+}
+
 remove_unit() {
-    systemctl -q disable "$service" && rm -f -- "$unit" && systemctl daemon-reload
+    systemctl -q disable -- "$own_unit" && rm -f -- "$unit_folder/$own_unit" && systemctl daemon-reload
 }
 
-can_manage_service() {
-    [ "$user" = 0 ] && [ -d /run/systemd/system ] && [ -z "$(find_other_service)" ]
+# Succeeds if this run keeps the own unit up to date, and creates it if the caller has asked for a service. It does neither if the
+# server has a unit of the administrator.
+maintains_own_unit() {
+    [ "$user" = 0 ] && has_systemd && [ "$unit" = "$own_unit" ] && [ -n "$wants_service$own_unit" ]
 }
 
-# Installs or updates the unit if that is possible on this host, and then sets `uses_service`.
+# Installs or updates the server's own unit if that is possible and wanted. The caller must have called find_units.
 ensure_service() {
-    can_manage_service || return 0
+    maintains_own_unit || return 0
     find_java
-    is_unit_current || write_unit || { print_error "the service $service could not be installed" && return 1; }
-    uses_service=1
-}
-
-# Makes a start of the server go through systemd if the server's unit is installed.
-use_existing_service() {
-    [ ! -e "$unit" ] || wants_service=1
+    is_unit_current || write_unit || { print_error "the service ${own_unit:-$service} could not be installed" && return 1; }
 }
 
 require_java_for_unit() {
@@ -118,29 +136,32 @@ require_root_for_unit() {
 }
 
 install_service() {
+    wants_service=1
     require_java_for_unit
-    other_service=$(find_other_service)
-    if [ -n "$other_service" ]; then
-        note "$node: $other_service starts this server at boot, so $service is not created"
+    find_units
+    if [ "$unit" != "$own_unit" ]; then
+        note "$node: $unit starts this server, so no other service is created"
+        systemctl -q is-enabled -- "$unit" 2>/dev/null || note "To start it at boot, run: systemctl enable $unit"
     elif is_unit_current; then
         note "$node: nothing to do"
     else
         require_root_for_unit
         write_unit || exit
-        note "$node: $service starts at boot. To start it now, run: systemctl start $service"
+        note "$node: $own_unit starts at boot. To start it now, run: systemctl start $own_unit"
     fi
 }
 
 run_service() {
     find_home
+    own_unit=$(print_own_unit)
     if [ "$service_action" = print ]; then
         require_java_for_unit
-        print_unit
-    elif [ ! -d /run/systemd/system ]; then
+        print_unit "$(print_unit_name)"
+    elif ! has_systemd; then
         refuse "systemd is not running: start the server at boot like other services of this host"
     elif [ "$service_action" = install ]; then
         install_service
-    elif [ -e "$unit" ]; then
+    elif [ -n "$own_unit" ]; then
         require_root_for_unit
         remove_unit || exit 3
     else

@@ -42,7 +42,10 @@ run_status() {
     if [ -z "$porcelain" ]; then
         find_home
         call_as_owner print_summary
-        exit
+        summary_status=$?
+        find_units
+        report_unit_state
+        exit "$summary_status"
     fi
     report_folder
     [ ! -d "$home" ] || call_as_owner print_lock

@@ -1,5 +1,6 @@
 #include "cli/cli.h"
 #include "cluster/clustermonitor.h"
+#include "cluster/hostchecks.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
@@ -218,6 +219,21 @@ private slots:
         const test::StandInServer first(m_plan.nodes[0].home);
         const test::StandInServer second(m_plan.nodes[0].home);
         QVERIFY(createMonitor()->refresh().nodes[0].hasIssue("start.several"_L1));
+    }
+
+    void server_outside_its_unit_gets_a_warning()
+    {
+        const auto issuesFor = [this](const QByteArray &lines) {
+            const NodeState state =
+                readNodeState(m_plan.nodes[0].id,
+                              parseKeyValueOutput("unit=das.service\ninstalled=yes\n" + lines), {});
+            return findHostIssues(*profileById(m_plan.product), m_plan, state, ServerState::Running,
+                                  {});
+        };
+        QVERIFY(issuesFor({}).isEmpty());
+        QVERIFY(issuesFor("outside_unit=yes\n")
+                    .value(0)
+                    .message.contains("outside its systemd unit das.service"_L1));
     }
 
     void host_reports_open_ports_and_free_disk_space()

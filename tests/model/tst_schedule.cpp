@@ -176,6 +176,15 @@ private slots:
                  u"abc"_s);
     }
 
+    void stop_includes_a_crashed_server_that_its_unit_would_restart()
+    {
+        m_state.nodes[0].server.clear();
+        m_state.nodes[2].server.clear();
+        m_state.nodes[2].isUnitBusy = true;
+        QCOMPARE(describeBatches(scheduleStop(m_plan, m_state, {u"r1"_s, u"r2"_s, u"i1"_s})),
+                 u"lock r1 r2 i1, stop i1, stop r2"_s);
+    }
+
     void active_receiver_restarts_last()
     {
         changeFileOnAllNodes({u"carbon.xml"_s});

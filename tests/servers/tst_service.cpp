@@ -6,6 +6,7 @@
 #include "support/fileio.h"
 #include "support/samplehomes.h"
 #include "support/scenario.h"
+#include "support/serverprocess.h"
 #include "support/standinjava.h"
 #include "support/stock.h"
 #include "support/systemdcontainer.h"
@@ -25,11 +26,13 @@ namespace {
 
 constexpr unsigned kOwnerUid = 1; // The user "daemon" exists on every Debian system.
 const QString kHomeWithSpecialCharacters = u"/srv/100% \"das\" $HOME \\it's"_s;
+/// The prefix of a shell command that runs as the owner, outside a login session.
+const QString kAsOwner = u"setpriv --reuid daemon --regid daemon --clear-groups "_s;
 
 } // namespace
 
-/// Tests "node.sh service" in a container that runs a real systemd. A stand-in for Java simulates
-/// the server.
+/// Tests how node.sh creates and uses systemd units, in a container that runs a real systemd. A
+/// stand-in for Java simulates the server.
 class TestService : public QObject {
     Q_OBJECT
 
@@ -57,13 +60,40 @@ class TestService : public QObject {
         return output;
     }
 
-    QString unitProperty(const QString &name) const
+    /// Runs a shell command as root in the container, and returns its output without the final line
+    /// break. In the command, `$0` is the installation folder, `$1` is the name of the node's unit,
+    /// and `$node` runs node.sh.
+    QString shell(const QString &command, int expectedExitCode = 0)
+    {
+        int exitCode = -1;
+        const QString output =
+            m_container.run({u"env"_s, u"JAVA_HOME=/srv/jdk"_s, u"node=sh /srv/node.sh"_s, u"sh"_s,
+                             u"-c"_s, command, kHomeWithSpecialCharacters, serviceName(m_node)},
+                            &exitCode);
+        if (exitCode != expectedExitCode)
+            QTest::qFail(
+                qPrintable(u"%1: %2: %3"_s.arg(command, QString::number(exitCode), output)),
+                __FILE__, __LINE__);
+        return output.trimmed();
+    }
+
+    QString unitProperty(const QString &name, const QString &unit = {}) const
     {
         return m_container
             .run({u"systemctl"_s, u"show"_s, u"--value"_s, u"--property"_s, name,
-                  serviceName(m_node)})
+                  unit.isEmpty() ? serviceName(m_node) : unit})
             .trimmed();
     }
+
+    /// Returns the name of the control group of each running server, such as "/NAME.service".
+    QStringList groupsOfServers()
+    {
+        return shell(
+                   u"for server in $(pgrep -f 'carbon[.]home='); do sed -n 's#^0::.*/#/#p' /proc/$server/cgroup; done"_s)
+            .split(u'\n', Qt::SkipEmptyParts);
+    }
+
+    QStringList ownGroup() const { return {u"/%1.service"_s.arg(serviceName(m_node))}; }
 
     /// Returns the process ID of the server, once the server has written its PID file.
     QString serverProcessId() const
@@ -72,23 +102,25 @@ class TestService : public QObject {
             test::StandInJava::serverProcessId(m_container.path(kHomeWithSpecialCharacters)));
     }
 
-    /// Waits until the server has started `count` times in total. Returns false on timeout.
-    bool waitForStartCount(int count) const
+    qsizetype startCount() const
     {
-        return QTest::qWaitFor([&] {
-            return readFile(m_container.path(u"/srv/jdk/starts"_s))
-                       .value_or(QByteArray())
-                       .count('\n') == count;
-        });
+        return readFile(m_container.path(u"/srv/jdk/starts"_s)).value_or(QByteArray()).count('\n');
+    }
+
+    /// Calls `action`, and waits until a server has started once more. Returns false on timeout.
+    bool startsServer(const std::function<void()> &action) const
+    {
+        constexpr int kTimeoutMs = 60'000;
+        const qsizetype countBefore = startCount();
+        action();
+        return QTest::qWaitFor([&] { return startCount() == countBefore + 1; }, kTimeoutMs);
     }
 
 private slots:
     void initTestCase()
     {
-        if (!m_container.mountFileSystem()) {
-            QVERIFY2(!qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"), "root may do this");
-            QSKIP("only root may run a systemd of its own");
-        }
+        if (!m_container.mountFileSystem())
+            DAS_SKIP_UNPRIVILEGED("only root may run a systemd of its own");
         const std::unique_ptr<PackSource> pack = samplePack();
         for (const QString &name : samplePackFiles())
             createExecutableFile(kHomeWithSpecialCharacters + u'/' + name,
@@ -112,19 +144,28 @@ private slots:
             u"/srv/node.sh"_s,
             NodeScripts(*profileById(kSamplePackProductId), plan).bundleScript(m_node, changes));
         QVERIFY2(m_container.boot(), qPrintable(m_container.path(u"/../console"_s)));
+        // Users other than root reach systemd through D-Bus.
+        shell(u"systemctl add-wants multi-user.target dbus.service && systemctl start dbus"_s);
     }
 
     void unit_is_created_runs_the_server_and_is_removed()
     {
-        DAS_RUN_STEP(no_unit_is_created_if_the_host_already_has_one());
+        DAS_RUN_STEP(server_that_would_end_at_logout_is_not_started());
+        DAS_RUN_STEP(unit_of_the_administrator_is_used_and_left_unchanged());
         DAS_RUN_STEP(no_service_runs_as_root_from_files_of_another_user());
         DAS_RUN_STEP(unit_passes_systemd_verification());
         DAS_RUN_STEP(server_runs_as_the_owner_of_its_home());
         DAS_RUN_STEP(server_is_restarted_when_it_requests_a_restart());
         DAS_RUN_STEP(server_starts_after_a_reboot());
         DAS_RUN_STEP(stop_waits_for_the_server());
-        DAS_RUN_STEP(stop_by_the_launcher_is_not_a_failure());
         DAS_RUN_STEP(start_outside_a_deployment_uses_the_service());
+        DAS_RUN_STEP(user_who_may_not_use_the_unit_is_told_the_command());
+        DAS_RUN_STEP(unit_of_version_2_is_replaced_without_a_start());
+        DAS_RUN_STEP(crashed_server_is_restarted());
+        DAS_RUN_STEP(stop_cancels_the_restart_of_a_crashed_server());
+        DAS_RUN_STEP(server_outside_the_unit_is_reported_and_gets_no_second_one());
+        DAS_RUN_STEP(failed_start_is_not_repeated());
+        DAS_RUN_STEP(node_of_another_cluster_gets_its_own_unit());
         DAS_RUN_STEP(systemd_unit_is_updated_when_the_installation_folder_changes());
         DAS_RUN_STEP(remove_option_deletes_all_unit_files());
     }
@@ -132,22 +173,41 @@ private slots:
 private:
     // The steps of the scenario, in order.
 
-    void no_unit_is_created_if_the_host_already_has_one()
+    void server_that_would_end_at_logout_is_not_started()
     {
-        const QString existingUnitFile = u"/etc/systemd/system/analytics.service"_s;
-        const QString unitText =
-            u"[Service]\nExecStart=/bin/true\nEnvironment=%1/bin/wso2server.sh\n[Install]\nWantedBy=multi-user.target\n"_s
-                .arg(kHomeWithSpecialCharacters);
-        m_container.run(
-            {u"sh"_s, u"-c"_s, u"printf %s \"$1\" >\"$0\""_s, existingUnitFile, unitText});
-        // The existing unit is not enabled yet, so it does not start the server at boot.
-        runServiceCommand({u"--check"_s}, 1);
-        m_container.run({u"systemctl"_s, u"enable"_s, u"analytics"_s});
-        QVERIFY(
-            runServiceCommand({}, 0).contains(existingUnitFile + u" starts this server at boot"_s));
+        shell(
+            u"echo KillUserProcesses=yes >>/etc/systemd/logind.conf && systemctl restart systemd-logind"_s);
+        const QString inSession =
+            u"su daemon -s /usr/bin/env -- $node %1 --for-deployment --no-host-check \"$0\""_s;
+        QVERIFY(shell(inSession.arg(u"check"_s), 1).contains("add daemon to KillExcludeUsers"_L1));
+        QVERIFY(shell(inSession.arg(u"start"_s), 2).contains("at logout"_L1));
+        QCOMPARE(startCount(), 0);
+        shell(
+            u"echo KillExcludeUsers=daemon >>/etc/systemd/logind.conf && systemctl restart systemd-logind"_s);
+        shell(inSession.arg(u"check"_s));
+    }
+
+    void unit_of_the_administrator_is_used_and_left_unchanged()
+    {
+        const QString unitFile = u"/etc/systemd/system/analytics.service"_s;
+        const QString unitText = u"[Service]\nType=forking\nUser=daemon\nEnvironment=JAVA_HOME=/"
+                                 u"srv/jdk\nRestart=always\n"
+                                 "ExecStart=/bin/sh /srv/current/bin/wso2server.sh start"_s;
+        shell(u"ln -s \"$0\" /srv/current && echo '%1' >%2"_s.arg(unitText, unitFile));
+        QVERIFY(runServiceCommand({}, 0).contains("analytics.service starts this server"_L1));
+        QVERIFY(shell(u"$node check --no-host-check \"$0\""_s)
+                    .contains("options of the node: -receiverNode."_L1));
+        QVERIFY(startsServer([&] { shell(u"$node start --service \"$0\""_s); }));
+        QVERIFY(startsServer([&] { shell(u"$node restart --service \"$0\""_s); }));
+        QCOMPARE(groupsOfServers(), QStringList(u"/analytics.service"_s));
+        shell(u"$node stop \"$0\""_s);
+        QCOMPARE(groupsOfServers(), QStringList());
         QCOMPARE(unitProperty(u"LoadState"_s), u"not-found"_s);
-        m_container.run({u"systemctl"_s, u"disable"_s, u"analytics"_s});
-        m_container.run({u"rm"_s, existingUnitFile});
+        QCOMPARE(shell(u"cat "_s + unitFile), unitText);
+
+        shell(u"sed -i 's/ start$/ -receiverNode start/' "_s + unitFile);
+        QVERIFY(!shell(u"$node check --no-host-check \"$0\""_s).contains("options of the node"_L1));
+        shell(u"rm %1 && systemctl daemon-reload"_s.arg(unitFile));
     }
 
     void no_service_runs_as_root_from_files_of_another_user()
@@ -178,9 +238,9 @@ private:
 
     void server_runs_as_the_owner_of_its_home()
     {
-        QCOMPARE(m_container.run({u"systemctl"_s, u"start"_s, serviceName(m_node)}), QString());
-        QVERIFY2(waitForStartCount(1),
+        QVERIFY2(startsServer([&] { shell(u"systemctl start $1"_s); }),
                  qPrintable(m_container.run({u"journalctl"_s, u"--no-pager"_s})));
+        shell(u"$node start \"$0\""_s); // Waits until the server has written its process ID.
         const QString procFolder = u"/proc/"_s + serverProcessId();
         const QString processDetails =
             m_container.run({u"cat"_s, procFolder + u"/environ"_s, procFolder + u"/limits"_s,
@@ -202,8 +262,7 @@ private:
 
     void server_is_restarted_when_it_requests_a_restart()
     {
-        m_container.run({u"kill"_s, u"-USR1"_s, serverProcessId()});
-        QVERIFY(waitForStartCount(2));
+        QVERIFY(startsServer([&] { shell(u"kill -USR1 "_s + serverProcessId()); }));
         QCOMPARE(unitProperty(u"ActiveState"_s), u"active"_s);
         QCOMPARE(unitProperty(u"NRestarts"_s), u"0"_s);
     }
@@ -211,8 +270,7 @@ private:
     void server_starts_after_a_reboot()
     {
         m_container.powerOff();
-        QVERIFY(m_container.boot());
-        QVERIFY(waitForStartCount(3));
+        QVERIFY(startsServer([&] { QVERIFY(m_container.boot()); }));
         QCOMPARE(unitProperty(u"ActiveState"_s), u"active"_s);
     }
 
@@ -224,21 +282,78 @@ private:
         QCOMPARE(m_container.run({u"pgrep"_s, u"-f"_s, u"carbon.home"_s}), QString());
     }
 
-    void stop_by_the_launcher_is_not_a_failure()
-    {
-        m_container.run({u"systemctl"_s, u"start"_s, serviceName(m_node)});
-        QVERIFY(waitForStartCount(4));
-        m_container.run({u"kill"_s, serverProcessId()});
-        QTRY_COMPARE(unitProperty(u"ActiveState"_s), u"inactive"_s);
-    }
-
     void start_outside_a_deployment_uses_the_service()
     {
-        const QString output =
-            m_container.run({u"env"_s, u"JAVA_HOME=/srv/jdk"_s, u"sh"_s, u"/srv/node.sh"_s,
-                             u"start"_s, u"--porcelain"_s, kHomeWithSpecialCharacters});
-        QVERIFY2(unitProperty(u"ActiveState"_s) == u"active"_s, qPrintable(output));
-        m_container.run({u"systemctl"_s, u"stop"_s, serviceName(m_node)});
+        shell(u"$node start \"$0\""_s);
+        QCOMPARE(groupsOfServers(), ownGroup());
+    }
+
+    void user_who_may_not_use_the_unit_is_told_the_command()
+    {
+        const QString server = serverProcessId();
+        for (const QString &command : {u"restart"_s, u"stop"_s}) {
+            const QString output = shell(kAsOwner + u"$node %1 \"$0\""_s.arg(command), 2);
+            QVERIFY2(
+                output.contains(u"run: sudo systemctl %1 %2"_s.arg(command, serviceName(m_node))),
+                qPrintable(output));
+        }
+        QCOMPARE(shell(u"pgrep -f 'carbon[.]home='"_s), server);
+    }
+
+    void unit_of_version_2_is_replaced_without_a_start()
+    {
+        const QString server = serverProcessId();
+        shell(
+            u"sed -i '/^ExecStartPre=/d; s/^Restart=.*/Restart=on-failure/' /etc/systemd/system/$1.service && systemctl daemon-reload"_s);
+        shell(u"$node start --service \"$0\""_s);
+        QCOMPARE(unitProperty(u"Restart"_s), u"always"_s);
+        QCOMPARE(shell(u"pgrep -f 'carbon[.]home='"_s), server);
+    }
+
+    void crashed_server_is_restarted()
+    {
+        QVERIFY(startsServer([&] { shell(u"kill -KILL "_s + serverProcessId()); }));
+        QCOMPARE(groupsOfServers(), ownGroup());
+    }
+
+    void stop_cancels_the_restart_of_a_crashed_server()
+    {
+        shell(u"pkill -KILL -f 'carbon[.]home='"_s);
+        QTRY_COMPARE(unitProperty(u"SubState"_s), u"auto-restart"_s);
+        shell(u"$node stop \"$0\""_s);
+        QCOMPARE(unitProperty(u"SubState"_s), u"dead"_s);
+    }
+
+    void server_outside_the_unit_is_reported_and_gets_no_second_one()
+    {
+        QVERIFY(startsServer([&] { shell(kAsOwner + u"sh \"$0/bin/wso2server.sh\" start"_s); }));
+        QVERIFY(shell(u"$node status \"$0\""_s).contains("runs outside its unit"_L1));
+        QVERIFY(shell(kAsOwner + u"$node restart \"$0\""_s, 2)
+                    .contains("end the server outside the unit"_L1));
+        shell(u"systemctl start $1"_s, 1);
+        QCOMPARE(groupsOfServers().size(), 1);
+        shell(u"$node restart \"$0\""_s);
+        QCOMPARE(groupsOfServers(), ownGroup());
+        QVERIFY(!shell(u"$node status \"$0\""_s).contains("outside"_L1));
+        shell(u"$node stop \"$0\""_s);
+    }
+
+    void failed_start_is_not_repeated()
+    {
+        shell(u"printf %s \"$0\" >/srv/jdk/port-taken"_s);
+        QVERIFY(shell(u"$node start \"$0\""_s, 3).contains("the server has ended"_L1));
+        QTRY_COMPARE(unitProperty(u"SubState"_s), u"dead"_s);
+        shell(u"rm /srv/jdk/port-taken"_s);
+    }
+
+    void node_of_another_cluster_gets_its_own_unit()
+    {
+        const QString unitText = shell(u"systemctl cat $1"_s);
+        shell(u"cp -a \"$0\" /srv/other && $node service /srv/other"_s);
+        QVERIFY(unitProperty(u"ExecStart"_s, serviceName(m_node) + u"-2"_s)
+                    .contains("/srv/other/bin/"_L1));
+        shell(u"$node service --remove /srv/other && rm -r /srv/other"_s);
+        QCOMPARE(shell(u"systemctl cat $1"_s), unitText);
     }
 
     void systemd_unit_is_updated_when_the_installation_folder_changes()
@@ -255,6 +370,7 @@ private:
             {u"sh"_s, u"/srv/node.sh"_s, u"install"_s, u"--no-host-check"_s, newHome});
         QVERIFY2(unitProperty(u"ExecStart"_s).contains(newHome + u"/bin/wso2server.sh -"_s),
                  qPrintable(output));
+        QVERIFY(unitProperty(u"ExecStartPre"_s).contains(newHome));
         for (int i = 0; i < 2; ++i) // The first undo removes the file, and the second moves back.
             m_container.run({u"sh"_s, u"/srv/node.sh"_s, u"undo"_s, newHome});
         QCOMPARE(readFile(unitFile).value(), originalUnit);
