@@ -159,10 +159,7 @@ QStringList ClusterInspector::commonArguments(const QString &name) const
     if (m_access.scope == HostScope::Files)
         arguments.append(u"--files-only"_s);
     const SshPlan &ssh = m_work.plan.ssh;
-    // A node that was removed from the plan leaves the hosts file alone, because another node on
-    // the same host may still need the entries.
-    if (m_access.scope == HostScope::Host && ssh.managesHostsFile &&
-        m_work.plan.node(name) != nullptr)
+    if (m_access.scope == HostScope::Host && ssh.managesHostsFile)
         arguments += {u"--hosts-file"_s, u"/etc/hosts"_s};
     if (m_access.scope == HostScope::Host && ssh.installsService)
         arguments.append(u"--service"_s);

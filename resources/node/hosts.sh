@@ -1,4 +1,4 @@
-# These functions resolve host names, and maintain the cluster's block of lines in the hosts file.
+# These functions resolve host names, and maintain the node's block of lines in the hosts file.
 
 own_name_mark='# the name of this host'
 
@@ -39,12 +39,13 @@ print_hosts_block() {
     fi
 }
 
-# Prints the hosts file, with LINES between this cluster's markers "BEGIN das-setup" and "END das-setup". If LINES is empty, the
-# markers and the lines between them are left out.
+# Prints the hosts file, with LINES between the markers "# BEGIN das-setup FOLDER" and "# END das-setup FOLDER" of this node. If
+# LINES is empty, the markers and the lines between them are left out. Each node has its own block, because nothing but the
+# installation folder tells two clusters on one host apart.
 print_hosts_file() { # LINES
-    lines=$1 domain=$domain awk '
+    lines=$1 home=$home awk '
         function print_block() { if (ENVIRON["lines"] != "" && !is_printed++) print first "\n" ENVIRON["lines"] "\n" last }
-        BEGIN { first = "# BEGIN das-setup " ENVIRON["domain"]; last = "# END das-setup " ENVIRON["domain"] }
+        BEGIN { first = "# BEGIN das-setup " ENVIRON["home"]; last = "# END das-setup " ENVIRON["home"] }
         $0 == first && held == "" { held = $0 "\n"; next }
         $0 == last && held != "" { held = ""; print_block(); next }
         held != "" { held = held $0 "\n"; next }
@@ -56,19 +57,56 @@ is_hosts_block_current() { # LINES
     [ "$(print_hosts_file "$1")" = "$(cat -- "$hosts_file")" ]
 }
 
-# Writes LINES as this cluster's block of the hosts file. In a container, that file is a mount point and cannot be replaced, so it is
-# overwritten instead.
-write_hosts_block() { # LINES
-    ! is_hosts_block_current "$1" || return 0
+# Replaces the hosts file with the output of COMMAND. In a container, that file is a mount point and cannot be replaced, so it is
+# overwritten instead. The lock on its folder keeps two nodes of this host from overwriting each other's change.
+replace_hosts_file() { # COMMAND...
     hosts_copy=$hosts_file.$$$staging_suffix
-    cp -p -- "$hosts_file" "$hosts_copy" && print_hosts_file "$1" >"$hosts_copy" &&
-        { { [ ! -h "$hosts_file" ] && mv -f -- "$hosts_copy" "$hosts_file" 2>/dev/null; } || cat -- "$hosts_copy" >"$hosts_file"; }
+    find_parent "$hosts_file"
+    {
+        flock -w 30 9 2>/dev/null # Without the flock of util-linux, the next deployment repairs a lost change.
+        cp -p -- "$hosts_file" "$hosts_copy" && "$@" >"$hosts_copy" &&
+            { { [ ! -h "$hosts_file" ] && mv -f -- "$hosts_copy" "$hosts_file" 2>/dev/null; } || cat -- "$hosts_copy" >"$hosts_file"; }
+    } 9<"$parent"
     hosts_status=$?
-    rm -f -- "$hosts_copy"
+    [ ! -e "$hosts_copy" ] || rm -f -- "$hosts_copy"
     [ "$hosts_status" = 0 ] && report changed yes && return
     print_error "$hosts_file cannot be written: make it writable, or add the names to DNS"
     return 1
 }
+
+write_hosts_block() { # LINES
+    is_hosts_block_current "$1" || replace_hosts_file print_hosts_file "$1"
+}
+
+has_hosts_block() { # NAME
+    grep -q -s -x -F -e "# BEGIN das-setup $1" "$hosts_file"
+}
+
+print_with_renamed_block() { # OLD NEW
+    old=$1 new=$2 awk '
+        $0 == "# BEGIN das-setup " ENVIRON["old"] || $0 == "# END das-setup " ENVIRON["old"] { $0 = "# " $2 " das-setup " ENVIRON["new"] }
+        { print }' "$hosts_file"
+}
+
+# Takes over the block that version 2.0 wrote, which is named after the cluster domain. Another cluster can have the same domain, so
+# the node must have been deployed before, and the block must have one of its lines. Call this function before the backups change.
+adopt_hosts_block_of_domain() {
+    find_if_manages_hosts
+    [ -n "$manages_hosts" ] && has_hosts_block "$domain" && ! has_hosts_block "$home" && ! call_as_owner has_no_backup || return 0
+    node_lines=$(print_hosts_block)
+    [ -n "$node_lines" ] && domain=$domain awk '
+        $0 == "# END das-setup " ENVIRON["domain"] { exit }
+        is_inside
+        $0 == "# BEGIN das-setup " ENVIRON["domain"] { is_inside = 1 }' "$hosts_file" | grep -q -x -F -e "$node_lines" || return 0
+    replace_hosts_file print_with_renamed_block "$domain" "$home"
+}
+
+# Gives the node's block the name of the folder that the node moves to.
+retarget_hosts_block() (
+    hosts_file=${hosts_file:-/etc/hosts}
+    [ "$user" = 0 ] && [ -z "$is_files_only" ] && has_hosts_block "$home" || exit 0
+    replace_hosts_file print_with_renamed_block "$home" "$next_home"
+)
 
 update_hosts_file() {
     find_if_manages_hosts

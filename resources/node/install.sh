@@ -422,6 +422,7 @@ run_install() {
     [ -z "$planned_home" ] || require_stopped_for_move --install
     [ -n "$porcelain" ] || review_with_administrator
     [ -z "$planned_home" ] || prepare_move
+    adopt_hosts_block_of_domain || exit 2
     trap : HUP INT TERM # The process that writes the files reports how it has ended.
     move_and_install || exit
     trap - EXIT HUP INT TERM

@@ -239,6 +239,7 @@ run_job_steps() { # STEP...
     as_owner tee -- "$backups/job/process" ${next_home:+"$next_home/das-setup-backup/job/process"} >/dev/null <<PROCESS
 $$
 PROCESS
+    adopt_hosts_block_of_domain || exit 2
     for step; do
         case $step in
         close)

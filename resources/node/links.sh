@@ -20,6 +20,8 @@ inspect_link() { # LINK KIND
         link_state=ready
     elif [ "$2" = home ] && [ -r "$1/bin/version.txt" ]; then
         link_state=ready
+    elif [ -h "$1" ] && [ -d "$1/repository" ]; then
+        link_advice="$1 leads to another server, in $(readlink -- "$1"), which may need that link: choose another symbolic link for Spark in the plan"
     elif [ -e "$1" ] || [ -h "$1" ]; then
         link_advice="$1 exists, but Spark needs a symbolic link to $link_target there: move it to another place"
         [ "$2" != home ] || link_advice="$link_advice, or give all analyzers the same installation folder"

@@ -447,19 +447,23 @@ mark_next_home_current() {
     flush_to_disk
 }
 
+retarget_host() {
+    each_link retarget_link && retarget_unit && retarget_hosts_block
+}
+
 swap_homes() {
     left_home=$home planned_home=''
     set_home "$next_home"
     next_home=$left_home
 }
 
-# Makes $next_home the node's installation folder by updating the symbolic links and the systemd unit. No files are copied. The
-# function swaps `home` and `next_home`, so calling it again switches back.
+# Makes $next_home the node's installation folder by updating the symbolic links, the systemd unit and the hosts file. No files
+# are copied. The function swaps `home` and `next_home`, so calling it again switches back.
 switch_homes() {
-    if each_link retarget_link && retarget_unit && call_as_owner mark_next_home_current; then
+    if retarget_host && call_as_owner mark_next_home_current; then
         swap_homes
     else
-        (swap_homes && each_link retarget_link && retarget_unit)
+        (swap_homes && retarget_host)
         return 1
     fi
 }

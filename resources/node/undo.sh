@@ -161,6 +161,7 @@ run_undo() {
     prepare_undo || { say "$undo_preview" && exit 0; }
     [ -z "$next_home" ] || { [ -n "$is_check_only" ] && [ -z "$is_files_only" ]; } || require_stopped_for_move --undo
     [ -z "$is_check_only" ] || { say "$undo_preview" && exit 1; }
+    adopt_hosts_block_of_domain || exit 2
     trap : HUP INT TERM # The process that restores the files reports how it has ended.
     move_node undo || exit 3
     undo_files || exit

@@ -34,6 +34,7 @@ class TestNodeScript : public QObject {
 
     std::unique_ptr<BundleScriptFixture> m_fixture;
     ScriptRun m_lastRun;
+    QString m_hostsFile;
 
     /// Runs `command` with --porcelain and the `options`, which are separated by spaces.
     ScriptRun run(const QString &command, const QString &options = {}) const
@@ -56,6 +57,22 @@ class TestNodeScript : public QObject {
         const QString pack = m_fixture->folder.filePath(u"pack.tar"_s);
         QProcess::execute(u"tar"_s, {u"-cf"_s, pack, u"-C"_s, m_fixture->home, u"."_s});
         return u"--owner daemon --run 1 --acquire --pack "_s + pack;
+    }
+
+    /// Creates a hosts file, and returns the option that makes node.sh maintain it.
+    QString createHostsFile(const QByteArray &content)
+    {
+        m_hostsFile = m_fixture->folder.filePath(u"hosts"_s);
+        BundleScriptFixture::createFile(m_hostsFile, content);
+        return u"--hosts-file "_s + m_hostsFile;
+    }
+
+    QByteArray hostsFileContent() const { return readFile(m_hostsFile).value(); }
+
+    void useHostName(const QString &name, const QString &address = u"192.0.2.1"_s) const
+    {
+        m_fixture->plan.hosts = {{name, address}};
+        m_fixture->regenerateBundle();
     }
 
 private slots:
@@ -230,15 +247,12 @@ private slots:
 
     void hosts_block_is_added_replaced_and_removed()
     {
-        const QString hosts = m_fixture->folder.filePath(u"hosts"_s);
-        const QString option = u"--hosts-file "_s + hosts;
         const QByteArray original = "127.0.0.1 localhost\n";
-        BundleScriptFixture::createFile(hosts, original);
+        const QString option = createHostsFile(original);
         for (const QString &address : {u"192.0.2.1"_s, u"192.0.2.2"_s}) {
-            m_fixture->plan.hosts = {{u"db.example.com"_s, address}};
-            m_fixture->regenerateBundle();
+            useHostName(u"db.example.com"_s, address);
             VERIFY_EXIT(0, u"install"_s, option);
-            const QByteArray lines = readFile(hosts).value_or(QByteArray());
+            const QByteArray lines = hostsFileContent();
             QVERIFY2(lines.startsWith(original + "# BEGIN das-setup "), lines.constData());
             QVERIFY(lines.contains('\n' + address.toUtf8() + " db.example.com\n"));
             QCOMPARE(lines.count("db.example.com"), 1);
@@ -246,7 +260,54 @@ private slots:
         VERIFY_EXIT(0, u"install"_s, option);
         QVERIFY2(!m_lastRun.output.contains("changed=yes"_L1), qPrintable(m_lastRun.output));
         VERIFY_EXIT(0, u"stop"_s, option + u" --undo"_s);
-        QCOMPARE(readFile(hosts).value_or(QByteArray()), original);
+        QCOMPARE(hostsFileContent(), original);
+    }
+
+    void two_clusters_with_one_domain_have_their_own_hosts_blocks()
+    {
+        const QString option = createHostsFile({});
+        useHostName(u"db.example.com"_s);
+        VERIFY_EXIT(0, u"install"_s, option);
+        const QByteArray linesOfFirstCluster = hostsFileContent();
+
+        const std::unique_ptr<BundleScriptFixture> firstCluster = std::move(m_fixture);
+        init();
+        useHostName(u"other.example.com"_s);
+        VERIFY_EXIT(0, u"install"_s, option);
+        const QByteArray lines = hostsFileContent();
+        QVERIFY2(lines.startsWith(linesOfFirstCluster) && lines.contains("other.example.com"),
+                 lines.constData());
+        VERIFY_EXIT(0, u"stop"_s, option + u" --undo"_s);
+        QCOMPARE(hostsFileContent(), linesOfFirstCluster);
+    }
+
+    void hosts_block_of_version_2_is_taken_over_only_by_a_node_that_was_deployed()
+    {
+        const QByteArray domain = m_fixture->plan.cluster.domain.toUtf8();
+        const QByteArray block = "# BEGIN das-setup " + domain +
+                                 "\n192.0.2.1 db.example.com\n# END das-setup " + domain + '\n';
+        const QString option = createHostsFile(block);
+        useHostName(u"db.example.com"_s);
+        VERIFY_EXIT(0, u"install"_s, option);
+        VERIFY_EXIT(0, u"stop"_s, option + u" --undo"_s);
+        QCOMPARE(hostsFileContent(), block);
+
+        VERIFY_EXIT(0, u"install"_s);
+        VERIFY_EXIT(0, u"stop"_s, option + u" --undo"_s);
+        QCOMPARE(hostsFileContent(), QByteArray());
+    }
+
+    void spark_link_of_another_cluster_is_not_replaced()
+    {
+        const BundleScriptFixture otherCluster;
+        const QString link = m_fixture->folder.filePath(u"link"_s);
+        QVERIFY(QFile::link(otherCluster.home, link));
+        m_fixture->plan.spark.symbolicLink = link;
+        m_fixture->regenerateBundle();
+        VERIFY_EXIT(2, u"install"_s);
+        QVERIFY2(m_lastRun.output.contains("leads to another server"_L1),
+                 qPrintable(m_lastRun.output));
+        QCOMPARE(QFileInfo(link).symLinkTarget(), otherCluster.home);
     }
 
     void copy_of_the_script_works_without_the_bundle()
