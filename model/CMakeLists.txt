@@ -25,6 +25,7 @@ set(sources
     plan/settings.cpp
     plan/sparklinks.cpp
     plan/sshvalues.cpp
+    plan/storedplan.cpp
     document/ciphertext.cpp
     document/jsonedit.cpp
     document/planedit.cpp
@@ -192,6 +193,7 @@ set(sources
     deploy/batches.cpp
     deploy/changephases.cpp
     deploy/changereview.cpp
+    deploy/clusteridentity.cpp
     deploy/deployment.cpp
     deploy/deploymentrecords.cpp
     deploy/deploymentrun.cpp

@@ -5,6 +5,7 @@
 #include "cli/interruption.h"
 #include "cli/signin.h"
 #include "cli/statusreport.h"
+#include "deploy/clusteridentity.h"
 #include "services/preparedatabases.h"
 #include "support/text.h"
 
@@ -132,6 +133,19 @@ bool confirmTakeOver(const QString &holder, CommandContext &context)
                         {Text::tr("nothing was changed, because another deployment has not "
                                   "finished (%1). If it is no longer running, use --take-over")
                              .arg(holder)});
+    return false;
+}
+
+bool confirmSignIn(const QStringList &nodes, DeploymentKind kind, CommandContext &context)
+{
+    if (context.hasFlag(u"--yes"_s))
+        return true;
+    if (kind != DeploymentKind::Deploy)
+        return false;
+    context.printMessage(formerNodesText(nodes));
+    if (context.askYesNo(Text::tr("Sign in there, to see whether a node must be removed?")))
+        return true;
+    context.reportError(ExitUsage, {Text::tr("nothing was changed; use --yes to confirm")});
     return false;
 }
 
@@ -318,6 +332,9 @@ void runDeployment(const DeploymentInput &work, DeploymentOptions options, Comma
     const Interruption interruption;
     options.access = *access;
     options.signIn = terminalSignInCallbacks(context);
+    options.confirmSignIn = [&](const QStringList &nodes) {
+        return confirmSignIn(nodes, options.kind, context);
+    };
     options.confirmTakeOver = [&](const QString &holder) {
         return confirmTakeOver(holder, context);
     };

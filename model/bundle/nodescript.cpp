@@ -8,7 +8,9 @@
 #include "pack/applications.h"
 #include "pack/jars.h"
 #include "pack/previoushome.h"
+#include "plan/planjson.h"
 #include "plan/sparklinks.h"
+#include "plan/storedplan.h"
 #include "profile/startline.h"
 #include "support/fileio.h"
 #include "support/sha256.h"
@@ -236,7 +238,8 @@ NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan,
       m_clusterShellVariables(productShellVariables(profile) +
                               folderMoveShellVariables(profile, plan) +
                               clusterShellVariables(plan)),
-      m_deploymentVariables(deploymentShellVariables(plan))
+      m_deploymentVariables(deploymentShellVariables(plan)),
+      m_storedPlan(QString::fromUtf8(planToJson(planToStore(plan))))
 {
     for (const QList<NodePlan> &group : startOrder(plan))
         m_firstNodesInStartOrder += group;
@@ -304,6 +307,8 @@ QString NodeScripts::installationParts(const NodeChanges &changes) const
         shellAssignment("bundle_files"_L1,
                         fileHashTableText(changes.files +
                                           changes.unchangedFiles.value_or(QList<FileChange>()))) +
+        u"# The plan, which is stored with the backup. It has no passwords.\n"_s +
+        shellAssignment("stored_plan"_L1, m_storedPlan) +
         shellFlagAssignment("has_placeholders"_L1, hasPlaceholders) +
         shellFlagAssignment("from_snapshot"_L1, changes.unchangedFiles.has_value()) +
         generateShellForEachFunction("each_with_passwords"_L1, "PATH LINES SHA256"_L1,

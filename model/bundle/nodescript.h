@@ -60,6 +60,7 @@ private:
     QList<NodePlan> m_firstNodesInStartOrder; ///< The first few nodes in the start order.
     QString m_clusterShellVariables;
     QString m_deploymentVariables;
+    QString m_storedPlan; ///< The JSON of planToStore().
 };
 
 /// Returns the files of `changes` in the form that node.sh reads from its standard input with the

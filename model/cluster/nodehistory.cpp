@@ -1,5 +1,7 @@
 #include "cluster/nodehistory.h"
 
+#include "plan/storedplan.h"
+
 #include <algorithm>
 #include <ranges>
 
@@ -107,6 +109,20 @@ QList<BackupFromStatusOutput> parseBackupsFromStatusOutput(const QList<KeyValueL
     return backups;
 }
 
+/// Returns the JSON of each stored plan in the output of `node.sh inspect`, by backup name.
+QHash<QString, QByteArray> parseStoredPlans(const QList<KeyValueLine> &lines)
+{
+    QHash<QString, QByteArray> plans;
+    QString backupName;
+    for (const auto &[key, value] : lines) {
+        if (key == "plan_of"_L1)
+            backupName = value;
+        else if (key == "plan"_L1)
+            plans[backupName] += value.toUtf8() + '\n';
+    }
+    return plans;
+}
+
 void addBackup(const BackupFromStatusOutput &reported, const NodeIdentity &identity,
                NodeHistory &history)
 {
@@ -116,6 +132,8 @@ void addBackup(const BackupFromStatusOutput &reported, const NodeIdentity &ident
     backup.startCommand = recordValue(record, "start"_L1);
     backup.previousServerProcessId = recordValue(record, "server"_L1);
     backup.previousHome = recordValue(record, "from"_L1);
+    backup.author = recordValue(record, "by"_L1);
+    backup.clusterId = recordValue(record, "cluster"_L1);
     if (const QString restart = recordValue(record, "restart"_L1); restart == "no"_L1)
         backup.restartNeed = RestartNeed::None;
     else if (restart == "all"_L1)
@@ -144,6 +162,27 @@ QString KnownNode::toHistoryRecord() const
 QString NodeHistory::lastBackupName() const
 {
     return backups.isEmpty() ? u"-"_s : backups.last().name;
+}
+
+QString NodeHistory::clusterId() const
+{
+    QString id;
+    for (const AppliedBackup &backup : backups) {
+        if (!backup.belongsToOtherCluster && !backup.clusterId.isEmpty())
+            id = backup.clusterId;
+    }
+    return id;
+}
+
+std::optional<ClusterPlan> NodeHistory::storedPlan(const QString &lastBackup) const
+{
+    QByteArray json;
+    for (const AppliedBackup &backup : backups) {
+        if (!backup.belongsToOtherCluster && !backup.plan.isEmpty() &&
+            (lastBackup.isEmpty() || backup.name <= lastBackup))
+            json = backup.plan;
+    }
+    return readStoredPlan(json);
 }
 
 QList<KeyValueLine> parseKeyValueOutput(const QByteArray &output)
@@ -183,6 +222,9 @@ NodeHistory readNodeHistory(const QList<KeyValueLine> &lines, const NodeIdentity
         addHistoryEntry(entry, history);
     for (const BackupFromStatusOutput &reported : parseBackupsFromStatusOutput(lines))
         addBackup(reported, identity, history);
+    const QHash<QString, QByteArray> plans = parseStoredPlans(lines);
+    for (AppliedBackup &backup : history.backups)
+        backup.plan = plans.value(backup.name);
     history.lastDeploymentChangedPassword =
         !valuesForKey(lines, "backup_changes_password"_L1).isEmpty();
     return history;

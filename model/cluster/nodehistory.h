@@ -72,6 +72,11 @@ struct AppliedBackup {
     bool belongsToOtherCluster = false;
     /// The node's previous installation folder if the deployment moved the node, or else empty.
     QString previousHome = {};
+    QString author = {};    ///< Who has deployed, as "user@computer". Empty if it is unknown.
+    QString clusterId = {}; ///< Empty unless version 3.0 or later has deployed over SSH.
+    /// The JSON of the stored plan. It is empty if the backup has none, or if the node was only
+    /// observed.
+    QByteArray plan = {};
 
     bool needsRestart() const { return restartNeed != RestartNeed::None; }
     bool splitsCluster() const { return restartNeed == RestartNeed::AllServersTogether; }
@@ -102,6 +107,13 @@ struct NodeHistory {
 
     /// Returns the name of the last applied backup, or "-" if there is none.
     QString lastBackupName() const;
+    /// Returns true if a deployment of this cluster is in effect on the node.
+    bool isDeployed() const { return !backups.isEmpty() && !backups.last().belongsToOtherCluster; }
+    /// Returns the ID of the node's cluster, or an empty string if the node has none yet.
+    QString clusterId() const;
+    /// Returns the plan that is in effect on the node, if it has stored one. With `lastBackup`,
+    /// returns the plan that is in effect after all newer backups are restored.
+    std::optional<ClusterPlan> storedPlan(const QString &lastBackup = {}) const;
     bool operator==(const NodeHistory &) const = default;
 };
 

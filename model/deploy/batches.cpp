@@ -118,12 +118,13 @@ QStringList lockArguments(DeploymentRun &run, const QString &node)
     if (run.work.plan.node(node) == nullptr)
         return {};
     const NodeState &stateWhenScheduled = *run.clusterStateWhenScheduled.find(node);
-    QStringList arguments{u"--run"_s, run.identity.id(), u"--seen-backup"_s,
-                          stateWhenScheduled.newestBackup};
+    QStringList arguments{u"--run"_s,         run.identity.id(),
+                          u"--seen-backup"_s, stateWhenScheduled.newestBackup,
+                          u"--by"_s,          run.identity.holder()};
     // The first step on a node acquires the node's deployment lock. A node cannot be locked until
     // its installation folder exists, so later steps try again while that folder is missing.
     if (!run.lockedNodes.contains(node) || !run.state.find(node)->isInstalled) {
-        arguments += {u"--acquire"_s, u"--by"_s, run.identity.holder()};
+        arguments += u"--acquire"_s;
         if (stateWhenScheduled.lock)
             arguments += {u"--take-over"_s, stateWhenScheduled.lock->runId};
     }
@@ -141,6 +142,9 @@ NodeCommandLine commandForStep(DeploymentRun &run, const QString &node,
     command.arguments += {u"--job"_s, u"%1.%2"_s.arg(run.identity.id()).arg(run.batchCount),
                           u"--deployment"_s, run.schedule.deployment};
     if (details.installsFiles) {
+        command.arguments += {u"--cluster"_s, run.clusterId};
+        if (run.pending.constFind(node)->changesStoredPlan)
+            command.arguments.append(u"--store-plan"_s);
         command.changes = &run.pending.constFind(node)->bundle;
         if (run.clusterStateWhenScheduled.find(node)->needsProductUnpacked)
             command.pack = run.pack;

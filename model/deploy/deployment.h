@@ -74,6 +74,9 @@ struct DeploymentOptions {
     DatabasePreparation prepareDatabases = {};
 
     SignInCallbacks signIn = {};
+    /// Asks the user whether to sign in to the hosts of `nodes`, which are not in the plan, and
+    /// which only one host lists as members. If the callback is empty, the answer is no.
+    std::function<bool(const QStringList &nodes)> confirmSignIn = {};
     /// Asks the user whether to take over the locks of another, unfinished deployment. `holder`
     /// describes who started it. If the callback is empty, the answer is no.
     std::function<bool(const QString &holder)> confirmTakeOver = {};

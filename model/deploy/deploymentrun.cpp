@@ -1,5 +1,9 @@
 #include "deploy/deploymentrun.h"
+
+#include "deploy/clusteridentity.h"
 #include "support/literals.h"
+
+#include <QUuid>
 
 #include <algorithm>
 
@@ -97,6 +101,23 @@ void DeploymentRun::inspect(const QStringList &nodes)
         if (observed.failure)
             fail(observed.node, *observed.failure);
     }
+}
+
+void DeploymentRun::identifyCluster()
+{
+    if (clusterId.isEmpty())
+        clusterId = findClusterId(work.plan, state);
+    if (clusterId.isEmpty())
+        clusterId = QUuid::createUuid().toString(QUuid::WithoutBraces);
+    foreignNodes += separateOtherClusters(state, clusterId);
+    foreignNodes.removeDuplicates();
+}
+
+void DeploymentRun::skipForeignNodes()
+{
+    skippedNodes += foreignNodes;
+    state.nodes.removeIf(
+        [this](const NodeState &node) { return foreignNodes.contains(node.node); });
 }
 
 NodeAccess DeploymentRun::nodeAccess()

@@ -25,6 +25,8 @@ struct DeploymentRun {
     ClusterState clusterStateWhenScheduled;
     ClusterState state; ///< The latest state of each node.
     QList<KnownNode> formerNodes;
+    QString clusterId; ///< The ID that the nodes have or get. Empty for a run in local folders.
+    QStringList foreignNodes; ///< The nodes of the plan that have the ID of another cluster.
     QHash<QString, PendingChanges> pending; ///< The pending changes, by node ID.
     Schedule schedule;
     std::optional<InputStream> pack; ///< The product pack, if a node needs it.
@@ -64,6 +66,10 @@ struct DeploymentRun {
     void fail(const QString &node, const NodeFailure &failure);
     /// Inspects `nodes` and updates `state`. A node that cannot be inspected is marked as failed.
     void inspect(const QStringList &nodes);
+    /// Sets `clusterId` and `foreignNodes` from `state`. A cluster without an ID gets a new one.
+    void identifyCluster();
+    /// Leaves `foreignNodes` out of the run, so that they are not even locked.
+    void skipForeignNodes();
 
 private:
     SignInCallbacks signInCallbacks();

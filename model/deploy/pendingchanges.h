@@ -19,6 +19,8 @@ struct PendingChanges {
     NodeChanges bundle; ///< The files to install. node.sh skips those that are already current.
     QList<PendingFileChange> files = {};
     bool changesStartCommand = false;
+    /// True if the node lacks the cluster's ID, or has stored a plan with other settings or none.
+    bool changesStoredPlan = false;
     std::optional<FolderMove> move = {}; ///< Set if the node moves to another installation folder.
     /// True if the administrator's password of a configured node changes.
     bool replacesAdminPassword = false;

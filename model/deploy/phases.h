@@ -13,7 +13,8 @@ namespace das {
 
 /// Reads the state of the nodes of the plan.
 Result<> inspectNodes(DeploymentRun &run);
-/// Reads the state of the nodes that the history lists, but that the plan no longer has.
+/// Reads the state of the nodes that the history lists, but that the plan no longer has. If only
+/// one host lists a node, the user must allow that first.
 Result<> inspectFormerNodes(DeploymentRun &run);
 /// Marks each node as failed whose history cannot be read.
 Result<> requireIntactHistory(DeploymentRun &run);

@@ -1,7 +1,9 @@
 #include "deploy/phases.h"
 
+#include "deploy/clusteridentity.h"
 #include "deploy/deploymentrecords.h"
 #include "pack/missingdrivers.h"
+#include "plan/storedplan.h"
 #include "support/text.h"
 
 #include <QFileInfo>
@@ -35,13 +37,17 @@ void inspectCurrentAndPreviousFolders(DeploymentRun &run)
             registerPreviousFolder({node.id, node.ip, node.home});
     }
     run.inspect(run.nodeIds());
+    run.identifyCluster();
     QStringList nodesNotFound;
     for (const KnownNode &known : nodesMissingFromPlan(run.work.plan, run.state)) {
         if (run.state.find(known.id) != nullptr && registerPreviousFolder(known))
             nodesNotFound.append(known.id);
     }
-    if (!nodesNotFound.isEmpty() && run.canContinue())
-        run.inspect(nodesNotFound);
+    if (nodesNotFound.isEmpty() || !run.canContinue())
+        return;
+    run.inspect(nodesNotFound);
+    run.clusterId.clear(); // These nodes may be the only ones that have the ID.
+    run.identifyCluster();
 }
 
 /// Fetches a copy of the configuration files from each of `nodes`, and stores it in `run.state`.
@@ -99,6 +105,15 @@ Result<DeploymentInput> chooseSourceFilesForNodes(DeploymentRun &run)
                                : takeSnapshots(run, nodes, true).and_then(inputWithSourceFiles);
                 });
         });
+}
+
+/// Returns true if `node` has the cluster's ID, and a stored plan with the settings of this one.
+bool hasStoredPlan(const DeploymentRun &run, const QString &node)
+{
+    const NodeHistory &history = run.state.find(node)->history;
+    const std::optional<ClusterPlan> plan = history.storedPlan();
+    return plan && history.clusterId() == run.clusterId &&
+           changedSettings(*plan, run.work.plan).isEmpty();
 }
 
 /// Marks `node` as failed if its server could not start after the deployment, because the product
@@ -247,7 +262,9 @@ QString eventLossWarning(const DeploymentRun &run)
 /// undo returns to an earlier state.
 bool areRisksAccepted(const DeploymentRun &run)
 {
-    const QList<Risk> risks = risksOfPlan(run.work.plan) + run.result.hostRisks;
+    QList<Risk> risks = risksOfPlan(run.work.plan) + run.result.hostRisks;
+    if (!run.foreignNodes.isEmpty())
+        risks.append(Risk::OtherCluster);
     return run.options.kind != DeploymentKind::Deploy || run.schedule.batches.isEmpty() ||
            risks.isEmpty() || (run.options.acceptRisks && run.options.acceptRisks(risks));
 }
@@ -284,6 +301,10 @@ Result<> inspectNodes(DeploymentRun &run)
 {
     run.showActivity(run.nodeIds(), Text::tr("Checking..."));
     inspectCurrentAndPreviousFolders(run);
+    for (const QString &node : std::as_const(run.foreignNodes))
+        run.progressForNode(node).warnings.append(Text::tr("It belongs to another cluster"));
+    if (run.isUndo())
+        run.skipForeignNodes();
     return {};
 }
 
@@ -291,9 +312,20 @@ Result<> inspectFormerNodes(DeploymentRun &run)
 {
     run.formerNodes = nodesMissingFromPlan(run.work.plan, run.state);
     QStringList names;
+    QStringList namesFromOneHost;
     for (const KnownNode &node : std::as_const(run.formerNodes)) {
         run.inspector.addFormerNode(node);
-        names.append(node.displayName());
+        const FormerNodeEvidence evidence = evidenceForFormerNode(node, run.work.plan, run.state);
+        if (evidence == FormerNodeEvidence::Sufficient)
+            names.append(node.displayName());
+        else if (evidence == FormerNodeEvidence::OneHost)
+            namesFromOneHost.append(node.displayName());
+    }
+    if (!namesFromOneHost.isEmpty()) {
+        if (run.options.confirmSignIn && run.options.confirmSignIn(namesFromOneHost))
+            names += namesFromOneHost;
+        else if (run.options.kind == DeploymentKind::Deploy)
+            run.result.outcome = DeploymentResult::Outcome::Declined;
     }
     for (const NodeState &state : run.inspector.inspect(names))
         run.state.update(state);
@@ -325,9 +357,11 @@ Result<> scheduleChanges(DeploymentRun &run)
     if (!sources || !run.canContinue())
         return sources.map([](const DeploymentInput &) {});
     return pendingChanges(*sources, run.state)
-        .and_then([&](const QList<PendingChanges> &allPending) {
-            for (const PendingChanges &pending : allPending)
+        .and_then([&](QList<PendingChanges> allPending) {
+            for (PendingChanges &pending : allPending) {
+                pending.changesStoredPlan = !hasStoredPlan(run, pending.bundle.nodeId);
                 run.pending.insert(pending.bundle.nodeId, pending);
+            }
             return schedule(run.work.plan, run.state,
                             {allPending, run.formerNodes, areDatabasePasswordsTested});
         })

@@ -14,6 +14,14 @@ RiskTexts riskTexts(Risk risk)
                          "and no undo restores them. Remove that key from the plan to keep them."),
                 Text::tr("Delete the dashboards and settings in the local registries?"),
                 Text::tr("Delete the dashboards and settings in the local registries")};
+    case Risk::OtherCluster:
+        return {
+            u"other-cluster"_s,
+            Text::tr("A node of the plan belongs to another cluster, which would lose that "
+                     "node. To avoid this, remove the node from the plan. If you have only changed "
+                     "the cluster domain, deploy that change without adding or removing nodes."),
+            Text::tr("Take the node away from the other cluster?"),
+            Text::tr("Take nodes away from another cluster")};
     case Risk::RootServer:
         break;
     }

@@ -14,9 +14,10 @@ namespace das {
 enum class Risk : quint8 {
     RegistryLoss, ///< The mounts delete what the nodes have in their local registries.
     RootServer,   ///< A server runs as root.
+    OtherCluster, ///< A node of the plan has the ID of another cluster.
 };
 
-inline constexpr std::array kAllRisks{Risk::RegistryLoss, Risk::RootServer};
+inline constexpr std::array kAllRisks{Risk::RegistryLoss, Risk::RootServer, Risk::OtherCluster};
 
 /// The texts with which the command line and the window ask the user to accept a risk.
 struct RiskTexts {

@@ -1,6 +1,7 @@
 #include "deploy/schedule.h"
 
 #include "change/adminpassword.h"
+#include "deploy/clusteridentity.h"
 #include "deploy/schedulebuilder.h"
 #include "support/text.h"
 
@@ -110,7 +111,7 @@ NodesByAction groupNodesByAction(ScheduleBuilder &builder,
                 nodes.replacesPassword ||
                 std::ranges::any_of(pending.files, &PendingFileChange::replacesPassword) ||
                 (isRestartOverdue(state) && state.history.lastDeploymentChangedPassword);
-        } else if (!pending.files.isEmpty() || !state.isHostPrepared ||
+        } else if (!pending.files.isEmpty() || pending.changesStoredPlan || !state.isHostPrepared ||
                    std::ranges::any_of(state.history.backups, &AppliedBackup::isInterrupted)) {
             nodes.nodesToUpdateWithoutRestart.append(node);
         }
@@ -262,17 +263,22 @@ void describeAdminPasswordChange(Schedule &schedule,
 /// Returns the nodes that were removed from the plan and must now be stopped. Adds an explanation
 /// for the user for each removed node that is skipped, such as an unreachable one.
 QList<KnownNode> findNodesToRemove(ScheduleBuilder &builder, const QList<KnownNode> &formerNodes,
-                                   const ClusterState &state)
+                                   const ClusterPlan &plan, const ClusterState &state)
 {
     QList<KnownNode> nodesToRemove;
     for (const KnownNode &node : formerNodes) {
         const NodeState *nodeState = state.find(node.displayName());
-        if (nodeState == nullptr || nodeState->failure)
+        if (nodeState == nullptr)
+            builder.describeUntouchedServer(
+                node.displayName(),
+                Text::tr("is not in the plan, and was not contacted, because only one host lists "
+                         "it. If its server still runs, it must be stopped"));
+        else if (nodeState->failure)
             builder.describeUntouchedServer(
                 node.displayName(),
                 Text::tr("is no longer in the plan, but cannot be reached. If its server still "
                          "runs, stop it there"));
-        else if (nodeState->history.previousNodeIdentities.isEmpty())
+        else if (!isMemberOfCluster(*nodeState, plan, state))
             builder.describeUntouchedServer(
                 node.displayName(), Text::tr("is not part of this cluster, and stays as it is"));
         else
@@ -315,7 +321,8 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
     const NodesByAction nodes = groupNodesByAction(builder, input.pending);
     const bool restartsAllServersAtOnce =
         nodes.splitsCluster || (input.areDatabasePasswordsTested && nodes.replacesPassword);
-    const QList<KnownNode> nodesToRemove = findNodesToRemove(builder, input.formerNodes, state);
+    const QList<KnownNode> nodesToRemove =
+        findNodesToRemove(builder, input.formerNodes, plan, state);
     if (const Result<> assigned =
             builder.indexOwners().assignIndexNodeIds(nodes.nodesToStart, nodesToRemove);
         !assigned)

@@ -102,8 +102,8 @@ struct Schedule {
 /// The input of schedule(), besides the plan and the cluster's state.
 struct ScheduleInput {
     QList<PendingChanges> pending;
-    /// The nodes that were deployed earlier but are no longer in the plan. Each is stopped if its
-    /// deployment history confirms that it belongs to this cluster.
+    /// The nodes that were deployed earlier but are no longer in the plan. Each is stopped if it
+    /// was inspected, and isMemberOfCluster() confirms it.
     QList<KnownNode> formerNodes = {};
     /// True if the deployment tests the database passwords before it changes anything. Only then is
     /// it safe to stop all servers at once in order to switch to a new password.

@@ -37,6 +37,13 @@ Result<> inspectServers(DeploymentRun &run)
                                                        .arg(run.inspector.node(state.node).home),
                                                    Text::tr("Deploy the plan first")}));
     }
+    run.identifyCluster();
+    run.skipForeignNodes();
+    for (const QString &node : std::as_const(run.foreignNodes)) {
+        if (selected.contains(node))
+            run.progressForNode(node).fail(
+                {Text::tr("It belongs to another cluster"), Text::tr("Remove it from the plan")});
+    }
     return {};
 }
 

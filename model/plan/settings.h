@@ -37,6 +37,9 @@ struct Setting {
     int minimum = 0;
     /// The highest number that the input field accepts. Reading a plan file does not enforce it.
     int maximum = 65535;
+    /// The untranslated name of the setting outside its form, such as "Database host". It is null
+    /// if `label` is clear on its own.
+    const char *title = nullptr;
 };
 
 /// Returns the descriptions of all settings of a plan struct, in the order of the plan file. The

@@ -7,6 +7,7 @@
 #     folders       the folders that were created: relative ones for new files, absolute ones for links
 #     link          two lines for each symbolic link that was created: its path and its target
 #     deployment    key=value lines about the deployment, which history.sh describes
+#     plan.dasplan  the plan that was deployed, without passwords. model/plan/storedplan.h describes it.
 #     open          exists while files are moved, and contains "back" during a restore. A run that finds it restores that backup.
 # A backup that was restored is renamed to TIME-N.restored.
 

@@ -19,6 +19,7 @@ read_deployment_option() {
     --acquire) acquires_lock=1 ;;
     --finished) is_finished=1 ;;
     --members) shows_members=1 ;;
+    --store-plan) stores_plan=1 ;;
     *)
         [ $# -ge 2 ] || return 1
         word_count=2
@@ -39,6 +40,7 @@ read_deployment_value() { # OPTION VALUE
     --take-over) replaced_run=$2 ;;
     --seen-backup) seen_backup=$2 ;;
     --deployment) deployment=$2 ;;
+    --cluster) cluster_id=$2 ;;
     --only) only_folder=$2 ;;
     --to) undo_target=$2 ;;
     --index-id) index_id=$2 ;;

@@ -4,6 +4,8 @@
 #     own=DOMAIN ADDRESS HOME    the node that wrote it, which tells a copied folder from the original
 #     id=DEPLOYMENT    the same on all nodes, and empty if an administrator ran "install"
 #     run=RUN          the run that created the backup
+#     by=USER@COMPUTER who has deployed
+#     cluster=ID       the random ID of the cluster, which only a deployment over SSH knows
 #     start=COMMAND    the command that starts the server with these files
 #     roles=ROLES      the roles of the node, separated by spaces
 #     server=PROCESS   the server that was running with the previous files, if any
@@ -23,8 +25,9 @@ print_record() {
     previous_server=${stopped_server:-$(server_instance)} # A restart stops the server before it installs the files.
     # A restart that was killed has left its server stopped, but an undo must still start it again.
     [ -n "$previous_server" ] || [ ! -f "$backups/job/server" ] || read -r previous_server <"$backups/job/server"
+    author=${run_by:-${SUDO_USER:-$(id -un)}@$(uname -n)}
     printf '%s\n' "own=$identity" "id=$deployment" "run=$run_id" "start=$start_command" "server=$previous_server" "restart=$needs_restart" \
-        "roles=$roles"
+        "roles=$roles" "by=${author%%, *}" "cluster=${cluster_id:-}"
 }
 
 # Prints the command that starts the server with the currently installed files. The command is recorded in the newest backup that

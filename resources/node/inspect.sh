@@ -92,6 +92,15 @@ print_lines_of() { # KEY FILE
     done <"$2"
 }
 
+# Prints the stored plan of each backup that has not been restored. The name of the backup comes before its lines.
+print_stored_plans() {
+    set --
+    for name in $applied_backups; do
+        [ ! -f "$backups/$name/plan.dasplan" ] || set -- "$@" "./$name/plan.dasplan"
+    done
+    [ $# = 0 ] || (cd -- "$backups" && awk 'FNR == 1 { split(FILENAME, parts, "/"); print "plan_of=" parts[2] } { print "plan=" $0 }' "$@")
+}
+
 print_folder_state() {
     print_lock
     find_backups
@@ -105,6 +114,7 @@ print_folder_state() {
     done
     [ -z "$applied_backups" ] || ! changes_only_passwords || report backup_changes_password yes
     print_lines_of history "$backups/history"
+    [ -z "$shows_members" ] || print_stored_plans
     print_file_hashes
     while IFS= read -r path; do
         for jar in "$home/$path"/*.jar; do

@@ -270,6 +270,7 @@ prepare_backup() {
     new_backup=$backups/new
     [ ! -e "$new_backup" ] || rm -rf -- "$new_backup"
     mkdir -- "$new_backup" "$new_backup/bundle" && touch -- "$new_backup/open" "$new_backup/list" "$new_backup/folders" && print_record >"$new_backup/deployment" &&
+        printf '%s' "$stored_plan" >"$new_backup/plan.dasplan" &&
         each_file receive_file && each_link prepare_link && each_target prepare_file && rm -rf -- "$new_backup/bundle" || return 1
     backup=$new_backup
     hash_backup_files "$backup/files/" && each_backup_file is_saved_completely && flush_to_disk
@@ -290,6 +291,12 @@ FILES
     remember_hashes "$@"
 }
 
+# Succeeds if this run has stored its plan already. A run repeats a command whose answer was lost.
+is_plan_stored() {
+    read_record "$backup" run
+    [ "$record_value" = "$run_id" ] && [ -f "$backup/plan.dasplan" ]
+}
+
 # Sets `pending_changes` to a description of what installing the bundle would change. Exits with an error if the bundle cannot be
 # installed, for example because a file was edited by hand.
 find_pending() {
@@ -300,6 +307,7 @@ find_pending() {
         pending_changes="$pending_changes  the installation folder: $planned_home gets the settings, node ID, index and applications of $home$newline"
     fi
     find_backups
+    [ -z "$stores_plan" ] || is_plan_stored || pending_changes="$pending_changes  the stored plan$newline"
     hash_replaced_files
     each_target verify_target
     each_link verify_link

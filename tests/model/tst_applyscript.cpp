@@ -469,9 +469,12 @@ private slots:
     void symbolic_link_is_created_only_on_spark_nodes()
     {
         m_fixture->plan.spark.symbolicLink = u"/home/das_symlink"_s;
-        m_fixture->node.roles = Role::Receiver;
-        m_fixture->regenerateBundle();
-        QVERIFY(!fileContent(m_fixture->script()).contains("das_symlink"));
+        for (const Role role : {Role::Analyzer, Role::Receiver}) {
+            m_fixture->node.roles = role;
+            m_fixture->regenerateBundle();
+            QCOMPARE(fileContent(m_fixture->script()).contains("/home/das_symlink server"),
+                     role == Role::Analyzer);
+        }
     }
 
     void script_passes_shellcheck()

@@ -67,8 +67,10 @@ class TestSchedule : public QObject {
     {
         const KnownNode formerNode{id, u"192.0.2.99"_s, u"/opt/das"_s};
         m_input.formerNodes = {formerNode};
+        const NodePlan &member = m_plan.nodes.first();
         m_state.nodes.append(
             {.node = formerNode.displayName(), .history = {.previousNodeIdentities = {{}}}});
+        m_state.nodes.last().history.nodes = {formerNode, {member.id, member.ip, member.home}};
         return formerNode;
     }
 

@@ -1,0 +1,126 @@
+#include "deploy/clusteridentity.h"
+
+#include "plan/storedplan.h"
+#include "support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Returns the cluster domain with which the node was deployed last, or an empty string.
+QString deployedDomain(const NodeState &node)
+{
+    const QList<NodeIdentity> &identities = node.history.previousNodeIdentities;
+    return identities.isEmpty() ? QString() : identities.last().domain;
+}
+
+/// Returns true if the node has stored a plan with every deployment, and none contains `known`.
+bool doStoredPlansLack(const NodeHistory &history, const KnownNode &known)
+{
+    const auto lacksNode = [&known](const AppliedBackup &backup) {
+        const std::optional<ClusterPlan> plan = readStoredPlan(backup.plan);
+        return plan && std::ranges::count(plan->nodes, known.address, &NodePlan::ip) == 0;
+    };
+    return !history.backups.isEmpty() && std::ranges::all_of(history.backups, lacksNode);
+}
+
+/// Returns true if the node's history lists exactly the hosts of `plan`.
+bool listsHostsOfPlan(const NodeState &node, const ClusterPlan &plan)
+{
+    QSet<QString> listed;
+    for (const KnownNode &known : node.history.nodes)
+        listed.insert(known.address);
+    QSet<QString> planned;
+    for (const NodePlan &other : plan.nodes)
+        planned.insert(other.ip);
+    return listed == planned;
+}
+
+} // namespace
+
+QString findClusterId(const ClusterPlan &plan, const ClusterState &state)
+{
+    QStringList ids;
+    QStringList idsWithPlannedDomain;
+    for (const NodeState &node : state.nodes) {
+        const QString id = node.history.clusterId();
+        if (id.isEmpty() || plan.node(node.node) == nullptr)
+            continue;
+        if (deployedDomain(node) == plan.cluster.domain)
+            idsWithPlannedDomain.append(id);
+        // Another domain on the same hosts is a changed setting. On other hosts, it is a new
+        // cluster that would take a node from an existing one.
+        else if (listsHostsOfPlan(node, plan))
+            ids.append(id);
+    }
+    const QStringList &votes = idsWithPlannedDomain.isEmpty() ? ids : idsWithPlannedDomain;
+    const auto countVotes = [&votes](const QString &id) { return votes.count(id); };
+    return votes.isEmpty() ? QString() : std::ranges::max(votes, {}, countVotes);
+}
+
+QStringList separateOtherClusters(ClusterState &state, const QString &clusterId)
+{
+    QStringList foreignNodes;
+    for (NodeState &node : state.nodes) {
+        const QString id = node.history.clusterId();
+        if (!id.isEmpty() && id != clusterId) {
+            foreignNodes.append(node.node);
+            node.history = {.backups = node.history.backups};
+        }
+        // A backup without an ID belongs to the same cluster as the backup before it.
+        bool isOfOtherCluster = foreignNodes.contains(node.node);
+        for (AppliedBackup &backup : node.history.backups) {
+            if (!backup.clusterId.isEmpty())
+                isOfOtherCluster = backup.clusterId != clusterId;
+            backup.belongsToOtherCluster |= isOfOtherCluster;
+        }
+    }
+    return foreignNodes;
+}
+
+FormerNodeEvidence evidenceForFormerNode(const KnownNode &node, const ClusterPlan &plan,
+                                         const ClusterState &state)
+{
+    if (std::ranges::count(plan.nodes, node.address, &NodePlan::ip) > 0)
+        return FormerNodeEvidence::Sufficient;
+    QSet<QString> reportingHosts;
+    bool isContradicted = true;
+    for (const NodePlan &planned : plan.nodes) {
+        const NodeState *reporter = state.find(planned.id);
+        if (reporter == nullptr || !reporter->history.nodes.contains(node))
+            continue;
+        reportingHosts.insert(planned.ip);
+        isContradicted = isContradicted && doStoredPlansLack(reporter->history, node);
+    }
+    if (reportingHosts.size() > 1)
+        return FormerNodeEvidence::Sufficient;
+    return isContradicted ? FormerNodeEvidence::Contradicted : FormerNodeEvidence::OneHost;
+}
+
+QString formerNodesText(const QStringList &nodes)
+{
+    return Text::tr("According to one host, the cluster has nodes that are not in the plan: %1.")
+        .arg(nodes.join(u", "_s));
+}
+
+bool isMemberOfCluster(const NodeState &former, const ClusterPlan &plan, const ClusterState &state)
+{
+    const QString id = former.history.clusterId();
+    if (!id.isEmpty() && id != findClusterId(plan, state))
+        return false;
+    return std::ranges::any_of(plan.nodes, [&](const NodePlan &node) {
+        const NodeState *member = state.find(node.id);
+        if (member == nullptr)
+            return false;
+        const auto isThisMember = [&](const KnownNode &known) {
+            return known.hasAddressAndFolder(node.ip, node.home) ||
+                   known.hasAddressAndFolder(node.ip, member->currentHome);
+        };
+        return (!id.isEmpty() || deployedDomain(former) == deployedDomain(*member)) &&
+               std::ranges::any_of(former.history.nodes, isThisMember);
+    });
+}
+
+} // namespace das

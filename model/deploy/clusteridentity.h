@@ -1,0 +1,41 @@
+#pragma once
+
+/// \file
+/// Decides which nodes belong to the cluster of a plan. The cluster's ID is random and exists only
+/// on its nodes, because people copy plans. Everything that a node reports is untrusted, so a
+/// decision about another host never rests on the report of one node alone.
+
+#include "cluster/clusterstate.h"
+
+namespace das {
+
+/// Returns the ID of the cluster that `plan` describes, or an empty string if no node has an ID.
+/// If the nodes have different IDs, those that were deployed with the plan's cluster domain are
+/// preferred, and then the majority.
+QString findClusterId(const ClusterPlan &plan, const ClusterState &state);
+
+/// Marks the backups in `state` that have another ID than `clusterId`, and discards the history of
+/// the nodes that now have such an ID. Returns the names of these nodes.
+QStringList separateOtherClusters(ClusterState &state, const QString &clusterId);
+
+/// Tells how well it is established that a node which the plan lacks was part of the cluster.
+enum class FormerNodeEvidence : quint8 {
+    Contradicted, ///< One host lists the node in its history, but in none of its stored plans.
+    OneHost,      ///< Only the user can allow DAS Setup to sign in to the node's host.
+    Sufficient,   ///< Several hosts list the node, or the plan has another node on its host.
+};
+
+FormerNodeEvidence evidenceForFormerNode(const KnownNode &node, const ClusterPlan &plan,
+                                         const ClusterState &state);
+
+/// Returns the sentence that explains why the user is asked before DAS Setup signs in to the hosts
+/// of `nodes`, whose evidence is FormerNodeEvidence::OneHost.
+QString formerNodesText(const QStringList &nodes);
+
+/// Returns true if `former`, the state of a node that the plan lacks, confirms that the node
+/// belongs to this cluster. It must have the cluster's ID, or without an ID the cluster's domain,
+/// and its history must list a node of the plan. The second condition protects a cluster whose
+/// hosts were cloned together with their ID.
+bool isMemberOfCluster(const NodeState &former, const ClusterPlan &plan, const ClusterState &state);
+
+} // namespace das

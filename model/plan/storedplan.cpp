@@ -1,0 +1,161 @@
+#include "plan/storedplan.h"
+
+#include "plan/planjson.h"
+#include "plan/planvalues.h"
+#include "support/text.h"
+
+#include <QRegularExpression>
+#include <QSet>
+
+namespace das {
+
+namespace {
+
+/// A visitor for visitPlanSection() that removes the unknown keys from all sections.
+struct UnknownKeyRemover {
+    static void visitSettings(auto & /*section*/) {}
+    static void visitHostEntries(QLatin1StringView /*key*/, auto & /*entries*/) {}
+    void visitObject(const QString & /*key*/, auto &section, KeyPresence /*presence*/ = {})
+    {
+        section.unknownKeys = {};
+        visitPlanSection(*this, section);
+    }
+    void visitList(QLatin1StringView key, auto &sections)
+    {
+        for (auto &section : sections)
+            visitObject(key, section);
+    }
+    void visitNamedObjects(QLatin1StringView key, auto &sections) { visitList(key, sections); }
+};
+
+/// One value of a plan, as the user reads it.
+struct DisplayedValue {
+    QString key;
+    QString title;
+    QString text;
+    QString node = {}; ///< The ID of the node that has the setting, if any.
+};
+
+QString titleOfSetting(const Setting &setting)
+{
+    // A translation can add the mnemonic in parentheses.
+    static const QRegularExpression mnemonic(uR"(\(&.\)|&)"_s);
+    const char *title = setting.title != nullptr ? setting.title : setting.label;
+    return title == nullptr ? QString() : Text::tr(title).remove(mnemonic);
+}
+
+QString displayedText(const PlanValue &value)
+{
+    if (value.value.typeId() == QMetaType::Bool)
+        return value.value.toBool() ? Text::tr("on") : Text::tr("off");
+    if (value.value.typeId() == QMetaType::Int && value.value.toInt() == 0 &&
+        value.setting->presence == KeyPresence::OmittedIfDefault)
+        return {};
+    return value.value.typeId() == QMetaType::QStringList ? value.value.toStringList().join(u", "_s)
+                                                          : value.value.toString();
+}
+
+/// Returns the name of the database or the connection that has the setting `key`. Returns an empty
+/// string if the title of the setting needs no such addition.
+QString ownerOfSetting(const ClusterPlan &plan, const QString &key)
+{
+    const QString name = key.section(u'/', 1, 1);
+    if (key.startsWith("connections/"_L1))
+        return name == plan.connection().name ? QString() : name;
+    if (!key.startsWith("databases/"_L1))
+        return {};
+    for (const SharedDatabase &database : sharedDatabases()) {
+        if (database.key == name)
+            return Text::tr(database.title);
+    }
+    return Text::tr("Local registry");
+}
+
+DisplayedValue displayedValue(const ClusterPlan &plan, const PlanValue &value)
+{
+    DisplayedValue displayed{value.key, titleOfSetting(*value.setting), displayedText(value)};
+    QString owner = ownerOfSetting(plan, value.key);
+    if (value.key.startsWith("hosts/"_L1)) {
+        displayed.title = Text::tr("Address");
+        owner = value.key.section(u'/', 1);
+    } else if (value.key.startsWith("nodes/"_L1)) {
+        owner = displayed.node = plan.nodes[value.key.section(u'/', 1, 1).toInt()].id;
+        displayed.key = u"nodes/%1/%2"_s.arg(owner, value.setting->key);
+    }
+    if (!owner.isEmpty() && !displayed.title.isEmpty())
+        displayed.title = Text::tr("%1 (%2)").arg(displayed.title, owner);
+    return displayed;
+}
+
+/// Returns the values of `plan` that can be compared with `other`. A node that `other` lacks is
+/// represented by its address alone. The SSH user and the like have no title, and are left out.
+QList<DisplayedValue> comparableValues(const ClusterPlan &plan, const ClusterPlan &other)
+{
+    QSet<QString> otherNodes;
+    for (const NodePlan &node : other.nodes)
+        otherNodes.insert(node.id);
+    QList<DisplayedValue> values;
+    for (const PlanValue &value : allPlanValues(planToStore(plan))) {
+        const DisplayedValue displayed = displayedValue(plan, value);
+        if (!displayed.node.isEmpty() && !otherNodes.contains(displayed.node)) {
+            if (value.setting->key == "ip"_L1)
+                values.append({u"nodes/"_s + displayed.node,
+                               Text::tr("Node %1").arg(displayed.node), displayed.text});
+        } else if (!displayed.title.isEmpty()) {
+            values.append(displayed);
+        }
+    }
+    return values;
+}
+
+} // namespace
+
+ClusterPlan planToStore(ClusterPlan plan)
+{
+    UnknownKeyRemover().visitObject({}, plan);
+    plan.source.clear();
+    plan.security.keystore.clear();
+    plan.ssh.keyFile.clear();
+    plan.deploymentSync.clientJars.clear();
+    for (DatabaseConnection &connection : plan.connections)
+        connection.driverJar.clear();
+    for (NodePlan &node : plan.nodes) {
+        node.snapshot.clear();
+        node.localFolder.clear();
+        node.templateNodeId.clear();
+    }
+    return plan;
+}
+
+std::optional<ClusterPlan> readStoredPlan(const QByteArray &json)
+{
+    const Result<ClusterPlan> plan = planFromJson(json, {});
+    return plan ? std::optional(planToStore(*plan)) : std::nullopt;
+}
+
+QString SettingChange::text() const
+{
+    const auto shown = [](const QString &value) {
+        return value.isEmpty() ? Text::tr("none") : value;
+    };
+    return Text::tr("%1: %2 → %3").arg(title, shown(before), shown(after));
+}
+
+QList<SettingChange> changedSettings(const ClusterPlan &before, const ClusterPlan &after)
+{
+    const QList<DisplayedValue> previousValues = comparableValues(before, after);
+    QHash<QString, QString> unmatchedTextByKey;
+    for (const DisplayedValue &value : previousValues)
+        unmatchedTextByKey.insert(value.key, value.text);
+    QList<SettingChange> changes;
+    for (const DisplayedValue &value : comparableValues(after, before))
+        changes.append({value.key, value.title, unmatchedTextByKey.take(value.key), value.text});
+    for (const DisplayedValue &value : previousValues) {
+        if (unmatchedTextByKey.contains(value.key))
+            changes.append({value.key, value.title, value.text, {}});
+    }
+    changes.removeIf([](const SettingChange &change) { return change.before == change.after; });
+    return changes;
+}
+
+} // namespace das

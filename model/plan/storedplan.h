@@ -1,0 +1,40 @@
+#pragma once
+
+/// \file
+/// Defines the form in which a deployment stores its plan on the nodes, and compares two such
+/// plans. The review of a deployment, the history and the import use it.
+
+#include "plan/clusterplan.h"
+
+namespace das {
+
+/// The name of the stored plan's file in the folder of a backup.
+inline const QString kStoredPlanFileName = u"plan.dasplan"_s;
+
+/// Returns `plan` without unknown keys, and without the settings that refer to files on this
+/// computer, such as the product pack, the jars and the keystore.
+ClusterPlan planToStore(ClusterPlan plan);
+
+/// Parses a plan that was read from a node, and applies planToStore() to it. Returns std::nullopt
+/// if `json` is empty or invalid. The result is untrusted, and has not been validated.
+std::optional<ClusterPlan> readStoredPlan(const QByteArray &json);
+
+/// A setting whose value differs between two plans.
+struct SettingChange {
+    /// The plan key, with the ID of a node in place of its index, such as "nodes/node1/heapSize".
+    /// The key of an added or removed node is "nodes/ID".
+    QString key;
+    QString title;  ///< The translated name, such as "Database host".
+    QString before; ///< The previous value for display, or an empty string if it was not set.
+    QString after;  ///< The new value for display, or an empty string if it is not set.
+
+    /// Returns a line such as "Database host: 192.0.2.53 → 192.0.2.54".
+    QString text() const;
+    bool operator==(const SettingChange &) const = default;
+};
+
+/// Returns the settings that differ, in the order of the plan file. Settings that planToStore()
+/// removes do not count, and neither does the way in which an administrator signs in.
+QList<SettingChange> changedSettings(const ClusterPlan &before, const ClusterPlan &after);
+
+} // namespace das

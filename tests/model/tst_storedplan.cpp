@@ -1,0 +1,163 @@
+#include "deploy/clusteridentity.h"
+#include "plan/planjson.h"
+#include "plan/planvalues.h"
+#include "plan/storedplan.h"
+#include "support/testmain.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+
+namespace das::tst_storedplan {
+
+namespace {
+
+ClusterPlan planWithNodes(const QStringList &ids)
+{
+    ClusterPlan plan;
+    plan.cluster.domain = u"test"_s;
+    for (const QString &id : ids) {
+        NodePlan &node = plan.nodes.emplaceBack();
+        node.id = id;
+        node.ip = u"192.0.2."_s + id.last(1);
+        node.home = u"/opt/das"_s;
+    }
+    return plan;
+}
+
+QStringList changeTexts(const ClusterPlan &before, const ClusterPlan &after)
+{
+    QStringList texts;
+    for (const SettingChange &change : changedSettings(before, after))
+        texts.append(change.text());
+    return texts;
+}
+
+/// Returns the state of the node `id` after `plan` was deployed to the cluster `clusterId`.
+NodeState deployedNode(const QString &id, const ClusterPlan &plan, const QString &clusterId)
+{
+    NodeState state{.node = id};
+    state.history.backups = {{.name = u"1"_s, .clusterId = clusterId, .plan = planToJson(plan)}};
+    state.history.previousNodeIdentities = {
+        {plan.cluster.domain, plan.node(id)->ip, u"/opt/das"_s}};
+    for (const NodePlan &node : plan.nodes)
+        state.history.nodes.append({node.id, node.ip, node.home});
+    return state;
+}
+
+} // namespace
+
+/// Tests what the nodes store about their cluster, and what DAS Setup concludes from it.
+class TestStoredPlan : public QObject {
+    Q_OBJECT
+
+private slots:
+    void stored_plan_has_no_unknown_key_and_no_local_path()
+    {
+        const QJsonObject unknown{{u"private"_s, true}};
+        const QString path = u"/private/file"_s;
+        ClusterPlan plan = planWithNodes({u"n1"_s});
+        plan.unknownKeys = plan.connection().unknownKeys = plan.databases.unknownKeys =
+            plan.databases.users.unknownKeys = plan.ssh.unknownKeys = plan.nodes[0].unknownKeys =
+                unknown;
+        plan.source = plan.connection().driverJar = plan.security.keystore = plan.ssh.keyFile =
+            plan.nodes[0].snapshot = plan.nodes[0].localFolder = path;
+        plan.deploymentSync.clientJars = QStringList{path};
+        QVERIFY(!planToJson(planToStore(plan)).contains("private"));
+        QCOMPARE(readStoredPlan(planToJson(plan)), planToStore(plan));
+        QVERIFY(!readStoredPlan("{ not a plan"));
+    }
+
+    void changed_settings_are_named_by_their_labels()
+    {
+        ClusterPlan before = planWithNodes({u"n1"_s, u"n2"_s});
+        before.connection().host = u"192.0.2.53"_s;
+        ClusterPlan after = planWithNodes({u"n3"_s, u"n1"_s});
+        after.connection().host = u"192.0.2.54"_s;
+        after.databases.users.name = u"users"_s;
+        after.eventProcessor.persistsState = false;
+        after.nodes[1].portOffset = 2;
+        QCOMPARE(changeTexts(before, after),
+                 QStringList({u"Database host: 192.0.2.53 → 192.0.2.54"_s,
+                              u"Database (Users and permissions): none → users"_s,
+                              u"Persist event-processing state: on → off"_s,
+                              u"Node n3: none → 192.0.2.3"_s, u"Port offset (n1): 0 → 2"_s,
+                              u"Node n2: 192.0.2.2 → none"_s}));
+    }
+
+    /// A setting without a label or a title would change without a line in the review.
+    void only_local_files_and_the_way_to_sign_in_lack_a_label()
+    {
+        QStringList keys;
+        for (const PlanValue &value : allPlanValues(planWithNodes({u"n1"_s}))) {
+            if (value.setting->label == nullptr && value.setting->title == nullptr)
+                keys.append(value.key);
+        }
+        QCOMPARE(keys.join(u' '),
+                 u"source connections/main/driverJar deploymentSync/clientJars ssh/user ssh/port "
+                 "ssh/keyFile ssh/jumpHost ssh/owner ssh/timeoutSeconds nodes/0/localFolder "
+                 "nodes/0/snapshot"_s);
+    }
+
+    void cluster_id_is_that_of_the_nodes_with_the_planned_domain()
+    {
+        const ClusterPlan plan = planWithNodes({u"n1"_s, u"n2"_s, u"n3"_s});
+        ClusterPlan other = plan;
+        other.cluster.domain = u"prod"_s;
+        ClusterState state{{deployedNode(u"n1"_s, other, u"B"_s),
+                            deployedNode(u"n2"_s, other, u"B"_s),
+                            deployedNode(u"n3"_s, plan, u"A"_s)}};
+        QCOMPARE(findClusterId(plan, state), u"A"_s);
+        QCOMPARE(separateOtherClusters(state, u"A"_s), QStringList({u"n1"_s, u"n2"_s}));
+        QVERIFY(!state.nodes[0].history.isDeployed());
+        QVERIFY(state.nodes[0].history.nodes.isEmpty());
+        QVERIFY(state.nodes[2].history.isDeployed());
+    }
+
+    void plan_with_another_domain_and_other_hosts_is_another_cluster()
+    {
+        ClusterPlan deployed = planWithNodes({u"n1"_s, u"n2"_s});
+        deployed.cluster.domain = u"prod"_s;
+        const ClusterState state{{deployedNode(u"n2"_s, deployed, u"A"_s)}};
+        QCOMPARE(findClusterId(planWithNodes({u"n1"_s, u"n2"_s}), state), u"A"_s);
+        QCOMPARE(findClusterId(planWithNodes({u"n2"_s, u"n3"_s}), state), QString());
+    }
+
+    void former_node_needs_more_than_the_word_of_one_host()
+    {
+        const ClusterPlan deployed = planWithNodes({u"n1"_s, u"n2"_s, u"n3"_s});
+        const ClusterPlan plan = planWithNodes({u"n1"_s, u"n2"_s});
+        const KnownNode former{u"n3"_s, u"192.0.2.3"_s, u"/opt/das"_s};
+        ClusterState state{
+            {deployedNode(u"n1"_s, deployed, u"A"_s), deployedNode(u"n2"_s, deployed, u"A"_s)}};
+        QCOMPARE(evidenceForFormerNode(former, plan, state), FormerNodeEvidence::Sufficient);
+        state.update(deployedNode(u"n2"_s, plan, u"A"_s));
+        QCOMPARE(evidenceForFormerNode(former, plan, state), FormerNodeEvidence::OneHost);
+        state.update(deployedNode(u"n1"_s, plan, u"A"_s));
+        state.nodes[0].history.nodes.append(former);
+        QCOMPARE(evidenceForFormerNode(former, plan, state), FormerNodeEvidence::Contradicted);
+    }
+
+    void former_node_must_confirm_that_it_is_a_member()
+    {
+        const ClusterPlan deployed = planWithNodes({u"n1"_s, u"n2"_s});
+        const ClusterPlan plan = planWithNodes({u"n1"_s});
+        const ClusterState state{{deployedNode(u"n1"_s, deployed, u"A"_s)}};
+        QVERIFY(isMemberOfCluster(deployedNode(u"n2"_s, deployed, u"A"_s), plan, state));
+        QVERIFY(!isMemberOfCluster(deployedNode(u"n2"_s, deployed, u"B"_s), plan, state));
+        // Version 2.0 gave its nodes no ID.
+        QVERIFY(isMemberOfCluster(deployedNode(u"n2"_s, deployed, {}), plan, state));
+        ClusterPlan other = deployed;
+        other.cluster.domain = u"prod"_s;
+        QVERIFY(!isMemberOfCluster(deployedNode(u"n2"_s, other, {}), plan, state));
+        // n1 is a clone of a host of the cluster with n2 and n3.
+        QVERIFY(!isMemberOfCluster(deployedNode(u"n2"_s, planWithNodes({u"n2"_s, u"n3"_s}), u"A"_s),
+                                   plan, state));
+    }
+};
+
+const test::Registration<TestStoredPlan> registration;
+
+} // namespace das::tst_storedplan
+
+#include "tst_storedplan.moc"
