@@ -118,9 +118,8 @@ QStringList lockArguments(DeploymentRun &run, const QString &node)
     if (run.work.plan.node(node) == nullptr)
         return {};
     const NodeState &stateWhenScheduled = *run.clusterStateWhenScheduled.find(node);
-    QStringList arguments{u"--run"_s,         run.identity.id(),
-                          u"--seen-backup"_s, stateWhenScheduled.newestBackup,
-                          u"--by"_s,          run.identity.holder()};
+    QStringList arguments{u"--run"_s, run.identity.id(), u"--seen-backup"_s,
+                          stateWhenScheduled.newestBackup};
     // The first step on a node acquires the node's deployment lock. A node cannot be locked until
     // its installation folder exists, so later steps try again while that folder is missing.
     if (!run.lockedNodes.contains(node) || !run.state.find(node)->isInstalled) {
@@ -139,8 +138,9 @@ NodeCommandLine commandForStep(DeploymentRun &run, const QString &node,
                                const NodeActionDetails &details)
 {
     NodeCommandLine command{node, details.arguments + lockArguments(run, node) + run.forceOption()};
-    command.arguments += {u"--job"_s, u"%1.%2"_s.arg(run.identity.id()).arg(run.batchCount),
-                          u"--deployment"_s, run.schedule.deployment};
+    command.arguments += {u"--job"_s,        u"%1.%2"_s.arg(run.identity.id()).arg(run.batchCount),
+                          u"--deployment"_s, run.schedule.deployment,
+                          u"--by"_s,         run.identity.holder()};
     if (details.installsFiles) {
         command.arguments += {u"--cluster"_s, run.clusterId};
         if (run.pending.constFind(node)->changesStoredPlan)
@@ -251,11 +251,21 @@ void recordMessages(const QList<KeyValueLine> &lines, NodeProgress &progress)
         !keptFolder.isEmpty())
         progress.message =
             Text::tr("its folder is now %1: delete it once nobody needs it").arg(keptFolder);
+    if (!valuesForKey(lines, "deleted_backups"_L1).isEmpty())
+        appendSentence(progress.message,
+                       Text::tr("the passwords and the key that DAS Setup wrote are deleted, also "
+                                "in its backups; its logs, its index and what it had before stay"));
     if (valuesForKey(lines, "released_shards"_L1).contains("no"_L1))
         appendSentence(progress.message,
                        Text::tr("its server did not start to hand its index shards back: the next "
                                 "indexer that you add takes them over"));
     progress.warnings += valuesForKey(lines, "warning"_L1);
+}
+
+bool hasEverMoved(const NodeState &node)
+{
+    return !std::ranges::all_of(node.history.backups, &QString::isEmpty,
+                                &AppliedBackup::previousHome);
 }
 
 void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput &output)
@@ -280,6 +290,10 @@ void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput
     if (details.installsFiles && !valuesForKey(lines, "changed"_L1).isEmpty())
         progress.hasChangedFiles = true;
     recordMessages(lines, progress);
+    if (std::holds_alternative<RemoveNode>(step.action) && hasEverMoved(*run.state.find(step.node)))
+        appendSentence(progress.message,
+                       Text::tr("it has used several installation folders: delete them all, "
+                                "because they contain copies of the passwords and the key"));
     for (const QString &file : valuesForKey(lines, "update_notes"_L1))
         appendSentence(run.result.warning, step.node + u": "_s + readUpdateNotesHint(file));
     NodeState state = *run.state.find(step.node);

@@ -121,6 +121,11 @@ remove_restored_backups() {
     done
 }
 
+# Deletes the files in the restored backups, among which are the cluster's passwords and its key. The records stay.
+delete_restored_files() {
+    rm -rf -- "$backups"/*Z-*.restored/files "$backups"/*Z-*.restored/written && report deleted_backups yes
+}
+
 # Implements the command "prune", which deletes the backups that were restored. They still contain passwords.
 run_prune() {
     find_home

@@ -218,6 +218,7 @@ remove_from_host() {
     find_if_manages_hosts
     if call_as_owner has_no_backup; then
         [ -z "$manages_hosts" ] || write_hosts_block '' || return 1
+        [ -z "$run_by" ] || call_as_owner delete_restored_files || return 1
         [ -n "$keeps_folder" ] || remove_unpacked_home
     else
         update_hosts_file
