@@ -194,6 +194,7 @@ set(sources
     deploy/changephases.cpp
     deploy/changereview.cpp
     deploy/clusteridentity.cpp
+    deploy/comparephase.cpp
     deploy/deployment.cpp
     deploy/deploymentrecords.cpp
     deploy/deploymentrun.cpp

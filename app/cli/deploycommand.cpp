@@ -8,6 +8,8 @@
 #include "deploy/localfolders.h"
 #include "support/text.h"
 
+#include <QFileInfo>
+
 namespace das {
 
 namespace {
@@ -16,14 +18,15 @@ void deployOverSsh(DeploymentInput work, DeploymentKind kind, CommandContext &co
 {
     if (const Result<> supported = checkSshDeploymentSupport(work.plan); !supported)
         return context.reportError(ExitUsage, supported.error());
-    if ((!work.source.isEmpty() && !openProductPack(work, work.source, context)) ||
+    // Only a new node needs the pack, and the deployment asks for the passwords that it needs.
+    if ((QFileInfo::exists(work.source) && !openProductPack(work, work.source, context)) ||
         !fetchMissingJars(work, context) ||
-        (kind != DeploymentKind::Check && !loadPlanSecrets(work, false, context)))
+        (kind != DeploymentKind::Check && !loadStoredSecrets(work, context)))
         return;
     runDeployment(work,
                   {.kind = kind,
                    .skipsHostChecks = context.hasFlag(u"--skip-host-checks"_s),
-                   .prepareDatabases = databasePreparationUnlessDeclined(work, context)},
+                   .prepareDatabases = databasePreparationUnlessDeclined(context)},
                   context);
 }
 

@@ -3,6 +3,7 @@
 #include "bundle/clientsteps.h"
 #include "cli/acceptrisks.h"
 #include "cli/interruption.h"
+#include "cli/secretsource.h"
 #include "cli/signin.h"
 #include "cli/statusreport.h"
 #include "deploy/clusteridentity.h"
@@ -316,11 +317,10 @@ QStringList optionsThatNeedHosts()
             u"--new-keys"_s};
 }
 
-DatabasePreparation databasePreparationUnlessDeclined(const DeploymentInput &work,
-                                                      const CommandContext &context)
+DatabasePreparation databasePreparationUnlessDeclined(const CommandContext &context)
 {
     return context.hasFlag(u"--no-databases"_s) ? DatabasePreparation()
-                                                : databasePreparationStep(work);
+                                                : createDatabasesForDeployment;
 }
 
 void runDeployment(const DeploymentInput &work, DeploymentOptions options, CommandContext &context)
@@ -332,6 +332,10 @@ void runDeployment(const DeploymentInput &work, DeploymentOptions options, Comma
     const Interruption interruption;
     options.access = *access;
     options.signIn = terminalSignInCallbacks(context);
+    options.testDatabasePasswords = testDatabasePasswords;
+    options.requestPasswords = [&](const PasswordRequest &request) {
+        return requestPasswords(request, work.plan, context);
+    };
     options.confirmSignIn = [&](const QStringList &nodes) {
         return confirmSignIn(nodes, options.kind, context);
     };

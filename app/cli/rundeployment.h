@@ -15,8 +15,7 @@ QList<CommandOption> deploymentOptions();
 /// Returns the names of those of deploymentOptions() that do not apply to local folders.
 QStringList optionsThatNeedHosts();
 /// Returns the step that creates the databases, or an empty function with --no-databases.
-DatabasePreparation databasePreparationUnlessDeclined(const DeploymentInput &work,
-                                                      const CommandContext &context);
+DatabasePreparation databasePreparationUnlessDeclined(const CommandContext &context);
 
 /// Calls deploy() with `options`, asks its questions on the terminal, prints its progress and its
 /// result, and sets the exit code. The SSH settings come from the plan and the command line.

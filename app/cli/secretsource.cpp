@@ -2,7 +2,6 @@
 
 #include "change/computechanges.h"
 #include "change/nodepasswords.h"
-#include "deploy/deploymentrecords.h"
 #include "keyring/keyring.h"
 #include "keyring/keyringkeys.h"
 #include "plan/databases.h"
@@ -225,13 +224,10 @@ namespace {
 
 /// Obtains the WSO2 administrator's password when none is stored. For a new cluster, generates a
 /// password. If the cluster already has one, prompts the user for it, and fails if none is entered.
-Result<QString> obtainAdminPassword(const DeploymentInput &work, const CommandContext &context)
+Result<QString> obtainAdminPassword(bool mayGenerate, const CommandContext &context)
 {
-    if (!hasAdminPasswordAlready(work.plan, *work.profile)) {
-        const bool isPreviewOrDryRun = work.isPreview || context.hasFlag(u"--dry-run"_s);
-        return isPreviewOrDryRun ? generatePassword()
-                                 : generateAndSavePassword(kAdminPasswordName, context);
-    }
+    if (mayGenerate)
+        return generateAndSavePassword(kAdminPasswordName, context);
     if (const std::optional<QString> password = promptForPassword(kAdminPasswordName, context))
         return *password;
     return fail(Text::tr("%1 is missing, and the cluster has one already. Restore %2, or use "
@@ -240,7 +236,61 @@ Result<QString> obtainAdminPassword(const DeploymentInput &work, const CommandCo
                          QLatin1StringView(kAdminPasswordVariable)));
 }
 
+/// Obtains the administrator's password for nodes that cannot be asked. Only their files on this
+/// computer show whether they have one already. A preview saves no password.
+Result<QString> obtainAdminPasswordOffline(const DeploymentInput &work,
+                                           const CommandContext &context)
+{
+    const bool mayGenerate = std::ranges::none_of(work.plan.nodes, [&work](const NodePlan &node) {
+        return hasOwnAdminPassword(node.currentConfigurationPath(), *work.profile);
+    });
+    if (mayGenerate && (work.isPreview || context.hasFlag(u"--dry-run"_s)))
+        return generatePassword();
+    return obtainAdminPassword(mayGenerate, context);
+}
+
+/// Returns the names of the passwords that the user has passed to this command.
+QStringList passwordNamesOfCommand(const ClusterPlan &plan, const CommandContext &context)
+{
+    const QString file = context.text(u"--secrets"_s);
+    QStringList names = context.streams.environment.keys();
+    if (!file.isEmpty())
+        names += readSecretsFile(file).value_or(Secrets()).keys();
+    if (names.contains(u"connections.%1.password"_s.arg(plan.connection().name)))
+        names.append(kDatabasePasswordName);
+    return names;
+}
+
 } // namespace
+
+bool loadStoredSecrets(DeploymentInput &work, CommandContext &context)
+{
+    QStringList names = missingRequiredPasswordNames(work.plan, {}) +
+                        optionalSecretNames(work.plan) + QStringList(kAdminPasswordName);
+    names.removeDuplicates();
+    const Result<Secrets> secrets =
+        readStoredSecrets(context.text(u"--secrets"_s), names, work.plan, context);
+    if (!secrets)
+        context.reportError(ExitUsage, secrets.error());
+    work.secrets = secrets.value_or(Secrets());
+    work.newPasswordNames = passwordNamesOfCommand(work.plan, context);
+    return secrets.has_value();
+}
+
+Result<Secrets> requestPasswords(const PasswordRequest &request, const ClusterPlan &plan,
+                                 const CommandContext &context)
+{
+    QStringList names = request.requiredNames;
+    const bool needsAdminPassword = names.removeOne(kAdminPasswordName);
+    Result<Secrets> secrets = readSecrets({}, names, plan, context, request.optionalNames);
+    if (!secrets || !needsAdminPassword)
+        return secrets;
+    return obtainAdminPassword(request.mayGenerateAdminPassword, context)
+        .map([&secrets](const QString &password) {
+            secrets->insert(kAdminPasswordName, password);
+            return *secrets;
+        });
+}
 
 bool loadPlanSecrets(DeploymentInput &work, bool arePasswordsOptional, CommandContext &context)
 {
@@ -259,7 +309,7 @@ bool loadPlanSecrets(DeploymentInput &work, bool arePasswordsOptional, CommandCo
     if (!deployedPassword && !work.plan.security.hasCustomAdminPassword)
         return true;
     const Result<QString> password =
-        deployedPassword ? *deployedPassword : obtainAdminPassword(work, context);
+        deployedPassword ? *deployedPassword : obtainAdminPasswordOffline(work, context);
     if (password)
         work.secrets.insert(kAdminPasswordName, *password);
     else

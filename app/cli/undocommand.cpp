@@ -106,7 +106,7 @@ void undoOverSsh(CommandContext &context)
         return context.reportError(ExitUsage, supported.error());
     runDeployment(*work,
                   {.kind = DeploymentKind::Undo,
-                   .prepareDatabases = databasePreparationUnlessDeclined(*work, context)},
+                   .prepareDatabases = databasePreparationUnlessDeclined(context)},
                   context);
 }
 

@@ -141,6 +141,19 @@ bool isKeystoreEditApplicable(const EditOp &op, const QString &path, DocumentKin
     return root.value(op.location).exists && !(op.secret && root.value(secretAliasXPath).exists);
 }
 
+bool replacesOwnKey(const FileChange &file)
+{
+    if (!file.path.endsWith("/wso2carbon.jks"_L1))
+        return false;
+    const std::optional<ServerCertificate> before =
+        inspectKeystoreCached(file.before, {}).certificate;
+    const std::optional<ServerCertificate> after =
+        inspectKeystoreCached(file.after, {}).certificate;
+    if (!before)
+        return isPkcs12(file.before);
+    return !before->isWso2Default && (!after || after->publicKey != before->publicKey);
+}
+
 Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
                           const ClusterKey &key, const Secrets &secrets, NodeChanges &changes)
 {

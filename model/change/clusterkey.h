@@ -37,6 +37,11 @@ QStringList deployedKeystorePaths(const ProductProfile &profile);
 bool isKeystoreEditApplicable(const EditOp &op, const QString &path, DocumentKind kind,
                               PackFiles &files);
 
+/// Returns true if `file` replaces a keystore by one with another key, unless the replaced key is
+/// WSO2's default. A renewed certificate has the same key. A PKCS #12 file cannot be read, so it
+/// counts as having another key.
+bool replacesOwnKey(const FileChange &file);
+
 /// Adds the keystore and the truststore to `changes`, unless the node has them already.
 ///
 /// Fails if a file of the node cannot be read, or if Secure Vault has encrypted its passwords with

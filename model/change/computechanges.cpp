@@ -122,6 +122,8 @@ Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile,
             const QString path =
                 copyRule.destinationFolder + u'/' + jarVariables[u"item.fileName"_s];
             const Result<QByteArray> bytes = readRegularFile(jarVariables[u"item.path"_s]);
+            if (!bytes && hasJar(pack, path, std::nullopt, {}))
+                continue; // Only the administrator who has deployed the jar needs it.
             if (!bytes)
                 return failAtPlanSetting(jarVariables[u"item.where"_s], bytes.error());
             const Result<std::optional<PackFile>> jarOnNode = pack.read(path);
@@ -247,13 +249,14 @@ QString findMissingPasswordName(const TemplateVariables &templateVariables,
             templateVariables.texts.value(databaseKey + u".plainPassword"_s).isEmpty())
             return kDatabasePasswordName;
     }
-    const auto modifiesDeploymentSync = [](const FileChange &file) {
+    const auto changesSvnSignIn = [](const FileChange &file) {
         return std::ranges::any_of(file.changes, [](const Change &change) {
-            return change.editId.startsWith("sync."_L1);
+            return change.editId == "sync.enabled"_L1 || change.editId == "sync.url"_L1 ||
+                   change.editId == "sync.user"_L1;
         });
     };
     return templateVariables.satisfies(u"sync.isSvn !svn.hasPassword"_s) &&
-                   std::ranges::any_of(changes.files, modifiesDeploymentSync)
+                   std::ranges::any_of(changes.files, changesSvnSignIn)
                ? QString(kSvnPasswordName)
                : QString();
 }
@@ -542,6 +545,29 @@ QList<NodeChanges> predictStartScriptChanges(const ProductProfile &profile, cons
             });
     }
     return changesPerNode;
+}
+
+QStringList filesWithWithdrawnSettings(const ProductProfile &profile, const ClusterPlan &before,
+                                       const ClusterPlan &after, const QString &nodeId)
+{
+    const auto editsOf = [&](const ClusterPlan &plan) {
+        return collectEditsPerFile(profile,
+                                   templateVariablesFor(profile, plan, *plan.node(nodeId)));
+    };
+    if (before.node(nodeId) == nullptr || after.node(nodeId) == nullptr)
+        return {};
+    const QList<FileEdits> plannedFiles = editsOf(after);
+    QStringList paths;
+    for (const FileEdits &file : editsOf(before)) {
+        const auto planned = std::ranges::find(plannedFiles, file.path, &FileEdits::path);
+        const auto isStillPlanned = [&planned](const EditOp &op) {
+            return std::ranges::count(planned->ops, op.location, &EditOp::location) > 0;
+        };
+        if (planned == plannedFiles.end() ? !file.ops.isEmpty()
+                                          : !std::ranges::all_of(file.ops, isStillPlanned))
+            paths.append(file.path);
+    }
+    return paths;
 }
 
 QStringList missingRequiredPasswordNames(const ClusterPlan &plan, const Secrets &secrets)

@@ -93,6 +93,11 @@ Result<NodeChanges> computeChanges(const ProductProfile &profile, const ClusterP
 QList<NodeChanges> predictStartScriptChanges(const ProductProfile &profile,
                                              const ClusterPlan &plan);
 
+/// Returns the paths of a node's files in which the plan `before` sets a value that the plan
+/// `after` no longer sets. No file is read. The result is empty unless both plans have the node.
+QStringList filesWithWithdrawnSettings(const ProductProfile &profile, const ClusterPlan &before,
+                                       const ClusterPlan &after, const QString &nodeId);
+
 /// Returns the names of the mandatory passwords that are missing from `secrets`. The names are
 /// defined in plan/secrets.h. NodeChangeCalculator::changesFor() may require more passwords,
 /// depending on the node's existing files.

@@ -32,6 +32,9 @@ struct DeploymentInput {
     bool isPreview = false;
     /// A temporary ID that identifies the plan while it is unsaved and so has no file path.
     QString unsavedPlanId = {};
+    /// The names of those `secrets` that the user wants to give to nodes that have another password
+    /// already. The other ones are only remembered, and may be out of date.
+    QStringList newPasswordNames = {};
 };
 
 /// Returns the error to show if `pack` does not contain the product of `profile`, or nullopt if it

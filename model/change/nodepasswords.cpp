@@ -120,16 +120,28 @@ bool wasAnyNodeDeployedBefore(const QList<NodeSource> &sources)
     });
 }
 
-/// Adds a placeholder for each password that the plan needs and `secrets` lacks. Returns their
-/// names.
-QStringList addPasswordPlaceholders(Secrets &secrets, const ClusterPlan &plan)
+/// Returns the names of the database passwords in `secrets`.
+QStringList databasePasswordNamesIn(const Secrets &secrets)
 {
-    QStringList names = databasePasswordNames(plan) + missingRequiredPasswordNames(plan, {});
-    names.removeDuplicates();
-    names.removeIf([&secrets](const QString &name) { return secrets.contains(name); });
-    for (const QString &name : std::as_const(names))
-        secrets.insert(name, kMissingPasswordPlaceholder);
+    QStringList names = secrets.keys();
+    for (const QLatin1StringView name :
+         {kSvnPasswordName, kAdminPasswordName, kKeystorePasswordName})
+        names.removeAll(name);
     return names;
+}
+
+/// Returns true if a node has its own administrator's password, and every other node either has
+/// been configured too, or copies its files from such a node.
+bool canNodesKeepAdminPassword(const DeploymentInput &input)
+{
+    const auto hasOwnPassword = [&input](const NodePlan &node) {
+        return hasOwnAdminPassword(node.snapshot, *input.profile);
+    };
+    const auto startsFromPack = [](const NodePlan &node) {
+        return node.snapshot.isEmpty() && node.templateNodeId.isEmpty();
+    };
+    return std::ranges::any_of(input.plan.nodes, hasOwnPassword) &&
+           std::ranges::none_of(input.plan.nodes, startsFromPack);
 }
 
 } // namespace
@@ -177,10 +189,7 @@ DeploymentPasswords selectDeploymentPasswords(const DeploymentInput &input,
     // Find the passwords that the user need not enter, by testing whether the nodes' files can be
     // generated without them. The database passwords are tested as one group, because one of them
     // can serve as the default for another.
-    QStringList databaseSecretNames = inputWithAllPasswords.secrets.keys();
-    for (const QLatin1StringView name :
-         {kSvnPasswordName, kAdminPasswordName, kKeystorePasswordName})
-        databaseSecretNames.removeAll(name);
+    const QStringList databaseSecretNames = databasePasswordNamesIn(inputWithAllPasswords.secrets);
     const auto isPasswordInstalledOrReplaced = [&](const QString &name) {
         return installedPasswords.contains(name) || replacedNames.contains(name);
     };
@@ -205,6 +214,59 @@ DeploymentPasswords selectDeploymentPasswords(const DeploymentInput &input,
             chosenPasswords.ignoredPasswordNames.append(name);
     }
     return chosenPasswords;
+}
+
+QStringList addPasswordPlaceholders(Secrets &secrets, const ClusterPlan &plan)
+{
+    QStringList names = databasePasswordNames(plan) + missingRequiredPasswordNames(plan, {});
+    names.removeDuplicates();
+    names.removeIf([&secrets](const QString &name) { return secrets.contains(name); });
+    for (const QString &name : std::as_const(names))
+        secrets.insert(name, kMissingPasswordPlaceholder);
+    return names;
+}
+
+DeploymentPasswords selectPasswordsForSnapshots(const DeploymentInput &input)
+{
+    DeploymentInput complete = input;
+    DeploymentPasswords chosen;
+    chosen.missing = addPasswordPlaceholders(complete.secrets, input.plan);
+    chosen.secrets = complete.secrets;
+    if (std::ranges::all_of(input.plan.nodes, &QString::isEmpty, &NodePlan::snapshot))
+        return chosen;
+    const RequiredPasswordCheck check(complete, nodeSourcesForBundles(complete));
+    const auto isNew = [&input](const QString &name) {
+        return input.newPasswordNames.contains(name);
+    };
+    // The database passwords are one group, because one can serve as the default for another.
+    for (const QStringList &group :
+         {databasePasswordNamesIn(complete.secrets), QStringList(kSvnPasswordName),
+          QStringList(kKeystorePasswordName), QStringList(kAdminPasswordName)}) {
+        Secrets remaining = chosen.secrets;
+        remaining.removeIf(
+            [&group](Secrets::iterator entry) { return group.contains(entry.key()); });
+        if (remaining == chosen.secrets || std::ranges::any_of(group, isNew))
+            continue;
+        if (group.contains(kAdminPasswordName) ? canNodesKeepAdminPassword(input)
+                                               : check.hasAllRequiredPasswords(remaining)) {
+            chosen.secrets = remaining;
+            chosen.unchangedPasswordNames += group;
+        }
+    }
+    chosen.missing.removeIf(
+        [&chosen](const QString &name) { return !chosen.secrets.contains(name); });
+    return chosen;
+}
+
+bool hasOwnAdminPassword(const QString &path, const ProductProfile &profile)
+{
+    if (path.isEmpty())
+        return false;
+    const Result<std::unique_ptr<PackSource>> pack = openPack(path);
+    if (!pack)
+        return false;
+    PackFiles files(**pack, profile);
+    return customAdminPassword(files).has_value();
 }
 
 } // namespace das

@@ -34,4 +34,17 @@ DeploymentPasswords selectDeploymentPasswords(const DeploymentInput &input,
                                               const QList<NodeSource> &sources,
                                               const QStringList &replacedNames);
 
+/// Adds a dummy value for each password that the plan needs and `secrets` lacks. Returns their
+/// names.
+QStringList addPasswordPlaceholders(Secrets &secrets, const ClusterPlan &plan);
+
+/// Returns the passwords for a deployment over SSH, in which each node starts from its snapshot if
+/// it has one. A password that these nodes can keep is left out, unless `input.newPasswordNames`
+/// lists it. No installation folder on this computer is read.
+DeploymentPasswords selectPasswordsForSnapshots(const DeploymentInput &input);
+
+/// Returns true if the snapshot or the installation folder at `path` has another administrator's
+/// password than the default.
+bool hasOwnAdminPassword(const QString &path, const ProductProfile &profile);
+
 } // namespace das

@@ -159,6 +159,16 @@ QString KnownNode::toHistoryRecord() const
     return id + u'\t' + address + u'\t' + home;
 }
 
+bool hasDeployedKeystore(const QList<AppliedBackup> &backups)
+{
+    const auto isKeystore = [](const BackupFileRecord &file) {
+        return file.path.endsWith("/wso2carbon.jks"_L1);
+    };
+    return std::ranges::any_of(backups, [&isKeystore](const AppliedBackup &backup) {
+        return std::ranges::any_of(backup.files, isKeystore);
+    });
+}
+
 QString NodeHistory::lastBackupName() const
 {
     return backups.isEmpty() ? u"-"_s : backups.last().name;

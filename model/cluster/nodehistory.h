@@ -83,6 +83,9 @@ struct AppliedBackup {
     bool operator==(const AppliedBackup &) const = default;
 };
 
+/// Returns true if one of the deployments that made `backups` has installed a keystore.
+bool hasDeployedKeystore(const QList<AppliedBackup> &backups);
+
 /// The history of earlier deployments, as stored on one node. The file format is documented in
 /// resources/node/history.sh.
 struct NodeHistory {

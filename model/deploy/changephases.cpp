@@ -26,6 +26,16 @@ bool shouldRunAfterUndo(const DeploymentRun &run, const QString &node)
     return shouldRun;
 }
 
+/// Returns true if `pending` writes another database password into files that have one already.
+bool changesDatabasePassword(const PendingChanges &pending)
+{
+    return pending.bundle.unchangedFiles &&
+           std::ranges::any_of(pending.displayedFiles, [](const FileChange &file) {
+               return file.path.endsWith("-datasources.xml"_L1) &&
+                      std::ranges::any_of(file.changes, &Change::secret);
+           });
+}
+
 } // namespace
 
 Result<> checkRunningNodesFormOneCluster(DeploymentRun &run)
@@ -47,16 +57,23 @@ Result<> checkRunningNodesFormOneCluster(DeploymentRun &run)
 
 Result<> createDatabases(DeploymentRun &run)
 {
-    if (!run.options.prepareDatabases || run.schedule.batches.isEmpty())
+    const bool changesPassword = std::ranges::any_of(run.pending, changesDatabasePassword);
+    if (run.schedule.batches.isEmpty() ||
+        (!run.createsDatabases && !(changesPassword && run.options.testDatabasePasswords)))
         return {};
     const QString node = run.schedule.batches.first().first().node;
-    run.showActivity({node}, Text::tr("creating databases and tables"));
+    run.showActivity({node}, run.createsDatabases ? Text::tr("creating databases and tables")
+                                                  : Text::tr("testing the database password"));
+    const DatabasePreparation &prepare =
+        run.createsDatabases ? run.options.prepareDatabases : run.options.testDatabasePasswords;
     const Result<QString> summary =
-        run.options.prepareDatabases([&run] { return run.stopRequest() != StopRequest::None; });
-    if (summary)
+        prepare(run.work, [&run] { return run.stopRequest() != StopRequest::None; });
+    if (!summary)
+        run.fail(node, {summary.error().text()});
+    else if (run.createsDatabases)
         run.progressForNode(node).message = *summary;
     else
-        run.fail(node, {summary.error().text()});
+        run.result.warning = *summary;
     return {};
 }
 

@@ -1,6 +1,7 @@
 #include "deploy/changereview.h"
 
 #include "deploy/localfolders.h"
+#include "deploy/pendingchanges.h"
 #include "pack/backups.h"
 
 #include <QFileInfo>
@@ -10,50 +11,6 @@
 namespace das {
 
 namespace {
-
-/// Returns the edits in `planned` that `deployed` does not contain. The old value of each edit is
-/// set to the deployed value.
-QList<Change> settingChangesSinceDeployment(const QList<Change> &deployed, QList<Change> planned)
-{
-    planned.removeIf([&deployed](const Change &change) {
-        return std::ranges::any_of(deployed, [&change](const Change &earlier) {
-            return earlier.editId == change.editId && earlier.after == change.after;
-        });
-    });
-    for (Change &change : planned) {
-        if (const auto earlier = std::ranges::find(deployed, change.editId, &Change::editId);
-            earlier != deployed.end())
-            change.before = earlier->after;
-    }
-    return planned;
-}
-
-/// Returns the file changes that turn the last deployed configuration into the planned one. Both
-/// arguments describe changes relative to the product's original files.
-QList<FileChange> fileChangesSinceDeployment(const QList<FileChange> &deployed,
-                                             QList<FileChange> planned)
-{
-    for (const FileChange &earlier : deployed) {
-        const auto file = std::ranges::find(planned, earlier.path, &FileChange::path);
-        if (file != planned.end()) {
-            file->before = earlier.after;
-            file->isNew = false;
-            file->changes = settingChangesSinceDeployment(earlier.changes, file->changes);
-            // The plan no longer changes this file, so revert it. Jars that an earlier deployment
-            // added are kept.
-        } else if (!earlier.isNew || !earlier.path.endsWith(".jar"_L1)) {
-            planned.append({earlier.path,
-                            earlier.after,
-                            earlier.before,
-                            earlier.mode,
-                            false,
-                            earlier.isBinary,
-                            {}});
-        }
-    }
-    planned.removeIf([](const FileChange &file) { return file.before == file.after; });
-    return planned;
-}
 
 /// Makes the preview show the node's current settings as the old values, instead of the product's
 /// defaults. Only the displayed lists (FileChange::changes) are replaced. The file contents to

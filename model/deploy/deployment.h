@@ -54,7 +54,16 @@ struct DeploymentReview {
 
 /// Creates the databases from this computer, and returns a summary for the user. It must return
 /// soon after `isCancelled` becomes true.
-using DatabasePreparation = std::function<Result<QString>(const CancelCheck &isCancelled)>;
+using DatabasePreparation =
+    std::function<Result<QString>(const DeploymentInput &work, const CancelCheck &isCancelled)>;
+
+/// The passwords that a deployment has found to be missing, after it has inspected the nodes.
+struct PasswordRequest {
+    QStringList requiredNames = {};
+    QStringList optionalNames = {}; ///< The passwords of further database users.
+    /// True if no node has an administrator's password of its own, so that a new one would work.
+    bool mayGenerateAdminPassword = false;
+};
 
 /// The options of a run. All callbacks are called in the thread that has called deploy().
 struct DeploymentOptions {
@@ -72,6 +81,12 @@ struct DeploymentOptions {
     QString selectedNode = {};
     /// Creates the databases. If the function is empty, the databases are not touched.
     DatabasePreparation prepareDatabases = {};
+    /// Tests a changed database password if no databases are created. It returns a warning if the
+    /// password could not be tested, and fails if a server rejects it.
+    DatabasePreparation testDatabasePasswords = {};
+    /// Returns the passwords that the run needs and DeploymentInput::secrets lacks. It must fail
+    /// unless it has all required ones. If the callback is empty, such a run fails.
+    std::function<Result<Secrets>(const PasswordRequest &request)> requestPasswords = {};
 
     SignInCallbacks signIn = {};
     /// Asks the user whether to sign in to the hosts of `nodes`, which are not in the plan, and

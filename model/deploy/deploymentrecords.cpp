@@ -1,6 +1,5 @@
 #include "deploy/deploymentrecords.h"
 
-#include "change/adminpassword.h"
 #include "plan/planjson.h"
 #include "support/fileio.h"
 #include "support/sha256.h"
@@ -94,22 +93,6 @@ QList<DeploymentRecord> deploymentRecords(const ClusterPlan &plan)
             records.append(*record);
     }
     return records;
-}
-
-bool hasAdminPasswordAlready(const ClusterPlan &plan, const ProductProfile &profile)
-{
-    const auto hasCustomPasswordInFiles = [&profile](const NodePlan &node) {
-        const Result<std::unique_ptr<PackSource>> pack = openPack(node.currentConfigurationPath());
-        if (node.currentConfigurationPath().isEmpty() || !pack)
-            return false;
-        PackFiles files(**pack, profile);
-        return customAdminPassword(files).has_value();
-    };
-    const auto didDeploymentSetAdminPassword = [](const DeploymentRecord &record) {
-        return record.plan.security.hasCustomAdminPassword;
-    };
-    return std::ranges::any_of(plan.nodes, hasCustomPasswordInFiles) ||
-           std::ranges::any_of(deploymentRecords(plan), didDeploymentSetAdminPassword);
 }
 
 void recordDeployment(const ClusterPlan &plan, DeploymentKind kind,

@@ -28,11 +28,6 @@ QString planKeystoreHash(const ClusterPlan &plan);
 /// newest first.
 QList<DeploymentRecord> deploymentRecords(const ClusterPlan &plan);
 
-/// Returns true if the administrator's password on a node of `plan` is no longer the default. A
-/// newly generated password would not work there. Only the nodes' files on this computer and the
-/// records of past deployments are consulted.
-bool hasAdminPasswordAlready(const ClusterPlan &plan, const ProductProfile &profile);
-
 /// Records which nodes a run has changed or restored. A failure to save is only logged.
 void recordDeployment(const ClusterPlan &plan, DeploymentKind kind,
                       const QList<NodeProgress> &nodes);

@@ -3,8 +3,6 @@
 #include "deploy/clusteridentity.h"
 #include "support/literals.h"
 
-#include <QUuid>
-
 #include <algorithm>
 
 namespace das {

@@ -5,6 +5,8 @@
 #include "deploy/runidentity.h"
 #include "deploy/schedule.h"
 
+#include <QUuid>
+
 namespace das {
 
 /// The data that all stages of one deployment share, such as the connections, the nodes' state and
@@ -29,6 +31,10 @@ struct DeploymentRun {
     QStringList foreignNodes; ///< The nodes of the plan that have the ID of another cluster.
     QHash<QString, PendingChanges> pending; ///< The pending changes, by node ID.
     Schedule schedule;
+    QStringList notes; ///< Translated sentences for the review, about what stays on the nodes.
+    /// The salt of the password hashes in the snapshots of this run.
+    QByteArray snapshotSalt = QUuid::createUuid().toByteArray(QUuid::Id128);
+    bool createsDatabases = false;
     std::optional<InputStream> pack; ///< The product pack, if a node needs it.
     QStringList lockedNodes;         ///< The nodes on which this run has tried to take the lock.
     QStringList unreachableNodes;

@@ -1,11 +1,15 @@
 #include "deploy/pendingchanges.h"
 
 #include "change/adminpassword.h"
+#include "pack/jars.h"
 #include "pack/packfiles.h"
+#include "plan/storedplan.h"
 #include "profile/startline.h"
 #include "support/fileio.h"
 #include "support/sha256.h"
 #include "support/text.h"
+
+#include <QFileInfo>
 
 #include <algorithm>
 
@@ -74,7 +78,8 @@ FileHashComparison compareHashes(const NodeChanges &bundle, const NodeState &sta
 bool isPlanBasedOnNodeFiles(const DeploymentInput &work)
 {
     return work.source.isEmpty() || std::ranges::any_of(work.plan.nodes, [](const NodePlan &node) {
-               return !node.snapshot.isEmpty() || !node.templateNodeId.isEmpty();
+               return !node.snapshot.isEmpty() || !node.templateNodeId.isEmpty() ||
+                      node.startsFromDeployedFiles;
            });
 }
 
@@ -98,10 +103,7 @@ Result<bool> shouldBaseChangesOnNodeFiles(const NodePlan &node, const NodeState 
         return fail(Text::tr("%1 has lost its configuration; choose the node whose settings it "
                              "takes (\"like\")")
                         .arg(node.id));
-    const bool needsPack = !state.snapshot || (isNew && !node.templateNodeId.isEmpty());
-    if (needsPack && work.source.isEmpty())
-        return fail(Text::tr("%1 is a new node; choose a product pack").arg(node.id));
-    return !needsPack;
+    return state.snapshot && (!isNew || node.templateNodeId.isEmpty());
 }
 
 /// Returns true if every line of `masked` also occurs in `content`. Lines with a password
@@ -197,6 +199,10 @@ Result<PendingChanges> computeNodePendingChanges(NodeChanges bundle, NodePlan no
     PendingChanges pending{bundle};
     for (const QString &path : paths)
         pending.files.append(describeFileChange(path, *edits, bundle));
+    for (const QString &path : paths) {
+        if (const FileChange *file = findFileChange(bundle.unchangedFiles ? *edits : bundle, path))
+            pending.displayedFiles.append(*file);
+    }
     pending.replacesAdminPassword =
         std::ranges::any_of(edits->files, [&paths](const FileChange &file) {
             return paths.contains(file.path) && replacesAdminPassword(file);
@@ -212,7 +218,135 @@ Result<PendingChanges> computeNodePendingChanges(NodeChanges bundle, NodePlan no
     return pending;
 }
 
+/// Returns the edits in `planned` that `deployed` does not contain. The old value of each edit is
+/// set to the deployed value.
+QList<Change> settingChangesSinceDeployment(const QList<Change> &deployed, QList<Change> planned)
+{
+    planned.removeIf([&deployed](const Change &change) {
+        return std::ranges::any_of(deployed, [&change](const Change &earlier) {
+            return earlier.editId == change.editId && earlier.after == change.after;
+        });
+    });
+    for (Change &change : planned) {
+        if (const auto earlier = std::ranges::find(deployed, change.editId, &Change::editId);
+            earlier != deployed.end())
+            change.before = earlier->after;
+    }
+    return planned;
+}
+
+Result<> checkPackExists(const DeploymentInput &work, const NodePlan &newNode)
+{
+    if (work.source.isEmpty())
+        return fail(Text::tr("%1 is a new node; choose a product pack").arg(newNode.id));
+    if (!QFileInfo::exists(work.source))
+        return fail(Text::tr("%1 is a new node, and needs the product pack, which is missing: %2")
+                        .arg(newNode.id, work.source));
+    return {};
+}
+
+bool isDeployed(const NodePlan &node, const ClusterState &state)
+{
+    const NodeState *nodeState = state.find(node.id);
+    return nodeState != nullptr && nodeState->history.isDeployed();
+}
+
+/// Returns the plan with which a node was deployed, together with the local files that it needs.
+/// The current plan stands in for one that version 2.0 has not stored.
+ClusterPlan previousPlanOf(const NodeState &node, const DeploymentInput &work)
+{
+    ClusterPlan plan = node.history.storedPlan().value_or(planToStore(work.plan));
+    plan.source = work.plan.source;
+    if (hasDeployedKeystore(node.history.backups))
+        plan.security.keystore = work.plan.security.keystore;
+    return plan;
+}
+
+/// Returns the ID of the deployed node from which the new `node` takes its files, preferably one
+/// with the same roles.
+QString chooseTemplateNode(const NodePlan &node, const QList<NodePlan> &deployedNodes)
+{
+    const auto peer = std::ranges::find(deployedNodes, node.roles, &NodePlan::roles);
+    return (peer == deployedNodes.end() ? deployedNodes.first() : *peer).id;
+}
+
 } // namespace
+
+std::optional<DeployedFilesByNode> reproduceDeployedFiles(const DeploymentInput &work,
+                                                          const ClusterState &state)
+{
+    const auto isMissing = [](const QString &jar) {
+        return !jar.isEmpty() && !QFileInfo::exists(jar);
+    };
+    if (isPlanBasedOnNodeFiles(work) || std::ranges::any_of(jarPathsInPlan(work.plan), isMissing))
+        return std::nullopt;
+    DeploymentInput previous = work;
+    std::optional<DeploymentChangeCalculator> calculator;
+    DeployedFilesByNode files;
+    for (const NodePlan &node : work.plan.nodes) {
+        if (!isDeployed(node, state))
+            continue;
+        const NodeState &nodeState = *state.find(node.id);
+        if (ClusterPlan plan = previousPlanOf(nodeState, work);
+            !calculator || plan != previous.plan) {
+            previous.plan = std::move(plan);
+            calculator.emplace(previous);
+        }
+        if (previous.plan.node(node.id) == nullptr)
+            return std::nullopt;
+        const Result<NodeChanges> deployed =
+            calculator->changesFor({*previous.plan.node(node.id), work.source});
+        if (!deployed || !compareHashes(*deployed, nodeState).differingFilePaths.isEmpty())
+            return std::nullopt;
+        files.insert(node.id, deployed->files);
+    }
+    return files;
+}
+
+DeploymentInput withDeployedFilesAsSource(DeploymentInput work, const ClusterState &state)
+{
+    QList<NodePlan> deployedNodes = work.plan.nodes;
+    deployedNodes.removeIf([&state](const NodePlan &node) { return !isDeployed(node, state); });
+    const bool isImported =
+        work.source.isEmpty() ||
+        !std::ranges::all_of(work.plan.nodes, &QString::isEmpty, &NodePlan::snapshot);
+    if (isImported || deployedNodes.isEmpty())
+        return work;
+    // This is what a deployment from the pack writes. It replaces the mounts of version 2.0.
+    if (!work.plan.registry.mount)
+        work.plan.registry.mount = RegistryMountMode::HideExisting;
+    for (NodePlan &node : work.plan.nodes) {
+        node.startsFromDeployedFiles = true;
+        if (node.templateNodeId.isEmpty() && !isDeployed(node, state))
+            node.templateNodeId = chooseTemplateNode(node, deployedNodes);
+    }
+    return work;
+}
+
+QList<FileChange> fileChangesSinceDeployment(const QList<FileChange> &deployed,
+                                             QList<FileChange> planned)
+{
+    for (const FileChange &earlier : deployed) {
+        const auto file = std::ranges::find(planned, earlier.path, &FileChange::path);
+        if (file != planned.end()) {
+            file->before = earlier.after;
+            file->isNew = false;
+            file->changes = settingChangesSinceDeployment(earlier.changes, file->changes);
+            // The plan no longer changes this file, so revert it. Jars that an earlier deployment
+            // added are kept.
+        } else if (!earlier.isNew || !earlier.path.endsWith(".jar"_L1)) {
+            planned.append({earlier.path,
+                            earlier.after,
+                            earlier.before,
+                            earlier.mode,
+                            false,
+                            earlier.isBinary,
+                            {}});
+        }
+    }
+    planned.removeIf([](const FileChange &file) { return file.before == file.after; });
+    return planned;
+}
 
 bool PendingChanges::hasEffect(EditEffect effect) const
 {
@@ -228,7 +362,12 @@ Result<QStringList> nodesNeedingSnapshots(const DeploymentInput &work, const Clu
         const NodeState *nodeState = state.find(node.id);
         if (nodeState == nullptr || !nodeState->isInstalled)
             continue;
+        // A new node takes all its files from a peer, or it would have another key than the others.
+        if (node.startsFromDeployedFiles && !nodeState->history.isDeployed())
+            continue;
         if (!allNodesNeedSnapshots) {
+            if (const Result<> hasPack = checkPackExists(work, node); !hasPack)
+                return tl::unexpected(hasPack.error());
             const Result<NodeChanges> bundle = packChangeCalculator.changesFor({node, work.source});
             if (!bundle)
                 return tl::unexpected(bundle.error());
@@ -257,8 +396,11 @@ Result<DeploymentInput> withSourceFilesForNodes(DeploymentInput work, const Clus
         if (!usesSnapshot)
             return tl::unexpected(usesSnapshot.error());
         node.snapshot.clear();
-        if (!*usesSnapshot || !nodeState->snapshot)
+        if (!*usesSnapshot || !nodeState->snapshot) {
+            if (const Result<> hasPack = checkPackExists(work, node); !hasPack)
+                return tl::unexpected(hasPack.error());
             continue;
+        }
         node.snapshot = folder + u'/' + QString::number(++fileCount) + kSnapshotSuffix;
         if (const Result<> saved =
                 writeFile(node.snapshot, nodeState->snapshot->bytes, kPrivateFileMode);

@@ -25,8 +25,31 @@ struct PendingChanges {
     /// True if the administrator's password of a configured node changes.
     bool replacesAdminPassword = false;
 
+    /// The changes for display. They start from the node's current files, in which the passwords
+    /// may be masked.
+    QList<FileChange> displayedFiles = {};
+
     bool hasEffect(EditEffect effect) const;
 };
+
+/// The files that earlier deployments have written, relative to the product pack, by node ID.
+using DeployedFilesByNode = QHash<QString, QList<FileChange>>;
+
+/// Computes the files of each deployed node again, from its stored plan and from the pack, the
+/// keystore and the passwords in `work`. Returns them only if every node has exactly these files.
+/// That proves that a deployment which starts from the pack loses no password, key or edit.
+std::optional<DeployedFilesByNode> reproduceDeployedFiles(const DeploymentInput &work,
+                                                          const ClusterState &state);
+
+/// Returns a copy of `work` in which the deployed nodes start from their own files, and each new
+/// node from those of a deployed one. The nodes then keep their passwords, their key and their
+/// edits, and this computer needs none of them.
+DeploymentInput withDeployedFilesAsSource(DeploymentInput work, const ClusterState &state);
+
+/// Returns the changes that turn the `deployed` files into the `planned` ones. Both are relative to
+/// the product pack.
+QList<FileChange> fileChangesSinceDeployment(const QList<FileChange> &deployed,
+                                             QList<FileChange> planned);
 
 /// Returns the IDs of the nodes whose configuration files must be downloaded before
 /// pendingChanges() is called. For other nodes, the file hashes are enough. A download is needed if

@@ -19,8 +19,6 @@ Result<> inspectFormerNodes(DeploymentRun &run);
 /// Marks each node as failed whose history cannot be read.
 Result<> requireIntactHistory(DeploymentRun &run);
 Result<> scheduleUndoOfLastDeployment(DeploymentRun &run);
-/// Compares the nodes with the plan, and schedules the deployment.
-Result<> scheduleChanges(DeploymentRun &run);
 /// Checks that each host can carry out its scheduled actions, and changes nothing.
 Result<> checkHosts(DeploymentRun &run);
 /// If a receiver will restart, asks the user whether a firewall rule may block its event ports
@@ -30,6 +28,12 @@ Result<> offerToCloseEventPorts(DeploymentRun &run);
 /// Shows the scheduled actions, and asks the user for each confirmation that they need.
 Result<> reviewChanges(DeploymentRun &run);
 
+// The phase of comparephase.cpp.
+
+/// Compares the nodes with the plan, asks for the passwords that the changes need, and schedules
+/// the deployment.
+Result<> scheduleChanges(DeploymentRun &run);
+
 // The phases of changephases.cpp.
 
 /// When a deployment is resumed, checks that all running nodes are members of the same cluster. The
@@ -37,7 +41,8 @@ Result<> reviewChanges(DeploymentRun &run);
 /// skipped if this deployment stops or restarts servers.
 Result<> checkRunningNodesFormOneCluster(DeploymentRun &run);
 /// Creates the databases. This also verifies the database passwords, so that a wrong password is
-/// detected before any server is stopped.
+/// detected before any server is stopped. If no databases are created, a changed password is still
+/// tested.
 Result<> createDatabases(DeploymentRun &run);
 /// Carries out the schedule.
 Result<> changeNodes(DeploymentRun &run);

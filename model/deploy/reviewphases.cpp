@@ -3,11 +3,9 @@
 #include "deploy/clusteridentity.h"
 #include "deploy/deploymentrecords.h"
 #include "pack/missingdrivers.h"
-#include "plan/storedplan.h"
 #include "support/text.h"
 
 #include <QFileInfo>
-#include <QUuid>
 
 #include <algorithm>
 
@@ -50,72 +48,6 @@ void inspectCurrentAndPreviousFolders(DeploymentRun &run)
     run.identifyCluster();
 }
 
-/// Fetches a copy of the configuration files from each of `nodes`, and stores it in `run.state`.
-Result<> takeSnapshots(DeploymentRun &run, const QStringList &nodes, bool withSecrets = false)
-{
-    const QByteArray salt = QUuid::createUuid().toByteArray(QUuid::Id128);
-    const QList<NodeOutput> outputs = run.inspector.takeSnapshots(nodes, salt, withSecrets);
-    for (qsizetype i = 0; i < nodes.size(); ++i) {
-        if (const std::optional<NodeFailure> &failure = outputs[i].failure) {
-            run.fail(nodes[i], *failure);
-            continue;
-        }
-        const Result<QList<Snapshot>> snapshots = readSnapshots(outputs[i].output, nodes[i]);
-        if (!snapshots || snapshots->isEmpty())
-            return fail(Text::tr("not all nodes returned a snapshot"), nodes[i]);
-        NodeState state = *run.state.find(nodes[i]);
-        state.snapshot = withKnownPasswordsUnmasked(snapshots->first(), salt, run.work.secrets);
-        run.state.update(state);
-    }
-    return {};
-}
-
-/// Returns the existing nodes from which new nodes copy their passwords and keystores. Fails if the
-/// user has excluded such an existing node from this deployment.
-Result<QStringList> findNodesToCopySecretsFrom(const DeploymentRun &run, const ClusterPlan &sources)
-{
-    QStringList nodesToCopyFrom;
-    for (const NodePlan &node : sources.nodes) {
-        if (!node.snapshot.isEmpty() || node.templateNodeId.isEmpty() ||
-            run.options.skippedNodes.contains(node.id))
-            continue;
-        if (run.options.skippedNodes.contains(node.templateNodeId))
-            return fail(Text::tr("%1 cannot be skipped: a new node takes its settings")
-                            .arg(node.templateNodeId));
-        if (!run.work.isPreview && !nodesToCopyFrom.contains(node.templateNodeId))
-            nodesToCopyFrom.append(node.templateNodeId);
-    }
-    return nodesToCopyFrom;
-}
-
-Result<DeploymentInput> chooseSourceFilesForNodes(DeploymentRun &run)
-{
-    const auto inputWithSourceFiles = [&run] {
-        return run.canContinue() ? withSourceFilesForNodes(run.work, run.state, run.folder.path())
-                                 : run.work;
-    };
-    return nodesNeedingSnapshots(run.work, run.state)
-        .and_then([&run](const QStringList &nodes) { return takeSnapshots(run, nodes); })
-        .and_then(inputWithSourceFiles)
-        .and_then([&](const DeploymentInput &sources) {
-            return findNodesToCopySecretsFrom(run, sources.plan)
-                .and_then([&](const QStringList &nodes) {
-                    return nodes.isEmpty() || !run.canContinue()
-                               ? Result<DeploymentInput>(sources)
-                               : takeSnapshots(run, nodes, true).and_then(inputWithSourceFiles);
-                });
-        });
-}
-
-/// Returns true if `node` has the cluster's ID, and a stored plan with the settings of this one.
-bool hasStoredPlan(const DeploymentRun &run, const QString &node)
-{
-    const NodeHistory &history = run.state.find(node)->history;
-    const std::optional<ClusterPlan> plan = history.storedPlan();
-    return plan && history.clusterId() == run.clusterId &&
-           changedSettings(*plan, run.work.plan).isEmpty();
-}
-
 /// Marks `node` as failed if its server could not start after the deployment, because the product
 /// zip or the JDBC driver is missing.
 void checkPrerequisites(DeploymentRun &run, const NodePlan &node,
@@ -127,8 +59,10 @@ void checkPrerequisites(DeploymentRun &run, const NodePlan &node,
                                   Text::tr("Unpack the product pack there, or choose its zip")});
     if (state.isRunning() || !node.templateNodeId.isEmpty())
         return;
-    const QStringList missingDrivers =
-        missingDriverNames(run.work.plan, state.isInstalled ? state.jarNames : productPackJarNames);
+    QStringList jarNames = state.isInstalled ? state.jarNames : productPackJarNames;
+    for (const FileChange &file : run.pending.value(node.id).bundle.files)
+        jarNames.append(file.path.section(u'/', -1));
+    const QStringList missingDrivers = missingDriverNames(run.work.plan, jarNames);
     if (!missingDrivers.isEmpty())
         run.fail(node.id,
                  {Text::tr("Its JDBC driver is missing: %1").arg(missingDrivers.join(u", "_s)),
@@ -258,15 +192,45 @@ QString eventLossWarning(const DeploymentRun &run)
     return warningSentences.join(u' ');
 }
 
-/// Returns true if the run has no risks, or if the user accepts them. Only a deployment has any: an
-/// undo returns to an earlier state.
+/// Returns true if an undo gives a node that stays in use the key that it had before DAS Setup
+/// installed one.
+bool restoresOriginalKey(const DeploymentRun &run, const NodeStep &step)
+{
+    const QString restoreTo = backupNameToRestoreTo(step.action);
+    const QList<AppliedBackup> &backups = run.state.find(step.node)->history.backups;
+    QList<AppliedBackup> remaining = backups;
+    remaining.removeIf(
+        [&restoreTo](const AppliedBackup &backup) { return backup.name > restoreTo; });
+    return !restoreTo.isEmpty() && !remaining.isEmpty() && hasDeployedKeystore(backups) &&
+           !hasDeployedKeystore(remaining);
+}
+
+/// Returns the risks of the scheduled actions.
+QList<Risk> risksOfRun(const DeploymentRun &run)
+{
+    if (run.schedule.batches.isEmpty() || run.isControllingServers())
+        return {};
+    bool replacesKey = std::ranges::any_of(run.pending, [](const PendingChanges &pending) {
+        return std::ranges::any_of(pending.bundle.files, replacesOwnKey);
+    });
+    for (const StepBatch &batch : run.schedule.batches) {
+        for (const NodeStep &step : batch)
+            replacesKey = replacesKey || restoresOriginalKey(run, step);
+    }
+    QList<Risk> risks;
+    if (!run.isUndo())
+        risks = risksOfPlan(run.work.plan) + run.result.hostRisks;
+    if (!run.isUndo() && !run.foreignNodes.isEmpty())
+        risks.append(Risk::OtherCluster);
+    if (replacesKey)
+        risks.append(Risk::KeyChange);
+    return risks;
+}
+
 bool areRisksAccepted(const DeploymentRun &run)
 {
-    QList<Risk> risks = risksOfPlan(run.work.plan) + run.result.hostRisks;
-    if (!run.foreignNodes.isEmpty())
-        risks.append(Risk::OtherCluster);
-    return run.options.kind != DeploymentKind::Deploy || run.schedule.batches.isEmpty() ||
-           risks.isEmpty() || (run.options.acceptRisks && run.options.acceptRisks(risks));
+    const QList<Risk> risks = risksOfRun(run);
+    return risks.isEmpty() || (run.options.acceptRisks && run.options.acceptRisks(risks));
 }
 
 DeploymentReview reviewOfRun(const DeploymentRun &run)
@@ -348,24 +312,6 @@ Result<> scheduleUndoOfLastDeployment(DeploymentRun &run)
 {
     run.schedule = scheduleUndo(run.work.plan, run.state, bool(run.options.prepareDatabases));
     return {};
-}
-
-Result<> scheduleChanges(DeploymentRun &run)
-{
-    const bool areDatabasePasswordsTested = bool(run.options.prepareDatabases);
-    const Result<DeploymentInput> sources = chooseSourceFilesForNodes(run);
-    if (!sources || !run.canContinue())
-        return sources.map([](const DeploymentInput &) {});
-    return pendingChanges(*sources, run.state)
-        .and_then([&](QList<PendingChanges> allPending) {
-            for (PendingChanges &pending : allPending) {
-                pending.changesStoredPlan = !hasStoredPlan(run, pending.bundle.nodeId);
-                run.pending.insert(pending.bundle.nodeId, pending);
-            }
-            return schedule(run.work.plan, run.state,
-                            {allPending, run.formerNodes, areDatabasePasswordsTested});
-        })
-        .map([&run](const Schedule &scheduled) { run.schedule = scheduled; });
 }
 
 Result<> checkHosts(DeploymentRun &run)

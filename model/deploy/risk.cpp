@@ -22,6 +22,13 @@ RiskTexts riskTexts(Risk risk)
                      "the cluster domain, deploy that change without adding or removing nodes."),
             Text::tr("Take the node away from the other cluster?"),
             Text::tr("Take nodes away from another cluster")};
+    case Risk::KeyChange:
+        return {u"key-change"_s,
+                Text::tr("The nodes would lose their key, and get another one. Publishers that "
+                         "trust only the current certificate could no longer connect. To save the "
+                         "current key first, run `das-setup keys --from-nodes`."),
+                Text::tr("Replace the key of the nodes?"),
+                Text::tr("Replace the key of the nodes")};
     case Risk::RootServer:
         break;
     }

@@ -330,6 +330,10 @@ struct NodePlan {
     /// For a new node, the ID of the existing node from which the configuration, keystores and jars
     /// are copied. In the plan file, this setting is named "like".
     QString templateNodeId;
+    /// True if a deployment starts from the node's own files although DAS Setup has written them.
+    /// Unlike an imported node, such a node gets the settings of a newer DAS Setup. The deployment
+    /// sets this member, and the plan file does not have it.
+    bool startsFromDeployedFiles = false;
     QJsonObject unknownKeys;
 
     /// Returns the path of the node's installation folder on this computer: `localFolder` if it is

@@ -341,6 +341,7 @@ TemplateVariables TemplateVariableBuilder::forNode(const NodePlan &node) const
     addLoadBalancerVariables(variables, m_plan, node, m_installedSettings);
     addDatabaseVariables(variables, m_plan, node, m_secrets, m_installedSettings);
     variables.flags[u"node.isImported"_s] = m_installedSettings.isClusterMembershipConfigured &&
+                                            !node.startsFromDeployedFiles &&
                                             (m_plan.source.isEmpty() || !node.snapshot.isEmpty());
     addSparkVariables(variables, configurationFolderForSpark(m_profile, m_plan, node),
                       m_installedSettings);

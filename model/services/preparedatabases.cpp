@@ -4,7 +4,12 @@
 #include "bundle/databasesql.h"
 #include "plan/databaseservers.h"
 #include "services/databases/preparation.h"
+#include "services/probecatalog.h"
 #include "support/text.h"
+
+#include <QFileInfo>
+
+#include <algorithm>
 
 namespace das {
 
@@ -16,7 +21,7 @@ Result<TableScriptsByPath> readTableScripts(const DeploymentInput &work)
 {
     // Without a product pack (the zip from WSO2), there are no scripts to read. The nodes are then
     // already installed, so their tables exist.
-    if (work.source.isEmpty())
+    if (!QFileInfo::exists(work.source))
         return {};
     const Result<std::unique_ptr<PackSource>> pack = openPackOfProduct(*work.profile, work.source);
     if (!pack)
@@ -77,24 +82,48 @@ Result<PreparedDatabases> prepareDatabases(const DeploymentInput &work,
         });
 }
 
-DatabasePreparation databasePreparationStep(const DeploymentInput &work)
+Result<QString> createDatabasesForDeployment(const DeploymentInput &work,
+                                             const CancelCheck &isCancelled)
 {
-    return [work](const CancelCheck &isCancelled) -> Result<QString> {
-        const Result<PreparedDatabases> preparationResult = prepareDatabases(work, isCancelled);
-        if (!preparationResult)
-            return tl::unexpected(preparationResult.error());
-        if (const QList<ClusterPlan> plansForAdministrator =
-                serverPlansNeedingAdministrator(work.plan);
-            !plansForAdministrator.isEmpty())
-            return fail(Text::tr("An administrator must create the databases of %1, with %2 from "
-                                 "the bundles. Then deploy again without creating databases")
-                            .arg(plansForAdministrator.first().connection().type->title,
-                                 kDatabaseScriptFileName));
-        return preparationResult->databasesWithNewTables.isEmpty()
-                   ? QString()
-                   : Text::tr("created the tables of %n databases", nullptr,
-                              int(preparationResult->databasesWithNewTables.size()));
+    const Result<PreparedDatabases> preparationResult = prepareDatabases(work, isCancelled);
+    if (!preparationResult)
+        return tl::unexpected(preparationResult.error());
+    if (const QList<ClusterPlan> plansForAdministrator = serverPlansNeedingAdministrator(work.plan);
+        !plansForAdministrator.isEmpty())
+        return fail(Text::tr("An administrator must create the databases of %1, with %2 from "
+                             "the bundles. Then deploy again without creating databases")
+                        .arg(plansForAdministrator.first().connection().type->title,
+                             kDatabaseScriptFileName));
+    return preparationResult->databasesWithNewTables.isEmpty()
+               ? QString()
+               : Text::tr("created the tables of %n databases", nullptr,
+                          int(preparationResult->databasesWithNewTables.size()));
+}
+
+Result<QString> testDatabasePasswords(const DeploymentInput &work, const CancelCheck &isCancelled)
+{
+    QList<ProbeReport> signIns;
+    const auto keepSignIn = [&signIns](const ProbeReport &report) {
+        if (report.check == "sign-in"_L1)
+            signIns.append(report);
     };
+    for (const ProbeTask &task :
+         probeTasks({work.plan, work.profile, work.secrets}, {kDatabaseProbeName})) {
+        // The checks after the sign-in are not needed, and some of them write.
+        const qsizetype countBefore = signIns.size();
+        ProbeRun run(task, kDefaultProbeTimeout, keepSignIn, [&] {
+            return signIns.size() > countBefore || (isCancelled && isCancelled());
+        });
+        task.run(run);
+    }
+    const auto refusal = std::ranges::find(signIns, ProbeStatus::Failed, &ProbeReport::status);
+    if (refusal != signIns.end())
+        return fail(
+            Text::tr("The new database password was not written: %1").arg(refusal->summary));
+    return signIns.isEmpty() ||
+                   std::ranges::count(signIns, ProbeStatus::Skipped, &ProbeReport::status) > 0
+               ? Text::tr("This computer could not test the new database password.")
+               : QString();
 }
 
 } // namespace das

@@ -26,8 +26,13 @@ bool hasTableScripts(const DeploymentInput &work);
 Result<PreparedDatabases> prepareDatabases(const DeploymentInput &work,
                                            const CancelCheck &isCancelled = {});
 
-/// Returns a deployment step that creates the missing databases and tables. The step fails if
-/// prepareDatabases() fails, or if some databases can only be created by an administrator.
-DatabasePreparation databasePreparationStep(const DeploymentInput &work);
+/// Calls prepareDatabases() as DeploymentOptions::prepareDatabases, and returns a summary for the
+/// user. Also fails if an administrator must create some of the databases.
+Result<QString> createDatabasesForDeployment(const DeploymentInput &work,
+                                             const CancelCheck &isCancelled);
+
+/// Signs in to the database servers as DeploymentOptions::testDatabasePasswords. Fails if a server
+/// refuses that. Returns a warning if a server could not be asked, and otherwise an empty string.
+Result<QString> testDatabasePasswords(const DeploymentInput &work, const CancelCheck &isCancelled);
 
 } // namespace das

@@ -61,6 +61,7 @@ snapshot_aliased_files() {
 snapshot_print_digests() { # PATH
     case $1 in
     *-datasources.xml | */carbon.xml | */axis2.xml | */catalina-server.xml | */data-bridge-config.xml | */identity.xml | */cipher-text.properties) ;;
+    */user-mgt.xml | */analytics-data-config.xml | */bps-analytics.xml) ;;
     *) return 0 ;;
     esac
     with_secrets passwords "$1" | while IFS= read -r entry; do

@@ -277,14 +277,9 @@ DeploymentOptions SshDeployTarget::takeOptionsForNextDeployment()
     // If some nodes failed the readiness check, confirm() has already asked the user whether to
     // deploy anyway. Skip the checks in that case, so that they do not stop the deployment.
     options.skipsHostChecks = m_nodeCheck->countNodesNotReady() > 0;
-    if (m_fields->createsDatabases()) {
-        DeploymentInput work = deploymentInputFromSession(session());
-        // Also pass on the passwords that will go into the nodes' configuration files, so that they
-        // are tested when the deployment prepares the databases.
-        if (m_kind != DeploymentKind::Undo)
-            work.secrets.insert(changes().remoteDeploymentInput().secrets);
-        options.prepareDatabases = databasePreparationStep(work);
-    }
+    if (m_fields->createsDatabases())
+        options.prepareDatabases = createDatabasesForDeployment;
+    options.testDatabasePasswords = testDatabasePasswords;
     if (const QString unfinishedDeploymentAuthor =
             std::exchange(m_pendingConfirmations, {}).unfinishedDeploymentAuthor;
         !unfinishedDeploymentAuthor.isEmpty())
@@ -337,6 +332,8 @@ void SshDeployTarget::start()
     m_deploymentInProgressMarker.begin(session().filePath());
     DeploymentInput work = m_kind == DeploymentKind::Undo ? deploymentInputFromSession(session())
                                                           : changes().remoteDeploymentInput();
+    work.secrets.insert(session().secrets());
+    work.newPasswordNames = changes().replacedPasswords();
     const std::optional<ClusterPlan> planToRestore = std::exchange(m_planToRestore, std::nullopt);
     if (m_kind == DeploymentKind::Undo)
         work.plan = planToRestore.value_or(work.plan);
