@@ -196,6 +196,7 @@ set(sources
     deploy/clusteridentity.cpp
     deploy/comparephase.cpp
     deploy/deployment.cpp
+    deploy/deploymenthistory.cpp
     deploy/deploymentrecords.cpp
     deploy/deploymentrun.cpp
     deploy/folderphases.cpp
@@ -204,7 +205,9 @@ set(sources
     deploy/nodeprogress.cpp
     deploy/pendingchanges.cpp
     deploy/progressmarks.cpp
+    deploy/review.cpp
     deploy/reviewphases.cpp
+    deploy/reviewtexts.cpp
     deploy/risk.cpp
     deploy/runidentity.cpp
     deploy/schedule.cpp

@@ -35,6 +35,11 @@ void CommandContext::printMultilineText(const QString &lines) const
     streams.out << terminalSafeText(lines).toStdString();
 }
 
+void CommandContext::printMultilineMessage(const QString &lines) const
+{
+    streams.err << terminalSafeText(lines).toStdString();
+}
+
 void CommandContext::printJson(const QByteArray &json) const
 {
     streams.out << terminalSafeJson(json).toStdString();

@@ -40,6 +40,8 @@ struct CommandContext {
     /// Prints `lines` to standard output. Unlike print(), it keeps line breaks and appends none.
     /// Control characters that could affect a terminal are replaced.
     void printMultilineText(const QString &lines) const;
+    /// Prints `lines` like printMultilineText(), but to standard error.
+    void printMultilineMessage(const QString &lines) const;
     void printJson(const QByteArray &json) const;
     /// Prints `line` to standard output. If --json was given, adds `object` to the JSON output
     /// instead.

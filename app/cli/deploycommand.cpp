@@ -126,8 +126,8 @@ Command deployCommand()
         {u"--dry-run"_s, OptionKind::Flag,
          Text::tr("Shows what would be done on each node, and changes nothing")},
         {u"--yes"_s, OptionKind::Flag,
-         Text::tr("Removes nodes and stops all servers without asking. With --local: deploys even "
-                  "if a server runs")},
+         Text::tr("Confirms the review without a question: servers may restart, and nodes may be "
+                  "removed. With --local: deploys even if a server runs")},
         {u"--skip-host-checks"_s, OptionKind::Flag,
          Text::tr("Checks only Java and the installation folder of each host")},
         acceptOption(),
@@ -135,11 +135,13 @@ Command deployCommand()
     return {
         u"deploy"_s,
         Text::tr("Deploys the plan over SSH, or to folders on this computer"),
-        Text::tr("It checks all nodes first, and configures all of them or none. Over SSH, missing "
-                 "databases and tables are created, and running servers restart one after another "
-                 "if their files changed. With --local, it needs no root, Java or network. Ctrl-C "
-                 "stops after the current step; the same command resumes from there. Exit code 1: "
-                 "a node failed, or the cluster is not working afterwards."),
+        Text::tr("It checks all nodes first, shows what will change, and asks before it stops a "
+                 "running server. Over SSH, missing databases and tables are created, and running "
+                 "servers restart one after another if their files changed. Deployed nodes keep "
+                 "their passwords, unless --secrets or the environment has new ones. With --local, "
+                 "it needs no root, Java or network. Ctrl-C stops after the current step; the same "
+                 "command resumes from there. Exit code 1: a node failed, or the cluster is not "
+                 "working afterwards."),
         {u"das-setup deploy orders.dasplan --user admin --owner wso2 --check"_s,
          u"das-setup deploy orders.dasplan --user admin --owner wso2"_s,
          u"das-setup deploy orders.dasplan --local"_s},

@@ -1,9 +1,13 @@
 #include "cli/commands.h"
 
+#include "bundle/ansible.h"
 #include "change/computechanges.h"
 #include "change/homechanges.h"
 #include "change/linediff.h"
+#include "cli/rundeployment.h"
 #include "cli/secretsource.h"
+#include "cli/signin.h"
+#include "cluster/clusterinspector.h"
 #include "deploy/changereview.h"
 #include "pack/deployedfiles.h"
 #include "support/text.h"
@@ -80,16 +84,19 @@ QList<NodePlan> selectedNodes(const DeploymentInput &work, const QString &select
     return nodes;
 }
 
-void printDiffResult(const ClusterPlan &plan, qsizetype changedFileCount,
+void printDiffResult(qsizetype changedFileCount, const QString &deployCommand,
                      const CommandContext &context)
 {
     context.printMessage(Text::tr("files to change: %1").arg(changedFileCount));
-    const bool areFoldersLocal = std::ranges::all_of(plan.nodes, [](const NodePlan &node) {
+    if (changedFileCount > 0)
+        context.suggestNextCommand(deployCommand, context.planFile());
+}
+
+bool areFoldersOnThisComputer(const ClusterPlan &plan)
+{
+    return std::ranges::all_of(plan.nodes, [](const NodePlan &node) {
         return QFileInfo(node.folderOnThisComputer()).isDir();
     });
-    if (changedFileCount > 0)
-        context.suggestNextCommand(areFoldersLocal ? u"deploy --local"_s : u"deploy"_s,
-                                   context.planFile());
 }
 
 /// Prints each node that the plan moves to another installation folder. A move counts as a
@@ -119,6 +126,40 @@ void printNodeDiffs(const NodeChanges &node, CommandContext &context)
         context.printMessage(node.nodeId + u": "_s + note);
 }
 
+bool shouldAskNodes(const ClusterPlan &plan, const CommandContext &context)
+{
+    const bool canSignIn = sshAccessFromPlan(plan) != SshAccess() ||
+                           !(context.text(u"--user"_s) + context.text(u"--owner"_s)).isEmpty();
+    return canSignIn && !context.hasFlag(u"--offline"_s) && checkSshDeploymentSupport(plan);
+}
+
+/// Prints the review that a deployment over SSH would show, with the diffs of all nodes.
+void printReviewOfNodes(const QString &selectedNodeId, CommandContext &context)
+{
+    std::optional<DeploymentInput> work = loadValidPlan(context);
+    if (!work || !loadStoredSecrets(*work, context))
+        return;
+    const auto printReview = [&](Review review) {
+        context.printMessage(Text::tr("Compared with the nodes."));
+        if (!selectedNodeId.isEmpty())
+            review.filesByNode = {{selectedNodeId, review.filesByNode.value(selectedNodeId)}};
+        for (const QString &line : review.summary())
+            context.printMessage(line);
+        for (const auto &[node, changes] : review.filesByNode.asKeyValueRange())
+            printNodeDiffs({node, changes.files, false, {}}, context);
+        context.printJsonItems();
+        if (review.hasChanges())
+            context.exitCode = ExitIssuesFound;
+        if (!context.wantsJson())
+            printDiffResult(review.changedFileCount(), u"deploy"_s, context);
+    };
+    const std::optional<DeploymentResult> result =
+        askNodes(*work, {.kind = DeploymentKind::Compare, .reportReview = printReview}, context);
+    if (result && reportFailedNodes(*result, context))
+        context.printMessage(Text::tr("The nodes were not compared. To compare the plan with the "
+                                      "files on this computer, use --offline."));
+}
+
 void runDiff(CommandContext &context)
 {
     std::optional<DeploymentInput> work = loadSupportedPlan(context.planFile(), context);
@@ -131,6 +172,8 @@ void runDiff(CommandContext &context)
     }
     if (context.hasFlag(u"--sides"_s))
         return printDiffsOfDeployedFiles(selectedNodes(*work, selectedNodeId), context);
+    if (shouldAskNodes(work->plan, context))
+        return printReviewOfNodes(selectedNodeId, context);
     const auto createReview = [&] {
         ChangeReview reviewOfSelectedNodes(*work);
         if (!selectedNodeId.isEmpty())
@@ -153,34 +196,42 @@ void runDiff(CommandContext &context)
         return Result<>();
     };
     const ChangeReview review = createReview();
+    context.printMessage(review.describeBaselines());
     if (const Result<> diffResult = review.run(printNode); !diffResult)
         return context.reportError(diffResult.error());
     printFolderMoves(review, context);
     printPackWarnings(*work, *packs, context);
     context.printJsonItems();
     if (!context.wantsJson())
-        printDiffResult(work->plan, changedFileCount, context);
+        printDiffResult(changedFileCount,
+                        areFoldersOnThisComputer(work->plan) ? u"deploy --local"_s : u"deploy"_s,
+                        context);
 }
 
 } // namespace
 
 Command diffCommand()
 {
-    return {
-        u"diff"_s,
-        Text::tr("Shows every line that will change, as a unified diff"),
-        Text::tr("Compares the plan with the snapshots, the installation folders on this computer, "
-                 "the last deployment over SSH from this computer, or "
-                 "the original files. Exit code 1: there are differences."),
-        {u"das-setup diff orders.dasplan --node receiver1"_s,
-         u"das-setup diff orders.dasplan --sides"_s},
-        {planOption(),
-         {u"--node"_s, OptionKind::Text, Text::tr("Only this node"), u"ID"_s, Completion::node()},
-         {u"--sides"_s, OptionKind::Flag,
-          Text::tr("Shows what the last deployment changed, and what was edited since")},
-         secretsOption(),
-         jsonOption(u"node, path, added, removed, diff"_s)},
-        runDiff};
+    return {u"diff"_s,
+            Text::tr("Shows every line that will change, as a unified diff"),
+            Text::tr(
+                "It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, "
+                "it compares the plan with the installation folders on this computer, the "
+                "snapshots or the product pack. Its first line names the source. Exit code 1: "
+                "there are "
+                "differences."),
+            {u"das-setup diff orders.dasplan --node receiver1"_s,
+             u"das-setup diff orders.dasplan --sides"_s},
+            QList<CommandOption>{
+                planOption(),
+                {u"--node"_s, OptionKind::Text, Text::tr("Only this node"), u"ID"_s,
+                 Completion::node()},
+                {u"--sides"_s, OptionKind::Flag,
+                 Text::tr("Shows what the last deployment changed, and what was edited since")},
+                {u"--offline"_s, OptionKind::Flag, Text::tr("Does not ask the nodes")},
+                jsonOption(u"node, path, added, removed, diff"_s)} +
+                signInOptions(),
+            runDiff};
 }
 
 } // namespace das

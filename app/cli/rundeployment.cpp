@@ -1,6 +1,7 @@
 #include "cli/rundeployment.h"
 
 #include "bundle/clientsteps.h"
+#include "change/linediff.h"
 #include "cli/acceptrisks.h"
 #include "cli/interruption.h"
 #include "cli/secretsource.h"
@@ -163,61 +164,38 @@ bool confirmClosingEventPorts(DeploymentKind kind, const CommandContext &context
     return false;
 }
 
-/// Asks the user to confirm that nodes move to new installation folders. Returns false if the user
-/// declines. With --yes or without a terminal, it returns true without asking.
-bool confirmFolderMoves(const DeploymentReview &review, CommandContext &context)
+/// Prints the review that precedes a change. The diffs of a new node are left out, because they are
+/// its whole configuration, and so are those of local folders, whose files the result lists.
+void printReview(const Review &review, const CommandContext &context)
 {
-    if (review.nodesMovingToNewFolder.isEmpty() || context.hasFlag(u"--yes"_s) ||
-        !context.isInteractive() ||
-        context.askYesNo(Text::tr("Move these nodes to their new installation folders: %1?")
-                             .arg(review.nodesMovingToNewFolder.join(u", "_s))))
-        return true;
-    context.reportError(ExitUsage, {Text::tr("nothing was changed; use --yes to confirm")});
-    return false;
-}
-
-/// Returns the question with which the user confirms `review`, or an empty string if none is
-/// needed.
-QString confirmationQuestion(const DeploymentReview &review, const DeploymentOptions &options)
-{
-    const DeploymentKind kind = options.kind;
-    if (changesOnlyFiles(options))
-        return review.unmanagedServers.isEmpty() || kind == DeploymentKind::Undo
-                   ? QString()
-                   : Text::tr("Deploy anyway?");
-    if (kind == DeploymentKind::Undo)
-        return Text::tr(
-            "Restore the files as they were before the last deployment? Servers that it "
-            "started stop; all others restart.");
-    if (kind == DeploymentKind::Stop)
-        return Text::tr("Stop these servers?");
-    if (kind == DeploymentKind::Restart && review.stopsServers)
-        return Text::tr("Restart these servers, one after another?");
-    QStringList questions;
-    if (review.removedNodeCount > 0)
-        questions.append(
-            Text::tr("%n nodes are not in the plan. Stop their servers and restore the "
-                     "original files?",
-                     nullptr, review.removedNodeCount));
-    if (review.stopsAllServers)
-        questions.append(Text::tr(
-            "This change needs all servers stopped. Stop them all, and start them again?"));
-    return questions.join(u' ');
-}
-
-bool confirmChanges(const DeploymentReview &review, const DeploymentOptions &options,
-                    CommandContext &context)
-{
-    if (!review.eventLossWarning.isEmpty())
-        context.printMessage(review.eventLossWarning);
-    const QString question = confirmationQuestion(review, options);
-    if (context.hasFlag(u"--yes"_s) || question.isEmpty())
-        return true;
-    for (const NodeProgress &node : review.nodes) {
-        if (!node.plannedAction.isEmpty())
-            context.printMessage(formatProgressLine(node));
+    for (const QString &line : review.summary())
+        context.printMessage(line);
+    for (const auto &[node, changes] : review.filesByNode.asKeyValueRange()) {
+        for (const FileChange &file :
+             changes.isNew || review.isFilesOnly ? QList<FileChange>() : changes.files)
+            context.printMultilineMessage(
+                unifiedDiff(node, file, PasswordVisibility::Masked).unified);
     }
-    if (context.askYesNo(question))
+}
+
+/// Returns the question about `review`. On a terminal, a move to another folder needs one too.
+QString confirmationQuestion(const Review &review, const CommandContext &context)
+{
+    QStringList movingNodes;
+    for (const auto &[node, changes] : review.filesByNode.asKeyValueRange()) {
+        if (changes.move)
+            movingNodes.append(node);
+    }
+    if (!review.question().isEmpty() || movingNodes.isEmpty() || !context.isInteractive())
+        return review.question();
+    return Text::tr("Move these nodes to their new installation folders: %1?")
+        .arg(movingNodes.join(u", "_s));
+}
+
+bool confirmChanges(const Review &review, CommandContext &context)
+{
+    const QString question = confirmationQuestion(review, context);
+    if (context.hasFlag(u"--yes"_s) || question.isEmpty() || context.askYesNo(question))
         return true;
     context.reportError(ExitUsage, {Text::tr("nothing was changed; use --yes to confirm")});
     return false;
@@ -323,12 +301,19 @@ DatabasePreparation databasePreparationUnlessDeclined(const CommandContext &cont
                                                 : createDatabasesForDeployment;
 }
 
-void runDeployment(const DeploymentInput &work, DeploymentOptions options, CommandContext &context)
+std::optional<DeploymentResult> askNodes(DeploymentInput work, DeploymentOptions options,
+                                         CommandContext &context)
 {
     const Result<SshAccess> access =
         options.isLocal ? SshAccess() : sshAccessFromPlan(work.plan, context);
-    if (!access)
-        return context.reportError(ExitUsage, access.error());
+    if (!access) {
+        context.reportError(ExitUsage, access.error());
+        return std::nullopt;
+    }
+    if (!options.isLocal) { // The nodes store these two with the plan.
+        work.plan.ssh.user = access->user;
+        work.plan.ssh.owner = access->owner;
+    }
     const Interruption interruption;
     options.access = *access;
     options.signIn = terminalSignInCallbacks(context);
@@ -346,15 +331,35 @@ void runDeployment(const DeploymentInput &work, DeploymentOptions options, Comma
         return confirmClosingEventPorts(options.kind, context);
     };
     options.acceptRisks = [&](const QList<Risk> &risks) { return acceptRisks(risks, context); };
-    options.confirmChanges = [&](const DeploymentReview &review) {
-        return confirmFolderMoves(review, context) && confirmChanges(review, options, context);
-    };
-    options.reportProgress = ProgressPrinter(context, !changesOnlyFiles(options));
+    options.confirmChanges = [&](const Review &review) { return confirmChanges(review, context); };
+    if (!options.reportReview)
+        options.reportReview = [&](const Review &review) { printReview(review, context); };
+    const bool onlyReads =
+        options.kind == DeploymentKind::Compare || options.kind == DeploymentKind::History;
+    options.reportProgress = ProgressPrinter(context, !changesOnlyFiles(options) && !onlyReads);
     options.stopRequest = createStopRequestCallback(interruption, context);
     const Result<DeploymentResult> result = deploy(work, options);
     if (!result)
-        return context.reportError(result.error());
-    printResult(*result, options, work, context);
+        context.reportError(result.error());
+    return result ? std::optional(*result) : std::nullopt;
+}
+
+void runDeployment(const DeploymentInput &work, const DeploymentOptions &options,
+                   CommandContext &context)
+{
+    if (const std::optional<DeploymentResult> result = askNodes(work, options, context))
+        printResult(*result, options, work, context);
+}
+
+bool reportFailedNodes(const DeploymentResult &result, CommandContext &context)
+{
+    for (const NodeProgress &node : result.nodes) {
+        if (node.hasFailed)
+            context.printMessage(formatProgressLine(node));
+    }
+    if (result.outcome != DeploymentResult::Outcome::Done)
+        context.exitCode = ExitFailure;
+    return result.outcome != DeploymentResult::Outcome::Done;
 }
 
 bool rejectOptions(const QStringList &options, const QString &conflictingOption,

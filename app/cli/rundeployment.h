@@ -17,9 +17,20 @@ QStringList optionsThatNeedHosts();
 /// Returns the step that creates the databases, or an empty function with --no-databases.
 DatabasePreparation databasePreparationUnlessDeclined(const CommandContext &context);
 
-/// Calls deploy() with `options`, asks its questions on the terminal, prints its progress and its
-/// result, and sets the exit code. The SSH settings come from the plan and the command line.
-void runDeployment(const DeploymentInput &work, DeploymentOptions options, CommandContext &context);
+/// Calls deploy() with `options`, asks its questions on the terminal, and prints its progress. The
+/// review is printed too, unless `options` has its own callback for it. The SSH settings come from
+/// the plan and the command line. After an error on this computer, the function reports it and
+/// returns std::nullopt.
+std::optional<DeploymentResult> askNodes(DeploymentInput work, DeploymentOptions options,
+                                         CommandContext &context);
+
+/// Calls askNodes(), prints the result, and sets the exit code.
+void runDeployment(const DeploymentInput &work, const DeploymentOptions &options,
+                   CommandContext &context);
+
+/// For a run that only reads: prints the nodes that have failed. If the run has not reached its
+/// end, sets the exit code to ExitFailure and returns true.
+bool reportFailedNodes(const DeploymentResult &result, CommandContext &context);
 
 /// Reports a usage error and returns true if one of `options` was given, because they cannot be
 /// combined with `conflictingOption`.

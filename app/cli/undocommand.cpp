@@ -3,6 +3,7 @@
 #include "bundle/ansible.h"
 #include "change/lastdeployment.h"
 #include "change/linediff.h"
+#include "cli/acceptrisks.h"
 #include "cli/rundeployment.h"
 #include "deploy/localfolders.h"
 #include "support/text.h"
@@ -94,23 +95,57 @@ void undoInLocalFolders(DeploymentInput work, CommandContext &context)
         printEditedFiles(homes, context);
 }
 
+QJsonObject deploymentToJson(const PastDeployment &deployment)
+{
+    QJsonArray settings;
+    for (const SettingChange &change : deployment.settings)
+        settings.append(QJsonObject{
+            {u"key"_s, change.key}, {u"before"_s, change.before}, {u"after"_s, change.after}});
+    return {{u"time"_s, deployment.time.toString(Qt::ISODate)},
+            {u"user"_s, deployment.author},
+            {u"nodes"_s, QJsonArray::fromStringList(deployment.backups.keys())},
+            {u"settings"_s, settings}};
+}
+
+/// Prints the deployments that are in effect, starting with the one that the next undo reverts.
+void printHistory(const DeploymentInput &work, CommandContext &context)
+{
+    const std::optional<DeploymentResult> result =
+        askNodes(work, {.kind = DeploymentKind::History}, context);
+    if (!result)
+        return;
+    for (auto deployment = result->history.crbegin(); deployment != result->history.crend();
+         ++deployment) {
+        context.printListItem(deployment->timeAndAuthor() + u"  "_s +
+                                  deployment->backups.keys().join(u", "_s),
+                              deploymentToJson(*deployment));
+        for (const SettingChange &change :
+             context.wantsJson() ? QList<SettingChange>() : deployment->settings)
+            context.print(u"    "_s + change.text());
+    }
+    context.printJsonItems();
+    if (!reportFailedNodes(*result, context) && result->history.isEmpty())
+        context.printMessage(Text::tr("No deployment to undo"));
+}
+
 void undoOverSsh(CommandContext &context)
 {
-    if (rejectOptions({u"--list"_s, u"--force"_s, u"--remove-restored"_s, u"--json"_s}, u"SSH"_s,
-                      context))
+    if (rejectOptions({u"--force"_s, u"--remove-restored"_s}, u"SSH"_s, context))
         return;
     const std::optional<DeploymentInput> work = loadValidPlan(context);
     if (!work)
         return;
     if (const Result<> supported = checkSshDeploymentSupport(work->plan); !supported)
         return context.reportError(ExitUsage, supported.error());
+    if (context.hasFlag(u"--list"_s))
+        return printHistory(*work, context);
     runDeployment(*work,
                   {.kind = DeploymentKind::Undo,
                    .prepareDatabases = databasePreparationUnlessDeclined(context)},
                   context);
 }
 
-/// Reports an option that the chosen task in local folders would ignore. Returns true if it did.
+/// Reports an option that the chosen task would ignore. Returns true if it did.
 bool rejectOptionsThatDoNotApply(CommandContext &context)
 {
     if (context.hasFlag(u"--list"_s))
@@ -127,11 +162,11 @@ void runUndo(CommandContext &context)
 {
     const QStringList arguments = context.optionValues(u"PLAN"_s);
     const bool isPlanFile = arguments.size() == 1 && QFileInfo(arguments.first()).isFile();
+    if (rejectOptionsThatDoNotApply(context))
+        return;
     if (isPlanFile && !context.hasFlag(u"--local"_s))
         return undoOverSsh(context);
     if (rejectOptions(optionsThatNeedHosts(), isPlanFile ? u"--local"_s : u"FOLDER"_s, context))
-        return;
-    if (rejectOptionsThatDoNotApply(context))
         return;
     if (isPlanFile) {
         if (const std::optional<DeploymentInput> work =
@@ -158,25 +193,28 @@ Command undoCommand()
          Text::tr(
              "Only restores the files in folders on this computer, and stops or starts no server")},
         {u"--yes"_s, OptionKind::Flag, Text::tr("Does not ask for confirmation")},
-        {u"--list"_s, OptionKind::Flag, Text::tr("Lists the backups only")},
+        {u"--list"_s, OptionKind::Flag,
+         Text::tr("Only lists the deployments that can be undone, or the backups in folders")},
+        acceptOption(),
         {u"--force"_s, OptionKind::Flag,
          Text::tr("Also replaces files that were edited since. A backup of them is kept")},
         {u"--remove-restored"_s, OptionKind::Flag,
          Text::tr("Removes restored backups, which still contain passwords")},
         {u"--json"_s, OptionKind::Flag,
-         Text::tr("With --list: prints a JSON array of objects with these keys: %1")
-             .arg(u"home, backup, state, files"_s)}};
-    return {u"undo"_s,
-            Text::tr("Undoes the last deployment"),
-            Text::tr("Run it again to undo the deployment before. If files were edited since, it "
-                     "changes nothing. The options --list, --force and --remove-restored are for "
-                     "folders on this computer. Exit code 1: a node failed or is not working "
-                     "afterwards, or files were edited."),
-            {u"das-setup undo orders.dasplan --user admin --owner wso2"_s,
-             u"das-setup undo orders.dasplan --local"_s,
-             u"das-setup undo /srv/receiver1/das --list"_s},
-            options + deploymentOptions(),
-            runUndo};
+         Text::tr("With --list: prints a JSON array of objects with these keys: %1. For folders, "
+                  "the keys are: %2")
+             .arg(u"time, user, nodes, settings"_s, u"home, backup, state, files"_s)}};
+    return {
+        u"undo"_s,
+        Text::tr("Undoes the last deployment"),
+        Text::tr("It shows what will change, and asks first. Run it again to undo the deployment "
+                 "before. If files were edited since, it changes nothing. The options --force "
+                 "and --remove-restored are for folders on this computer. Exit code 1: a node "
+                 "failed or is not working afterwards, or files were edited."),
+        {u"das-setup undo orders.dasplan --user admin --owner wso2"_s,
+         u"das-setup undo orders.dasplan --local"_s, u"das-setup undo /srv/receiver1/das --list"_s},
+        options + deploymentOptions(),
+        runUndo};
 }
 
 } // namespace das

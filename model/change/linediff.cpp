@@ -2,6 +2,7 @@
 
 #include "document/secretvalues.h"
 
+#include <QRegularExpression>
 #include <QStringDecoder>
 
 #include <dtl/dtl.hpp>
@@ -316,6 +317,9 @@ FileDiff unifiedDiff(const QString &nodeId, const FileChange &file,
     if (file.isBinary)
         return {u"Binary files %1 and %2 differ\n"_s.arg(oldPathInHeader, newPathInHeader), 0, 0};
     FileDiff diff = computeDiffHunks(file, passwordVisibility);
+    // A node replaces the text that it does not reveal by numbered placeholders.
+    static const QRegularExpression placeholder(uR"(__kept_\d+_\d+__)"_s);
+    diff.unified.replace(placeholder, u"[...]"_s);
     diff.unified.prepend(u"--- %1\n+++ %2\n"_s.arg(oldPathInHeader, newPathInHeader));
     return diff;
 }

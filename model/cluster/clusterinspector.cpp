@@ -1,6 +1,7 @@
 #include "cluster/clusterinspector.h"
 
 #include "support/oneline.h"
+#include "support/shellquote.h"
 #include "support/text.h"
 #include "transport/localtransport.h"
 
@@ -125,6 +126,22 @@ QList<NodeOutput> ClusterInspector::takeSnapshots(const QStringList &nodes, cons
         commands.append(hostCommand(name, text, arguments));
     }
     return runScripts(commands);
+}
+
+QMap<QString, QByteArray> ClusterInspector::readMaskedFiles(const QString &node,
+                                                            const QStringList &paths)
+{
+    if (paths.isEmpty())
+        return {};
+    const QByteArray text =
+        "wants_comparison=yes compared_paths=" + shellQuoted(paths.join(u'\n')).toUtf8() + '\n' +
+        snapshotScript({*m_work.profile});
+    const QString folder = m_currentFolderByNode.value(node, installationFolder(node));
+    const NodeOutput result = runScripts({hostCommand(node, text, {folder})}).first();
+    const QList<Snapshot> snapshots =
+        readSnapshots(result.output, node).value_or(QList<Snapshot>());
+    return snapshots.isEmpty() ? QMap<QString, QByteArray>()
+                               : snapshots.first().filesForNodeComparison;
 }
 
 QList<NodeOutput> ClusterInspector::run(const QList<NodeCommandLine> &commands)

@@ -77,6 +77,10 @@ public:
     /// passwords, so that changed passwords can be detected.
     QList<NodeOutput> takeSnapshots(const QStringList &nodes, const QByteArray &salt,
                                     bool includeSecrets = false);
+    /// Returns the contents of text files on `node`, by their `paths` relative to its installation
+    /// folder. Comments are left out, and each secret is replaced by a checksum. A file that cannot
+    /// be read is missing from the result.
+    QMap<QString, QByteArray> readMaskedFiles(const QString &node, const QStringList &paths);
     /// Runs each command of the helper script node.sh on its node, in parallel, and returns the
     /// results in the same order.
     QList<NodeOutput> run(const QList<NodeCommandLine> &commands);

@@ -3,6 +3,7 @@
 #include "deploy/localfolders.h"
 #include "deploy/pendingchanges.h"
 #include "pack/backups.h"
+#include "support/text.h"
 
 #include <QFileInfo>
 
@@ -52,6 +53,23 @@ DeploymentInput inputForPreviousDeployment(const ClusterPlan &plan, DeploymentIn
 
 } // namespace
 
+QString describeDiffBaseline(DiffBaseline baseline)
+{
+    switch (baseline) {
+    case DiffBaseline::Folder:
+        return Text::tr("Compared with the installation folders on this computer.");
+    case DiffBaseline::Snapshot:
+        return Text::tr("Compared with the files that were last read from the nodes. The nodes "
+                        "were not asked.");
+    case DiffBaseline::LastDeployment:
+        return Text::tr("Compared with the last deployment from this computer.");
+    case DiffBaseline::OriginalFiles:
+        break;
+    }
+    return Text::tr(
+        "Compared with the original files of the product pack. The nodes were not asked.");
+}
+
 ChangeReview::ChangeReview(DeploymentInput work, const QStringList &replacedPasswords)
     : m_work(std::move(work)),
       m_previousSecrets(m_work.secrets),
@@ -88,6 +106,15 @@ DiffBaseline ChangeReview::baseline(qsizetype index) const
     return node.localFolder.isEmpty() && lastDeploymentOf(node) != nullptr
                ? DiffBaseline::LastDeployment
                : DiffBaseline::OriginalFiles;
+}
+
+QString ChangeReview::describeBaselines() const
+{
+    QStringList sentences;
+    for (qsizetype i = 0; i < m_nodeSources.size(); ++i)
+        sentences.append(describeDiffBaseline(baseline(i)));
+    sentences.removeDuplicates();
+    return sentences.join(u' ');
 }
 
 std::optional<FolderMove> ChangeReview::move(qsizetype index) const

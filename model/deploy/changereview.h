@@ -18,6 +18,9 @@ enum class DiffBaseline : quint8 {
     LastDeployment, ///< The result of the last deployment over SSH that this computer recorded.
 };
 
+/// Returns a translated sentence that says with which files the plan is compared.
+QString describeDiffBaseline(DiffBaseline baseline);
+
 /// Computes what a deployment would change, without contacting the hosts. Each node's planned
 /// configuration is compared with the newest version of its files that is known on this computer.
 class ChangeReview {
@@ -38,6 +41,8 @@ public:
     const QList<NodeSource> &sources() const { return m_nodeSources; }
     /// Returns which files the plan is compared with for the node at `index` in sources().
     DiffBaseline baseline(qsizetype index) const;
+    /// Returns translated sentences that say with which files the plan is compared.
+    QString describeBaselines() const;
     /// Returns the old and the new installation folder of the node at `index`, or std::nullopt if
     /// the plan does not change that folder.
     std::optional<FolderMove> move(qsizetype index) const;

@@ -133,6 +133,9 @@ Result<> choosePasswords(DeploymentRun &run, DeploymentInput &sources)
             return hasOwnAdminPassword(node.snapshot, *sources.profile);
         });
     sources.secrets = chosen.secrets;
+    if (run.work.isPreview && !chosen.missing.isEmpty())
+        run.notes.append(Text::tr("The deployment needs these passwords: %1.")
+                             .arg(chosen.missing.join(u", "_s)));
     if (run.work.isPreview || (request.requiredNames + request.optionalNames).isEmpty())
         return {};
     return requestPasswords(run, request).map([&] {

@@ -55,6 +55,7 @@ QList<Phase> undoPhases()
             {kInspecting, requireIntactHistory},
             {kComparing, scheduleUndoOfLastDeployment},
             {kCheckingHosts, checkHosts},
+            {kComparing, readFilesToRestore},
             {kCheckingHosts, offerToCloseEventPorts},
             {kReviewing, reviewChanges},
             {kConfiguring, changeNodes},
@@ -100,6 +101,13 @@ QList<Phase> phasesOf(const DeploymentOptions &options)
     switch (options.kind) {
     case DeploymentKind::Check:
         return {{kInspecting, inspectNodes}, {kCheckingHosts, checkHosts}};
+    case DeploymentKind::Compare:
+        return {{kInspecting, inspectNodes},
+                {kInspecting, inspectFormerNodes},
+                {kComparing, scheduleChanges},
+                {kReviewing, reviewChanges}};
+    case DeploymentKind::History:
+        return {{kInspecting, readHistory}};
     case DeploymentKind::DryRun:
         return options.isLocal ? folderDryRunPhases() : dryRunPhases();
     case DeploymentKind::Undo:

@@ -6,50 +6,17 @@
 
 #include "change/deploymentinput.h"
 #include "cluster/diagnosis.h"
-#include "deploy/nodeprogress.h"
-#include "deploy/risk.h"
+#include "deploy/review.h"
 #include "transport/sshtransport.h"
 
 #include <functional>
 
 namespace das {
 
-enum class DeploymentKind : quint8 {
-    Check,  ///< Checks that all nodes can be reached and are ready. It changes nothing.
-    DryRun, ///< Finds out what Deploy would do on each node. It changes nothing.
-    Deploy,
-    Undo,
-    Start,
-    Stop,
-    Restart, ///< Restarts the servers one at a time, and changes no files.
-};
-
 enum class StopRequest : quint8 {
     None,
     AfterStep, ///< Stops after the current step, and unlocks the nodes.
     Now,       ///< Returns at once. A restart that is under way finishes on its host.
-};
-
-/// The planned actions of a deployment, which the user confirms before the first change.
-struct DeploymentReview {
-    QList<NodeProgress> nodes;
-    /// The number of nodes that stop because they are no longer in the plan.
-    int removedNodeCount = 0;
-    bool stopsServers = false; ///< True if a running server stops, even for a restart.
-    /// The paths of the files that will change, by node ID. Empty for an undo.
-    QMap<QString, QStringList> files = {};
-    /// A warning for the user about the events that may be lost while servers are stopped. It is
-    /// empty if no server stops.
-    QString eventLossWarning = {};
-    /// The nodes that move to another installation folder.
-    QStringList nodesMovingToNewFolder = {};
-    bool stopsAllServers = false; ///< True if the whole cluster is down for a while.
-    /// The files that are sent to each node, by node ID. A run in local folders writes all of them.
-    QMap<QString, QList<FileChange>> fileChanges = {};
-    /// The name of the newest backup that is restored on each node, by node ID.
-    QMap<QString, QString> restoredBackups = {};
-    /// The nodes whose files change under a running server that the run does not restart.
-    QStringList unmanagedServers = {};
 };
 
 /// Creates the databases from this computer, and returns a summary for the user. It must return
@@ -99,12 +66,14 @@ struct DeploymentOptions {
     /// restarts. It is called only if a receiver will restart. If the callback is empty, the answer
     /// is no.
     std::function<bool()> confirmClosingEventPorts = {};
+    /// Receives the review before the user is asked about the lock, the risks and the changes.
+    std::function<void(const Review &review)> reportReview = {};
     /// Asks the user to accept all of `risks` before anything is changed. It is called only if
     /// there are any. If the callback is empty, the answer is no.
     std::function<bool(const QList<Risk> &risks)> acceptRisks = {};
     /// Asks the user to confirm the deployment before anything is changed. If the callback is
     /// empty, the deployment proceeds.
-    std::function<bool(const DeploymentReview &review)> confirmChanges = {};
+    std::function<bool(const Review &review)> confirmChanges = {};
     /// Receives the state of all nodes whenever it changes.
     std::function<void(const QList<NodeProgress> &nodes)> reportProgress = {};
     /// Receives the translated title of each phase that begins, such as "Checking the hosts".
@@ -129,14 +98,16 @@ struct DeploymentResult {
 
     Outcome outcome = Outcome::Done;
     QList<NodeProgress> nodes = {};
-    /// Describes a problem that did not make the deployment fail. After a dry run, it describes the
-    /// events that a real deployment could lose.
+    /// Describes a problem that did not make the deployment fail.
     QString warning = {};
     /// The risks that the host check has found. Those of risksOfPlan() are not included.
     QList<Risk> hostRisks = {};
     /// The diagnosis at the end of a deployment. It has no nodes if the run has ended earlier.
     /// After an undo, it has only the nodes that should be running.
     ClusterDiagnosis diagnosis = {};
+    std::optional<Review> review = {}; ///< Set if the run has come as far as its review.
+    /// The deployments that are in effect, oldest first. Only DeploymentKind::History sets them.
+    QList<PastDeployment> history = {};
 
     /// Returns the name of the first node that has failed, the cause and the advice, or an empty
     /// string if none has failed.

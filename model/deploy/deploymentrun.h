@@ -7,6 +7,8 @@
 
 #include <QUuid>
 
+#include <algorithm>
+
 namespace das {
 
 /// The data that all stages of one deployment share, such as the connections, the nodes' state and
@@ -30,6 +32,8 @@ struct DeploymentRun {
     QString clusterId; ///< The ID that the nodes have or get. Empty for a run in local folders.
     QStringList foreignNodes; ///< The nodes of the plan that have the ID of another cluster.
     QHash<QString, PendingChanges> pending; ///< The pending changes, by node ID.
+    /// The files that an undo restores, for display, by node ID.
+    QHash<QString, QList<FileChange>> restoredFiles;
     Schedule schedule;
     QStringList notes; ///< Translated sentences for the review, about what stays on the nodes.
     /// The salt of the password hashes in the snapshots of this run.
@@ -53,6 +57,17 @@ struct DeploymentRun {
                options.kind == DeploymentKind::Restart;
     }
     bool isFilesOnly() const { return changesOnlyFiles(options); }
+    /// Returns true if the schedule has an `Action`, such as RestartServer, for a receiver.
+    template <typename Action>
+    bool isReceiverScheduledFor() const
+    {
+        return std::ranges::any_of(schedule.batches, [this](const StepBatch &batch) {
+            return std::ranges::any_of(batch, [this](const NodeStep &step) {
+                return std::holds_alternative<Action>(step.action) &&
+                       inspector.node(step.node).roles.testFlag(Role::Receiver);
+            });
+        });
+    }
     /// Returns the IDs of the plan's nodes that are not skipped.
     QStringList nodeIds() const;
     /// Returns true if no node has failed, and the user has neither declined nor stopped the run.

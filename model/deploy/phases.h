@@ -19,6 +19,10 @@ Result<> inspectFormerNodes(DeploymentRun &run);
 /// Marks each node as failed whose history cannot be read.
 Result<> requireIntactHistory(DeploymentRun &run);
 Result<> scheduleUndoOfLastDeployment(DeploymentRun &run);
+/// Reads the files that an undo changes, so that its review can show their diffs.
+Result<> readFilesToRestore(DeploymentRun &run);
+/// Reads the state of the nodes, and derives the cluster's history from it.
+Result<> readHistory(DeploymentRun &run);
 /// Checks that each host can carry out its scheduled actions, and changes nothing.
 Result<> checkHosts(DeploymentRun &run);
 /// If a receiver will restart, asks the user whether a firewall rule may block its event ports

@@ -151,112 +151,44 @@ QList<NodeOutput> runHostChecksWithTimestamp(DeploymentRun &run,
     return outputs;
 }
 
-/// Returns the IDs of the receiver nodes that are scheduled for an `Action`, such as RestartServer.
-template <typename Action>
-QStringList receiversWithAction(const DeploymentRun &run)
+/// Returns the files that an undo to `restoreTo` restores. Each has its path in the installation
+/// folder as the key, and the path of its previous version as the value.
+QMap<QString, QString> previousVersionsOfFiles(const NodeHistory &history, const QString &restoreTo)
 {
-    QStringList receivers;
-    for (const StepBatch &batch : run.schedule.batches) {
-        for (const auto &[node, action] : batch) {
-            if (std::holds_alternative<Action>(action) &&
-                run.inspector.node(node).roles.testFlag(Role::Receiver))
-                receivers.append(node);
+    QMap<QString, QString> versions;
+    for (const AppliedBackup &backup : history.backups) {
+        for (const BackupFileRecord &file : backup.files) {
+            if (backup.name > restoreTo && !versions.contains(file.path))
+                versions.insert(file.path,
+                                u"das-setup-backup/%1/files/%2"_s.arg(backup.name, file.path));
         }
     }
-    return receivers;
+    return versions;
 }
 
-/// Returns a warning about the events that may be lost while the deployment stops servers
-/// (facts: event processing, lost events).
-QString eventLossWarning(const DeploymentRun &run)
+bool isKeystoreOrJar(const QString &path)
 {
-    if (!run.schedule.stopsServers)
-        return {};
-    QStringList warningSentences;
-    if (run.closesEventPorts)
-        warningSentences.append(
-            Text::tr("A temporary firewall rule keeps Thrift and binary clients away from "
-                     "each restarting receiver. Events can still be lost if a client's "
-                     "queue fills up, or if they arrive in another way."));
-    else if (!receiversWithAction<RestartServer>(run).isEmpty())
-        warningSentences.append(
-            Text::tr("While a receiver restarts, the events of up to a minute can be lost "
-                     "without an error. Closing the event ports prevents most of that."));
-    else if (!receiversWithAction<StopServer>(run).isEmpty())
-        warningSentences.append(
-            Text::tr("Events can be lost until the receivers run again. Stop the clients "
-                     "first if every event counts."));
-    warningSentences.append(
-        Text::tr("Searches can miss events for a while, and a running Spark script can "
-                 "fail."));
-    return warningSentences.join(u' ');
+    return path.endsWith(".jks"_L1) || path.endsWith(".jar"_L1);
 }
 
-/// Returns true if an undo gives a node that stays in use the key that it had before DAS Setup
-/// installed one.
-bool restoresOriginalKey(const DeploymentRun &run, const NodeStep &step)
+/// Reads the current and the previous version of each file in `versions` from `node`, which masks
+/// their secrets. A file whose text cannot be shown is returned as a binary one, with its hash in
+/// place of its contents.
+QList<FileChange> readRestoredFiles(DeploymentRun &run, const QString &node,
+                                    const QMap<QString, QString> &versions)
 {
-    const QString restoreTo = backupNameToRestoreTo(step.action);
-    const QList<AppliedBackup> &backups = run.state.find(step.node)->history.backups;
-    QList<AppliedBackup> remaining = backups;
-    remaining.removeIf(
-        [&restoreTo](const AppliedBackup &backup) { return backup.name > restoreTo; });
-    return !restoreTo.isEmpty() && !remaining.isEmpty() && hasDeployedKeystore(backups) &&
-           !hasDeployedKeystore(remaining);
-}
-
-/// Returns the risks of the scheduled actions.
-QList<Risk> risksOfRun(const DeploymentRun &run)
-{
-    if (run.schedule.batches.isEmpty() || run.isControllingServers())
-        return {};
-    bool replacesKey = std::ranges::any_of(run.pending, [](const PendingChanges &pending) {
-        return std::ranges::any_of(pending.bundle.files, replacesOwnKey);
-    });
-    for (const StepBatch &batch : run.schedule.batches) {
-        for (const NodeStep &step : batch)
-            replacesKey = replacesKey || restoresOriginalKey(run, step);
+    QStringList paths = versions.keys() + versions.values();
+    paths.removeIf(isKeystoreOrJar);
+    const QMap<QString, QByteArray> texts = run.inspector.readMaskedFiles(node, paths);
+    QList<FileChange> files;
+    for (const auto &[path, previousPath] : versions.asKeyValueRange()) {
+        FileChange file{path, texts.value(path), texts.value(previousPath), {}, false, false, {}};
+        file.isBinary = file.before == file.after;
+        if (file.isBinary)
+            file.before = run.state.find(node)->fileHashes.value(path).toLatin1();
+        files.append(file);
     }
-    QList<Risk> risks;
-    if (!run.isUndo())
-        risks = risksOfPlan(run.work.plan) + run.result.hostRisks;
-    if (!run.isUndo() && !run.foreignNodes.isEmpty())
-        risks.append(Risk::OtherCluster);
-    if (replacesKey)
-        risks.append(Risk::KeyChange);
-    return risks;
-}
-
-bool areRisksAccepted(const DeploymentRun &run)
-{
-    const QList<Risk> risks = risksOfRun(run);
-    return risks.isEmpty() || (run.options.acceptRisks && run.options.acceptRisks(risks));
-}
-
-DeploymentReview reviewOfRun(const DeploymentRun &run)
-{
-    DeploymentReview review{run.result.nodes, 0, run.schedule.stopsServers};
-    review.eventLossWarning = eventLossWarning(run);
-    review.stopsAllServers = run.schedule.stopsAllServers;
-    for (const PendingChanges &pending : run.pending) {
-        const QString &node = pending.bundle.nodeId;
-        for (const PendingFileChange &file : pending.files)
-            review.files[node].append(file.path);
-        if (pending.move)
-            review.nodesMovingToNewFolder.append(node);
-        review.fileChanges[node] = pending.bundle.files;
-    }
-    for (const StepBatch &batch : run.schedule.batches) {
-        for (const auto &[node, action] : batch) {
-            const NodeState &state = *run.state.find(node);
-            review.removedNodeCount += run.work.plan.node(node) == nullptr ? 1 : 0;
-            if (!backupNameToRestoreTo(action).isEmpty())
-                review.restoredBackups[node] = state.history.lastBackupName();
-            if (run.isFilesOnly() && state.isRunning() && !std::holds_alternative<LockNode>(action))
-                review.unmanagedServers.append(node);
-        }
-    }
-    return review;
+    return files;
 }
 
 } // namespace
@@ -314,6 +246,27 @@ Result<> scheduleUndoOfLastDeployment(DeploymentRun &run)
     return {};
 }
 
+Result<> readFilesToRestore(DeploymentRun &run)
+{
+    for (const StepBatch &batch : std::as_const(run.schedule.batches)) {
+        for (const auto &[node, action] : batch) {
+            const QString restoreTo = backupNameToRestoreTo(action);
+            const NodeHistory &history = run.state.find(node)->history;
+            if (!restoreTo.isEmpty() &&
+                (restoreTo != "-"_L1 || !std::holds_alternative<RemoveNode>(action)))
+                run.restoredFiles[node] =
+                    readRestoredFiles(run, node, previousVersionsOfFiles(history, restoreTo));
+        }
+    }
+    return {};
+}
+
+Result<> readHistory(DeploymentRun &run)
+{
+    // This is one phase, so that the other nodes are listed even if one cannot be reached.
+    return inspectNodes(run).map([&run] { run.result.history = deploymentHistory(run.state); });
+}
+
 Result<> checkHosts(DeploymentRun &run)
 {
     constexpr int kExitCodeHasChanges = 1;
@@ -344,8 +297,7 @@ Result<> checkHosts(DeploymentRun &run)
 Result<> offerToCloseEventPorts(DeploymentRun &run)
 {
     const std::function<bool()> &confirm = run.options.confirmClosingEventPorts;
-    run.closesEventPorts =
-        !receiversWithAction<RestartServer>(run).isEmpty() && confirm && confirm();
+    run.closesEventPorts = run.isReceiverScheduledFor<RestartServer>() && confirm && confirm();
     if (!run.closesEventPorts)
         return {};
     QList<NodeCommandLine> checks;
@@ -367,13 +319,15 @@ Result<> reviewChanges(DeploymentRun &run)
     run.clusterStateWhenScheduled = run.state;
     run.showActivity({}, {});
     const DeploymentOptions &options = run.options;
-    if (options.kind == DeploymentKind::DryRun) {
-        run.result.warning = eventLossWarning(run);
+    const Review &review = run.result.review.emplace(reviewOfRun(run));
+    if (options.reportReview)
+        options.reportReview(review);
+    if (options.kind == DeploymentKind::DryRun || options.kind == DeploymentKind::Compare)
         return {};
-    }
-    if (!run.confirmTakeOver() || !areRisksAccepted(run) ||
+    if (!run.confirmTakeOver() ||
+        (!review.risks.isEmpty() && !(options.acceptRisks && options.acceptRisks(review.risks))) ||
         (!run.schedule.batches.isEmpty() && options.confirmChanges &&
-         !options.confirmChanges(reviewOfRun(run))))
+         !options.confirmChanges(review)))
         run.result.outcome = DeploymentResult::Outcome::Declined;
     run.isConfirmed = run.canContinue();
     return {};

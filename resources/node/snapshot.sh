@@ -110,14 +110,14 @@ snapshot_list_applications() {
 }
 
 # Prints further configuration files, with checksums in place of their secrets, so that an import can report differences between
-# the nodes. DAS Setup does not save these files.
+# the nodes. DAS Setup does not save these files. If `compared_paths` is set, it names the files instead.
 snapshot_print_comparable_files() {
     own_names=$(
         as_owner sed -n 's|^[[:space:]]*<\(Mgt\)\{0,1\}HostName>\([^<]\{1,\}\)<.*|\2|p; s|^[[:space:]]*<parameter name="localMemberHost">\([^<]\{1,\}\)<.*|\1|p' \
             "$home/$configuration/carbon.xml" "$home/$configuration/axis2/axis2.xml" 2>/dev/null | grep -v -x -e localhost -e 127.0.0.1
         printf '%s\n' "$home"
     )
-    snapshot_paths "$snapshot_compared" | sort -u | while IFS= read -r path; do
+    snapshot_paths "${compared_paths:-$snapshot_compared}" | sort -u | while IFS= read -r path; do
         as_owner test -r "$home/$path" </dev/null || continue
         text=$(with_secrets compare "$path" </dev/null && echo .) || continue
         printf 'comparable %s %s\n%s\n' "$(($(printf '%s' "$text" | wc -c) - 1))" "$path" "${text%.}"

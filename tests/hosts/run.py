@@ -21,7 +21,7 @@ def expect(condition, expectation, result):
 def deploy(computer, host, database_user, password=None):
     """Deploys a plan with that database user, verifies the host, and returns the path of the plan."""
     plan = computer.write_plan(database_user)
-    result = computer.run_setup('deploy', plan, typed_password=password)
+    result = computer.run_setup('deploy', plan, '--yes', typed_password=password)
     expect(result.returncode == 0, 'the deployment succeeds', result)
     expect(host.database_user() == database_user, 'the host has the configuration of the plan', result)
     expect(host.server_pid(), 'the server runs', result)

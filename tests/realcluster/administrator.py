@@ -23,8 +23,9 @@ class AdministratorPassword(DeployedPair):
 
     def replace_password_in_files(self):
         first_password, servers = self.admin_password(), self.servers()
-        self.plan_file.with_suffix('.secrets.json').write_text(json.dumps({'admin.password': SECOND_PASSWORD}))
-        output = self.deploy('--yes')
+        secrets_file = self.plan_file.with_suffix('.secrets.json')
+        secrets_file.write_text(json.dumps({'admin.password': SECOND_PASSWORD}))
+        output = self.deploy('--secrets', secrets_file)
         expect('the deployment refers to the management console', 'management console' in output and SECOND_PASSWORD not in output, output)
         expect('no server restarted', self.servers() == servers, (servers, self.servers()))
         expect('the files have the second password',

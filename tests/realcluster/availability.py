@@ -61,12 +61,12 @@ class Availability(EventPair):
         self.deploy()
         self.plan['nodes'].pop()
         self.add_node(5, 'indexer')
-        self.deploy('--yes')
+        self.deploy()
         self.measure_index('the replacement of an indexer')
 
     def remove_indexer(self):
         self.plan['nodes'].pop()
-        self.deploy('--yes')
+        self.deploy()
         self.measure_index('the removal of an indexer')
 
     def silence_active_receiver(self):

@@ -117,7 +117,9 @@ class Cluster:
         return outcome.output
 
     def deploy(self, *options, exit_code=0, command='deploy'):
-        return self.das_setup(command, self.save_plan(), '--user', 'root', '--owner', self.owner, '--new-keys', *options, exit_code=exit_code)
+        confirmation = [] if command == 'start' else ['--yes']
+        return self.das_setup(command, self.save_plan(), '--user', 'root', '--owner', self.owner, '--new-keys', *confirmation, *options,
+                              exit_code=exit_code)
 
     def status(self, *options):
         outcome = self.try_das_setup('status', self.plan_file, '--json', '--user', 'root', '--owner', self.owner, *options)

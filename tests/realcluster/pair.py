@@ -135,9 +135,9 @@ class DeployedPair(SmallCluster):
 
     def control_servers(self):
         with self.record_restarts() as restarts:
-            self.deploy('--yes', command='restart')
+            self.deploy(command='restart')
         expect('each node restarted once while the other one ran', restarts.restarted_one_by_one(*PAIR), restarts)
-        self.deploy('--yes', command='stop')
+        self.deploy(command='stop')
         expect('no server runs', not self.servers(), self.servers())
         self.deploy(command='start')
         self.expect_running(*PAIR)
@@ -183,11 +183,14 @@ class DeployedPair(SmallCluster):
     def deploy_wrong_password(self):
         before, password = self.servers(), self.password
         self.password = 'unknown to the database'
-        output = self.deploy('--yes', exit_code=1)
+        output = self.deploy(exit_code=1)
         expect('the connection test prevents the deployment', 'Access denied' in output and self.servers() == before, output)
+        user_on_this_computer = f"'{self.plan['connections']['main']['user']}'@'{GATEWAY}'"
+        self.database.execute(f"CREATE USER {user_on_this_computer} IDENTIFIED BY '{self.password}'")
         output = self.deploy('--no-databases', exit_code=1)
+        self.database.execute(f'DROP USER {user_on_this_computer}')
         self.password = password
-        expect('without that test, the deployment names the cause and restores the node',
+        expect('if only this computer can sign in, the deployment names the cause and restores the node',
                'Access denied by the database server' in output and 'It is running again with its previous files' in output, output)
         after = self.servers()
         expect('the other servers kept running', len(before.items() - after.items()) == 1, (before, after))
@@ -196,7 +199,7 @@ class DeployedPair(SmallCluster):
     def remove_node(self):
         before = self.servers()
         self.set_nodes(*PAIR)
-        output = self.deploy('--yes')
+        output = self.deploy()
         unchanged_servers = {node: process for node, process in self.servers().items() if node in PAIR and before[node] == process}
         expect('only the removed server stopped, unless an indexer had dropped out',
                tuple(self.servers()) == PAIR and (len(unchanged_servers) == 2 or 'dropped out' in output), (before, self.servers()))
@@ -234,7 +237,7 @@ class DeployedPair(SmallCluster):
     def undo_all_deployments(self):
         for _ in range(8):
             if self.servers():
-                self.deploy('--yes', command='undo')
+                self.deploy(command='undo')
         expect('no server runs', not self.servers(), self.servers())
         for host in self.pair:
             remaining_paths = [path for path in (host.root / 'opt').iterdir() if path.name != 'java']
@@ -357,7 +360,7 @@ class ImportedPair(SmallCluster):
         self.database.execute(f"ALTER USER theirs IDENTIFIED BY '{new}'")
         self.password = new
         with self.record_restarts() as restarts:
-            self.deploy('--yes', command=command)
+            self.deploy(command=command)
         expect('both servers stopped before one started', restarts.restarted_together(), restarts)
         expect('only the password has changed in the files', self.configurations() == expected)
         self.expect_running(*PAIR)

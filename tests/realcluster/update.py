@@ -59,7 +59,7 @@ class UpdatedPair(EventPair):
 
     def expect_move(self, folder, command):
         restarts = RestartRecorder(self)
-        output = self.deploy('--yes', command=command)
+        output = self.deploy(command=command)
         restarts.is_finished.set()
         print(output)
         expect('each node restarted while the other one ran', restarts.events and all(

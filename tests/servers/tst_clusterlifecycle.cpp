@@ -146,7 +146,7 @@ private:
     void new_password_restarts_one_node_after_another()
     {
         setPassword("second-Passw0rd");
-        const test::CliRun deployRun = runCommand(u"deploy"_s);
+        const test::CliRun deployRun = runCommand(u"deploy"_s, {u"--yes"_s});
         QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());
         QVERIFY(!(deployRun.out + deployRun.err).contains("-Passw0rd"));
         QVERIFY2(deployRun.err.contains("dashboard  restarts: password (master-datasources.xml"),
@@ -165,7 +165,7 @@ private:
         const auto node = std::ranges::find(m_plan.nodes, u"dashboard"_s, &NodePlan::id);
         for (const QString &name : {u"first.example.com"_s, u"second.example.com"_s}) {
             node->hostName = name;
-            const test::CliRun deployRun = runCommand(u"deploy"_s);
+            const test::CliRun deployRun = runCommand(u"deploy"_s, {u"--yes"_s});
             QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());
             QCOMPARE(takeServerStartsAndStops(), u"-dashboard +dashboard"_s);
             QVERIFY(readFile(file).value().contains(name.toUtf8()));
@@ -249,7 +249,7 @@ private:
         const QByteArray previousPassword = qgetenv(kDatabasePasswordVariable);
         m_cluster.java.injectServerFailure(u"refused"_s, m_plan.node(u"analyzer1"_s)->home);
         setPassword("refused-Passw0rd");
-        const test::CliRun failedRun = runCommand(u"deploy"_s);
+        const test::CliRun failedRun = runCommand(u"deploy"_s, {u"--yes"_s});
         QCOMPARE(failedRun.exitCode, int(ExitIssuesFound));
         QVERIFY2(failedRun.out.contains("failed      analyzer1"), failedRun.out.constData());
         QCOMPARE(m_cluster.java.runningServerCount(), m_plan.nodes.size());

@@ -29,7 +29,8 @@ class TestRollingUpdate : public QObject {
     qsizetype m_seenStartAndStopCount = 0;
     QByteArray m_lastOutput;
 
-    int runCommand(const QString &command, const QStringList &options = {u"--no-databases"_s})
+    int runCommand(const QString &command,
+                   const QStringList &options = {u"--no-databases"_s, u"--yes"_s})
     {
         m_cluster.createFile(u"cluster.dasplan"_s, planToJson(m_plan));
         const test::CliRun result =

@@ -189,8 +189,11 @@ void BackupsTarget::start()
         // An undo refuses to replace edited files, unless the table has warned about them.
         options.restoresEditedFiles |= !row.firstManualEditTimeText.isEmpty();
     }
-    options.confirmChanges = [shownBackups](const DeploymentReview &review) {
-        return review.restoredBackups == shownBackups;
+    options.confirmChanges = [shownBackups](const Review &review) {
+        QMap<QString, QString> restoredBackups;
+        for (const auto &[node, changes] : review.filesByNode.asKeyValueRange())
+            restoredBackups[node] = changes.restoredBackup;
+        return restoredBackups == shownBackups;
     };
     m_fieldsWidget->setEnabled(false);
     m_run->start(deploymentInputFromSession(session()), options);

@@ -22,7 +22,7 @@ void FolderRun::start(const DeploymentInput &work, const DeploymentOptions &opti
         runOptions.confirmTakeOver = m_tasks.takeOverQuestion(task);
         // A run in local folders has only the risks of the plan, which the page has asked about.
         runOptions.acceptRisks = [](const QList<Risk> & /*risks*/) { return true; };
-        runOptions.confirmChanges = [&](const DeploymentReview &review) {
+        runOptions.confirmChanges = [&](const Review &review) {
             isAsReviewed = options.confirmChanges(review);
             return isAsReviewed && confirmRunningServers(task, review.unmanagedServers);
         };

@@ -59,7 +59,7 @@ const NodePreview *previewOfNode(const ClusterPreview &preview, const QString &n
 }
 
 /// Returns true if the deployment would write exactly what the Review page has shown.
-bool matchesPreview(const DeploymentReview &review, const ClusterPreview &preview)
+bool matchesPreview(const Review &review, const ClusterPreview &preview)
 {
     const auto isSameChange = [](const FileChange &change, const FilePreview &shown) {
         return change.path == shown.change.path && change.before == shown.change.before &&
@@ -67,8 +67,8 @@ bool matchesPreview(const DeploymentReview &review, const ClusterPreview &previe
     };
     return std::ranges::all_of(review.nodes, [&](const NodeProgress &node) {
         const NodePreview *shown = previewOfNode(preview, node.node);
-        return shown != nullptr &&
-               std::ranges::equal(review.fileChanges.value(node.node), shown->files, isSameChange);
+        return shown != nullptr && std::ranges::equal(review.filesByNode.value(node.node).files,
+                                                      shown->files, isSameChange);
     });
 }
 
@@ -232,7 +232,7 @@ void LocalDeployTarget::start()
     work.secrets = changes().preview().passwords.secrets;
     m_run->start(work, {.skippedNodes = m_nodesWithoutFolder,
                         .confirmChanges =
-                            [preview = changes().preview()](const DeploymentReview &review) {
+                            [preview = changes().preview()](const Review &review) {
                                 return matchesPreview(review, preview);
                             },
                         .stopRequest =

@@ -62,11 +62,12 @@ QString prefixPathWithNodeId(const QString &node, const QString &path)
 }
 
 /// Returns the files that the deployment would write although the user has not reviewed them.
-QStringList findUnreviewedFiles(const QSet<QString> &reviewedFiles, const DeploymentReview &review)
+QStringList findUnreviewedFiles(const QSet<QString> &reviewedFiles, const Review &review)
 {
     QStringList files;
-    for (const auto &[node, paths] : review.files.asKeyValueRange()) {
-        for (const QString &path : paths) {
+    for (const auto &[node, changes] : review.filesByNode.asKeyValueRange()) {
+        for (const FileChange &file : changes.files) {
+            const QString &path = file.path;
             if (!reviewedFiles.contains(prefixPathWithNodeId(node, path)))
                 files.append(prefixPathWithNodeId(node, path));
         }
@@ -302,8 +303,7 @@ DeploymentOptions SshDeployTarget::takeOptionsForNextDeployment()
     };
     options.confirmChanges = [this, isUndo = m_kind == DeploymentKind::Undo,
                               mayStopServers = m_hasShownRestartOrder, files = filesShownToUser(),
-                              agreedRemovalCount =
-                                  m_countOfNodesToRemove](const DeploymentReview &review) {
+                              agreedRemovalCount = m_countOfNodesToRemove](const Review &review) {
         const bool hasUserApproved = isUndo || ((mayStopServers || !review.stopsServers) &&
                                                 review.removedNodeCount <= agreedRemovalCount &&
                                                 findUnreviewedFiles(files, review).isEmpty());

@@ -55,7 +55,7 @@ private:
         /// The person who started an earlier deployment to these nodes that has not finished. Empty
         /// if there is no such deployment.
         QString unfinishedDeploymentAuthor;
-        std::optional<DeploymentReview> review;
+        std::optional<Review> review;
         /// A risk that the deployment has found although the node check did not.
         std::optional<Risk> newRisk;
     };

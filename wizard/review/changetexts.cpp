@@ -91,21 +91,6 @@ QStringList describeInstallationFolderMoves(const ClusterPreview &preview)
     return lines;
 }
 
-QString describeDiffBaseline(DiffBaseline baseline)
-{
-    switch (baseline) {
-    case DiffBaseline::Folder:
-        return Text::tr("Compared with the installation folders on this computer.");
-    case DiffBaseline::Snapshot:
-        return Text::tr("Compared with the files that were last read from the nodes.");
-    case DiffBaseline::LastDeployment:
-        return Text::tr("Compared with the last deployment from this computer.");
-    case DiffBaseline::OriginalFiles:
-        break;
-    }
-    return Text::tr("Compared with the original files of the product pack.");
-}
-
 } // namespace
 
 QString changedSettingTitle(const QString &editId)

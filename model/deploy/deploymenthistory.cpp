@@ -1,0 +1,80 @@
+#include "deploy/deploymenthistory.h"
+
+#include "support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Returns the backup's place in the order of all deployments, which the backups of one deployment
+/// share. IDs and backup names both begin with a time. Bundles have no ID, so a bundle joins the
+/// newest other one with the same plan. `bundleKeys` remembers those places, by plan.
+QString sortKeyOf(const AppliedBackup &backup, const QHash<QByteArray, QString> &bundleKeys)
+{
+    return backup.deployment.isEmpty() ? bundleKeys.value(backup.plan, backup.name)
+                                       : backup.deployment;
+}
+
+QHash<QByteArray, QString> newestBundleBackupByPlan(const ClusterState &state)
+{
+    QHash<QByteArray, QString> names;
+    for (const NodeState &node : state.nodes) {
+        for (const AppliedBackup &backup : node.history.backups) {
+            if (backup.deployment.isEmpty() && !backup.plan.isEmpty())
+                names[backup.plan] = std::max(names[backup.plan], backup.name);
+        }
+    }
+    return names;
+}
+
+void addBackupTo(PastDeployment &deployment, const QString &node, const AppliedBackup &backup)
+{
+    const QDateTime time =
+        QDateTime::fromString(backup.name.section(u'-', 0, 0), u"yyyyMMdd'T'HHmmsst"_s);
+    if (!deployment.time.isValid() || time >= deployment.time) {
+        deployment.time = time;
+        deployment.author = backup.author;
+    }
+    deployment.isFromBundle = backup.deployment.isEmpty() && !backup.startCommand.isEmpty();
+    deployment.backups[node] = backup.name;
+    if (!deployment.plan)
+        deployment.plan = readStoredPlan(backup.plan);
+}
+
+} // namespace
+
+QString PastDeployment::timeAndAuthor() const
+{
+    const QString localTime = time.isValid() || backups.isEmpty()
+                                  ? time.toLocalTime().toString(u"yyyy-MM-dd HH:mm"_s)
+                                  : *backups.begin();
+    if (author.isEmpty())
+        return localTime;
+    return (isFromBundle ? Text::tr("%1, from a bundle, by %2") : Text::tr("%1, by %2"))
+        .arg(localTime, author);
+}
+
+QList<PastDeployment> deploymentHistory(const ClusterState &state)
+{
+    const QHash<QByteArray, QString> bundleKeys = newestBundleBackupByPlan(state);
+    QMap<QString, PastDeployment> deployments;
+    for (const NodeState &node : state.nodes) {
+        for (const AppliedBackup &backup : node.history.backups) {
+            if (!backup.belongsToOtherCluster)
+                addBackupTo(deployments[sortKeyOf(backup, bundleKeys)], node.node, backup);
+        }
+    }
+    QList<PastDeployment> history;
+    for (PastDeployment deployment : std::as_const(deployments)) {
+        const std::optional<ClusterPlan> previous =
+            history.isEmpty() ? std::nullopt : history.last().plan;
+        if (previous && deployment.plan)
+            deployment.settings = changedSettings(*previous, *deployment.plan);
+        history.append(deployment);
+    }
+    return history;
+}
+
+} // namespace das

@@ -1,0 +1,31 @@
+#pragma once
+
+/// \file
+/// Derives the history of a cluster from the backups on its nodes. The review and `undo --list`
+/// show it.
+
+#include "cluster/clusterstate.h"
+#include "plan/storedplan.h"
+
+namespace das {
+
+/// A deployment that is still in effect on at least one node.
+struct PastDeployment {
+    QDateTime time; ///< When it changed its last node, according to that node's clock.
+    QString author; ///< Who has deployed, as "user@computer". Version 2.0 did not record that.
+    bool isFromBundle = false; ///< True if an administrator has installed bundles by hand.
+    /// The name of its newest backup on each node that it has changed, by node ID.
+    QMap<QString, QString> backups = {};
+    std::optional<ClusterPlan> plan = {}; ///< The stored plan. Version 2.0 stored none.
+    /// The settings that it has changed. The list is empty unless it and the deployment before it
+    /// have both stored their plan.
+    QList<SettingChange> settings = {};
+
+    /// Returns the local time and the author, such as "2026-12-29 08:34, by alice@desk".
+    QString timeAndAuthor() const;
+};
+
+/// Returns the deployments of this cluster that are in effect on the nodes, oldest first.
+QList<PastDeployment> deploymentHistory(const ClusterState &state);
+
+} // namespace das

@@ -1,0 +1,234 @@
+#include "deploy/review.h"
+
+#include "change/clusterkey.h"
+#include "deploy/deploymentrun.h"
+#include "support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Returns a warning about the events that may be lost while the deployment stops servers
+/// (facts: event processing, lost events).
+QString eventLossWarning(const DeploymentRun &run)
+{
+    if (!run.schedule.stopsServers)
+        return {};
+    QStringList warningSentences;
+    if (run.closesEventPorts)
+        warningSentences.append(
+            Text::tr("A temporary firewall rule keeps Thrift and binary clients away from "
+                     "each restarting receiver. Events can still be lost if a client's "
+                     "queue fills up, or if they arrive in another way."));
+    else if (run.isReceiverScheduledFor<RestartServer>())
+        warningSentences.append(
+            Text::tr("While a receiver restarts, the events of up to a minute can be lost "
+                     "without an error. Closing the event ports prevents most of that."));
+    else if (run.isReceiverScheduledFor<StopServer>())
+        warningSentences.append(
+            Text::tr("Events can be lost until the receivers run again. Stop the clients "
+                     "first if every event counts."));
+    warningSentences.append(
+        Text::tr("Searches can miss events for a while, and a running Spark script can "
+                 "fail."));
+    return warningSentences.join(u' ');
+}
+
+/// Returns true if an undo gives a node that stays in use the key that it had before DAS Setup
+/// installed one.
+bool restoresOriginalKey(const DeploymentRun &run, const NodeStep &step)
+{
+    const QString restoreTo = backupNameToRestoreTo(step.action);
+    const QList<AppliedBackup> &backups = run.state.find(step.node)->history.backups;
+    QList<AppliedBackup> remaining = backups;
+    remaining.removeIf(
+        [&restoreTo](const AppliedBackup &backup) { return backup.name > restoreTo; });
+    return !restoreTo.isEmpty() && !remaining.isEmpty() && hasDeployedKeystore(backups) &&
+           !hasDeployedKeystore(remaining);
+}
+
+/// Returns the risks of the scheduled actions.
+QList<Risk> risksOfRun(const DeploymentRun &run)
+{
+    if (run.schedule.batches.isEmpty() || run.isControllingServers())
+        return {};
+    bool replacesKey = std::ranges::any_of(run.pending, [](const PendingChanges &pending) {
+        return std::ranges::any_of(pending.bundle.files, replacesOwnKey);
+    });
+    for (const StepBatch &batch : run.schedule.batches) {
+        for (const NodeStep &step : batch)
+            replacesKey = replacesKey || restoresOriginalKey(run, step);
+    }
+    QList<Risk> risks;
+    if (!run.isUndo())
+        risks = risksOfPlan(run.work.plan) + run.result.hostRisks;
+    if (!run.isUndo() && !run.foreignNodes.isEmpty())
+        risks.append(Risk::OtherCluster);
+    if (replacesKey)
+        risks.append(Risk::KeyChange);
+    return risks;
+}
+
+/// Returns the paths of the files that no longer have the content that a deployment gave them.
+QStringList findEditedPaths(const NodeState &node)
+{
+    QMap<QString, QString> deployedHashes;
+    for (const AppliedBackup &backup : node.history.backups) {
+        for (const BackupFileRecord &file : backup.files)
+            deployedHashes[file.path] = file.after;
+        if (backup.isInterrupted)
+            return {};
+    }
+    QStringList paths;
+    for (const auto &[path, hash] : deployedHashes.asKeyValueRange()) {
+        if (node.fileHashes.value(path, hash) != hash)
+            paths.append(path);
+    }
+    return paths;
+}
+
+bool hasChangeWithId(const QList<FileChange> &files, QLatin1StringView idPrefix)
+{
+    return std::ranges::any_of(files, [idPrefix](const FileChange &file) {
+        return std::ranges::any_of(file.changes, [idPrefix](const Change &change) {
+            return change.editId.startsWith(idPrefix);
+        });
+    });
+}
+
+/// Returns the name of the password that `change` writes into the file `path`, or an empty string
+/// if the change only repeats a password that another file has too.
+QString passwordNameOf(const Change &change, const QString &path)
+{
+    if (change.editId == "admin.password"_L1)
+        return kAdminPasswordName;
+    if (change.editId == "keys.server.password"_L1)
+        return kKeystorePasswordName;
+    if (change.editId == "sync.password"_L1)
+        return kSvnPasswordName;
+    return path.endsWith("-datasources.xml"_L1) ? QString(kDatabasePasswordName) : QString();
+}
+
+/// Adds the passwords that `files` change. A preview has dummy values for those that `secrets`
+/// lacks, so it is unknown whether they change.
+void addChangedPasswords(Review &review, const QList<FileChange> &files, const Secrets &secrets)
+{
+    for (const FileChange &file : files) {
+        for (const Change &change : file.changes) {
+            if (change.secret && !change.before.isEmpty())
+                review.changedPasswordNames.append(passwordNameOf(change, file.path));
+        }
+    }
+    review.changedPasswordNames.removeIf(
+        [&secrets](const QString &name) { return !secrets.contains(name); });
+    review.changedPasswordNames.removeDuplicates();
+}
+
+/// Adds what changes on a node whose plan is replaced. Nodes can have different plans, for example
+/// after a deployment that has failed.
+void addSettings(Review &review, const ClusterPlan &before, const ClusterPlan &after)
+{
+    for (const SettingChange &change : changedSettings(before, after)) {
+        if (!review.settings.contains(change))
+            review.settings.append(change);
+    }
+    const int previousDays = before.eventStore.eventRetentionDays;
+    if (const int days = after.eventStore.eventRetentionDays;
+        days > 0 && (previousDays == 0 || days < previousDays))
+        review.newRetentionDays = days;
+}
+
+void addDeployedNodes(Review &review, const DeploymentRun &run)
+{
+    QList<ClusterPlan> comparedPlans;
+    for (const QString &id : run.nodeIds()) {
+        const NodeState &state = *run.state.find(id);
+        const PendingChanges pending = run.pending.value(id);
+        NodeReview &node = review.filesByNode[id];
+        node.files = run.isFilesOnly() ? pending.bundle.files : pending.displayedFiles;
+        node.editedPaths = findEditedPaths(state);
+        node.move = pending.move;
+        node.isNew = !state.history.isDeployed() && !pending.bundle.unchangedFiles;
+        if (!node.isNew && !run.isFilesOnly())
+            addChangedPasswords(review, node.files, run.work.secrets);
+        const std::optional<ClusterPlan> stored = state.history.storedPlan();
+        if (!stored && hasChangeWithId(node.files, "purging."_L1) &&
+            (!node.isNew || !review.lastDeployment))
+            review.newRetentionDays = run.work.plan.eventStore.eventRetentionDays;
+        if (stored && run.pending.contains(id) && !comparedPlans.contains(*stored)) {
+            comparedPlans.append(*stored);
+            addSettings(review, *stored, run.work.plan);
+        }
+    }
+}
+
+/// Returns true if one of `settings` is the reverse of what a deployment in `history` has changed.
+bool revertsHistory(const QList<SettingChange> &settings, const QList<PastDeployment> &history)
+{
+    return std::ranges::any_of(history, [&settings](const PastDeployment &deployment) {
+        return std::ranges::any_of(deployment.settings, [&settings](const SettingChange &past) {
+            const auto change = std::ranges::find(settings, past.key, &SettingChange::key);
+            return change != settings.end() && change->after == past.before;
+        });
+    });
+}
+
+void addRestoredNode(Review &review, const DeploymentRun &run, const NodeStep &step,
+                     const QList<PastDeployment> &history)
+{
+    const NodeState &state = *run.state.find(step.node);
+    NodeReview &node = review.filesByNode[step.node];
+    node.files = run.restoredFiles.value(step.node);
+    node.editedPaths = findEditedPaths(state);
+    node.restoredBackup = state.history.lastBackupName();
+    for (const PastDeployment &deployment : history) {
+        if (deployment.backups.value(step.node) == node.restoredBackup)
+            review.lastDeployment = deployment;
+    }
+    const std::optional<ClusterPlan> current = state.history.storedPlan();
+    const std::optional<ClusterPlan> previous =
+        state.history.storedPlan(backupNameToRestoreTo(step.action));
+    if (current && previous)
+        addSettings(review, *current, *previous);
+}
+
+} // namespace
+
+Review reviewOfRun(const DeploymentRun &run)
+{
+    Review review{.kind = run.options.kind,
+                  .isFilesOnly = run.isFilesOnly(),
+                  .observedAt = run.state.nodes.value(0, {}).observedAt,
+                  .nodes = run.result.nodes,
+                  .notes = run.notes,
+                  .stopsServers = run.schedule.stopsServers,
+                  .stopsAllServers = run.schedule.stopsAllServers,
+                  .eventLossWarning = eventLossWarning(run),
+                  .risks = risksOfRun(run)};
+    ClusterState members = run.state;
+    members.nodes.removeIf(
+        [&run](const NodeState &node) { return run.work.plan.node(node.node) == nullptr; });
+    const QList<PastDeployment> history = deploymentHistory(members);
+    if (!run.isUndo() && !run.isControllingServers()) {
+        if (!history.isEmpty())
+            review.lastDeployment = history.last();
+        addDeployedNodes(review, run);
+        review.revertsSettings = revertsHistory(review.settings, history);
+    }
+    for (const StepBatch &batch : run.schedule.batches) {
+        for (const NodeStep &step : batch) {
+            if (run.work.plan.node(step.node) == nullptr)
+                ++review.removedNodeCount;
+            else if (!backupNameToRestoreTo(step.action).isEmpty())
+                addRestoredNode(review, run, step, history);
+            if (run.isFilesOnly() && run.state.find(step.node)->isRunning() &&
+                !std::holds_alternative<LockNode>(step.action))
+                review.unmanagedServers.append(step.node);
+        }
+    }
+    return review;
+}
+
+} // namespace das

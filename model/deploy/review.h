@@ -1,0 +1,75 @@
+#pragma once
+
+/// \file
+/// Declares what the user sees before a run changes anything. `diff`, `deploy`, `undo` and the
+/// window all show this value. The run then carries out exactly what it describes, and node.sh
+/// refuses if a node has changed in the meantime.
+
+#include "change/nodechanges.h"
+#include "deploy/deploymenthistory.h"
+#include "deploy/deploymentkind.h"
+#include "deploy/nodeprogress.h"
+#include "deploy/risk.h"
+#include "pack/previoushome.h"
+
+namespace das {
+
+struct DeploymentRun;
+
+/// What a run does with the files of one node.
+struct NodeReview {
+    /// The changes for display, in which a node may have masked its passwords. An undo has them
+    /// only over SSH, and only for the nodes that stay in the cluster.
+    QList<FileChange> files = {};
+    /// The paths of the deployed files that somebody has edited on the node since.
+    QStringList editedPaths = {};
+    std::optional<FolderMove> move = {}; ///< Set if the node moves to another installation folder.
+    /// True if the node gets its whole configuration, because it has none so far.
+    bool isNew = false;
+    /// For an undo, the name of the newest backup that is restored.
+    QString restoredBackup = {};
+};
+
+/// The state of the nodes as it was observed, and what a run will do with them.
+struct Review {
+    DeploymentKind kind = DeploymentKind::Deploy;
+    bool isFilesOnly = false; ///< True if the run only changes folders on this computer.
+    QDateTime observedAt = {};
+    /// The deployment that is in effect. For an undo, this is the one that is undone.
+    std::optional<PastDeployment> lastDeployment = {};
+    QList<SettingChange> settings = {};
+    /// True if a setting returns to a value that a later deployment has replaced. The plan may then
+    /// be older than the cluster.
+    bool revertsSettings = false;
+    /// The names of the passwords that change on nodes which have them already.
+    QStringList changedPasswordNames = {};
+    /// The age in days from which events will be deleted, if the run turns purging on or shortens
+    /// that time. Otherwise 0.
+    int newRetentionDays = 0;
+    QList<NodeProgress> nodes = {}; ///< The planned action of each node, in the order of the run.
+    QMap<QString, NodeReview> filesByNode = {};
+    QStringList notes = {}; ///< Translated sentences about what stays as it is.
+    /// The number of nodes that stop because they are no longer in the plan.
+    int removedNodeCount = 0;
+    bool stopsServers = false;    ///< True if a running server stops, even for a restart.
+    bool stopsAllServers = false; ///< True if the whole cluster is down for a while.
+    /// A warning about the events that may be lost. It is empty if no server stops.
+    QString eventLossWarning = {};
+    /// The nodes whose files change under a running server that the run does not restart.
+    QStringList unmanagedServers = {};
+    QList<Risk> risks = {}; ///< The dangers that each need their own confirmation.
+
+    /// Returns true if a setting, a file, a folder or the set of nodes changes.
+    bool hasChanges() const;
+    int changedFileCount() const;
+    /// Returns the review in plain words, as translated lines. The diffs are not included.
+    QStringList summary() const;
+    /// Returns the translated question with which the user confirms the run, or an empty string if
+    /// the run stops no server and replaces nobody's work.
+    QString question() const;
+};
+
+/// Returns the review of a run whose actions are scheduled.
+Review reviewOfRun(const DeploymentRun &run);
+
+} // namespace das

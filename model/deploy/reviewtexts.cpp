@@ -1,0 +1,139 @@
+#include "deploy/review.h"
+
+#include "plan/secrets.h"
+#include "support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+QString describePasswordChange(const QString &name)
+{
+    if (name == kAdminPasswordName)
+        return Text::tr("The administrator's password changes.");
+    if (name == kKeystorePasswordName)
+        return Text::tr("The keystore password changes.");
+    return name == kSvnPasswordName ? Text::tr("The Subversion password changes.")
+                                    : Text::tr("The database password changes.");
+}
+
+QStringList describeLastDeployment(const Review &review)
+{
+    if (!review.lastDeployment)
+        return {};
+    return {(review.kind == DeploymentKind::Undo ? Text::tr("This undoes the deployment of %1.")
+                                                 : Text::tr("Last deployment: %1."))
+                .arg(review.lastDeployment->timeAndAuthor())};
+}
+
+/// Returns a numbered line for each node whose server the run starts or stops, followed by a line
+/// for each other node that has a planned action.
+QStringList describeActions(const Review &review)
+{
+    QStringList numberedLines;
+    QStringList otherLines;
+    for (const NodeProgress &node : review.isFilesOnly ? QList<NodeProgress>() : review.nodes) {
+        if (node.plannedAction.isEmpty())
+            continue;
+        const QString line = node.node + u"  "_s + node.plannedAction;
+        if (node.group == 0)
+            otherLines.append(line);
+        else
+            numberedLines.append(u"%1. %2"_s.arg(QString::number(node.group), line));
+    }
+    return numberedLines + otherLines;
+}
+
+QStringList describeEditedFiles(const Review &review)
+{
+    QStringList lines;
+    for (const auto &[node, files] : review.filesByNode.asKeyValueRange()) {
+        if (!files.editedPaths.isEmpty())
+            lines.append(Text::tr("Edited on %1 since the last deployment: %2")
+                             .arg(node, files.editedPaths.join(u", "_s)));
+    }
+    return lines;
+}
+
+bool changesEditedFile(const NodeReview &node)
+{
+    return std::ranges::any_of(node.files, [&node](const FileChange &file) {
+        return node.editedPaths.contains(file.path);
+    });
+}
+
+QString questionOfDeployment(const Review &review)
+{
+    QStringList questions;
+    if (review.removedNodeCount > 0)
+        questions.append(
+            Text::tr("%n nodes are not in the plan. Stop their servers and restore the "
+                     "original files?",
+                     nullptr, review.removedNodeCount));
+    if (review.stopsAllServers)
+        questions.append(Text::tr(
+            "This change needs all servers stopped. Stop them all, and start them again?"));
+    if (!questions.isEmpty())
+        return questions.join(u' ');
+    if (review.stopsServers)
+        return Text::tr("Deploy these changes, and restart the servers one after another?");
+    const bool replacesOtherWork = review.revertsSettings ||
+                                   !review.changedPasswordNames.isEmpty() ||
+                                   std::ranges::any_of(review.filesByNode, changesEditedFile);
+    return replacesOtherWork ? Text::tr("Deploy these changes?") : QString();
+}
+
+} // namespace
+
+bool Review::hasChanges() const
+{
+    const auto moves = [](const NodeReview &node) { return node.move.has_value(); };
+    return !settings.isEmpty() || changedFileCount() > 0 || removedNodeCount > 0 ||
+           std::ranges::any_of(filesByNode, moves);
+}
+
+int Review::changedFileCount() const
+{
+    qsizetype count = 0;
+    for (const NodeReview &node : filesByNode)
+        count += node.files.size();
+    return int(count);
+}
+
+QStringList Review::summary() const
+{
+    QStringList lines = describeLastDeployment(*this);
+    if (revertsSettings)
+        lines.append(Text::tr("This plan reverts what a deployment has changed. If that is not "
+                              "intended, get the current plan, or import it from the nodes."));
+    for (const SettingChange &setting : settings)
+        lines.append(setting.text());
+    for (const QString &name : changedPasswordNames)
+        lines.append(describePasswordChange(name));
+    if (newRetentionDays > 0)
+        lines.append(Text::tr("Events older than %n days will be deleted every night.", nullptr,
+                              newRetentionDays));
+    lines += notes + describeActions(*this);
+    if (!eventLossWarning.isEmpty())
+        lines.append(eventLossWarning);
+    return lines + describeEditedFiles(*this);
+}
+
+QString Review::question() const
+{
+    if (isFilesOnly)
+        return unmanagedServers.isEmpty() || kind == DeploymentKind::Undo
+                   ? QString()
+                   : Text::tr("Deploy anyway?");
+    if (kind == DeploymentKind::Undo)
+        return Text::tr("Undo this deployment?");
+    if (kind == DeploymentKind::Stop)
+        return Text::tr("Stop these servers?");
+    if (kind == DeploymentKind::Restart && stopsServers)
+        return Text::tr("Restart these servers, one after another?");
+    return questionOfDeployment(*this);
+}
+
+} // namespace das
