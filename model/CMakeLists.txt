@@ -203,6 +203,7 @@ set(sources
     deploy/indexowners.cpp
     deploy/localfolders.cpp
     deploy/nodeprogress.cpp
+    deploy/outcome.cpp
     deploy/pendingchanges.cpp
     deploy/progressmarks.cpp
     deploy/review.cpp

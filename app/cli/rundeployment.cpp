@@ -201,16 +201,13 @@ bool confirmChanges(const Review &review, CommandContext &context)
     return false;
 }
 
-/// Prints the nodes that have issues, and a summary of the cluster's state.
-void printDiagnosis(const ClusterDiagnosis &diagnosis, const CommandContext &context)
+void printIssuesOfNodes(const ClusterDiagnosis &diagnosis, const CommandContext &context)
 {
-    context.print({});
     for (const NodeDiagnosis &node : diagnosis.nodes) {
         for (const QString &line :
              node.issues.isEmpty() ? QStringList() : formatNodeStatus(node, diagnosis.nodes.size()))
             context.print(line);
     }
-    context.print(diagnosis.summary());
 }
 
 /// Prints the URLs of the management console and the dashboards, and suggests the test event.
@@ -230,7 +227,7 @@ void printNodes(const DeploymentResult &result, const DeploymentOptions &options
     const bool isCheck = options.kind == DeploymentKind::Check;
     // In local folders, the details are the paths of the files that change.
     const bool listsFiles =
-        changesOnlyFiles(options) && result.outcome == DeploymentResult::Outcome::Done;
+        changesOnlyFiles(options) && result.status == DeploymentResult::Status::Done;
     for (const NodeProgress &node : result.nodes) {
         context.print(formatProgressLine(node));
         for (const QString &line : isCheck || listsFiles ? node.details : QStringList())
@@ -243,26 +240,22 @@ void printNodes(const DeploymentResult &result, const DeploymentOptions &options
 void printResult(const DeploymentResult &result, const DeploymentOptions &options,
                  const DeploymentInput &work, CommandContext &context)
 {
-    const DeploymentKind kind = options.kind;
     // Print nothing if an error has already been reported, for example because the user declined to
     // confirm the deployment.
     if (context.exitCode != ExitDone)
         return;
-    if (!result.warning.isEmpty())
-        context.printMessage(result.warning);
     printNodes(result, options, context);
-    if (result.outcome != DeploymentResult::Outcome::Done)
+    context.print({});
+    // The lines of the nodes and of their issues already contain the cause of an error.
+    if (result.status != DeploymentResult::Status::Failed)
+        printIssuesOfNodes(result.diagnosis, context);
+    context.print(result.outcome.headline);
+    for (const QString &sentence : result.outcome.details)
+        context.print(sentence);
+    if (!result.outcome.isComplete())
         context.exitCode = ExitIssuesFound;
-    if (result.outcome == DeploymentResult::Outcome::NotWorking) {
-        printDiagnosis(result.diagnosis, context);
-        if (kind == DeploymentKind::Deploy || kind == DeploymentKind::Undo)
-            context.print(Text::tr("All changes were made, but the cluster is not working."));
-    } else if (result.outcome == DeploymentResult::Outcome::Done && kind != DeploymentKind::Undo &&
-               !result.diagnosis.nodes.isEmpty()) {
-        printDiagnosis(result.diagnosis, context);
-        if (kind == DeploymentKind::Deploy)
-            printNextSteps(work, context);
-    }
+    else if (options.kind == DeploymentKind::Deploy && !options.isLocal)
+        printNextSteps(work, context);
 }
 
 } // namespace
@@ -357,9 +350,9 @@ bool reportFailedNodes(const DeploymentResult &result, CommandContext &context)
         if (node.hasFailed)
             context.printMessage(formatProgressLine(node));
     }
-    if (result.outcome != DeploymentResult::Outcome::Done)
+    if (!result.outcome.isComplete())
         context.exitCode = ExitFailure;
-    return result.outcome != DeploymentResult::Outcome::Done;
+    return !result.outcome.isComplete();
 }
 
 bool rejectOptions(const QStringList &options, const QString &conflictingOption,

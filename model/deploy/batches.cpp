@@ -412,7 +412,7 @@ void checkNodesJoinedCluster(DeploymentRun &run, const StepBatch &batch)
     const QStringList started = nodesOfBatch(batch);
     const QString observerNode = chooseNodeToObserveJoins(run, started);
     const QStringList unjoinedNodes = waitUntilJoined(run, started, observerNode);
-    const bool wasJoinCheckCompleted = run.result.outcome != DeploymentResult::Outcome::Failed;
+    const bool wasJoinCheckCompleted = run.result.status != DeploymentResult::Status::Failed;
     for (const QString &node : started) {
         NodeProgress &progress = run.progressForNode(node);
         if (unjoinedNodes.contains(node))
@@ -438,7 +438,7 @@ void runBatch(DeploymentRun &run, const StepBatch &batch)
     const QList<NodeOutput> outputs = runStepsInParallel(run, batch);
     for (qsizetype i = 0; i < batch.size(); ++i)
         recordStepResult(run, batch[i], outputs[i]);
-    const bool hasFailed = run.result.outcome == DeploymentResult::Outcome::Failed;
+    const bool hasFailed = run.result.status == DeploymentResult::Status::Failed;
     if (!hasFailed && actionDetails(batch.first()).startsServer)
         checkNodesJoinedCluster(run, batch);
     else if (hasFailed && std::holds_alternative<InstallFiles>(batch.first().action))

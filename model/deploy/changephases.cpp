@@ -192,7 +192,7 @@ Result<> judgeDiagnosis(DeploymentRun &run)
 {
     for (const NodeDiagnosis &node : std::as_const(run.result.diagnosis.nodes)) {
         if (!node.isWorking() && !run.options.skippedNodes.contains(node.node))
-            run.result.outcome = DeploymentResult::Outcome::NotWorking;
+            run.result.status = DeploymentResult::Status::NotWorking;
     }
     return {};
 }

@@ -170,6 +170,7 @@ Result<DeploymentResult> deploy(const DeploymentInput &work, const DeploymentOpt
             return node.node != options.selectedNode && !node.hasFailed && node.message.isEmpty();
         });
     run.showActivity({}, {});
+    run.result.outcome = outcomeOf(run.result, options);
     return finished.map([&run] { return run.result; });
 }
 

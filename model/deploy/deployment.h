@@ -6,6 +6,7 @@
 
 #include "change/deploymentinput.h"
 #include "cluster/diagnosis.h"
+#include "deploy/outcome.h"
 #include "deploy/review.h"
 #include "transport/sshtransport.h"
 
@@ -87,7 +88,7 @@ struct DeploymentOptions {
 bool changesOnlyFiles(const DeploymentOptions &options);
 
 struct DeploymentResult {
-    enum class Outcome : quint8 {
+    enum class Status : quint8 {
         Done,
         /// All changes were made, but the diagnosis has an error, or a server is still starting.
         NotWorking,
@@ -96,7 +97,7 @@ struct DeploymentResult {
         Declined, ///< The user has answered no to a confirmation prompt. Nothing was changed.
     };
 
-    Outcome outcome = Outcome::Done;
+    Status status = Status::Done;
     QList<NodeProgress> nodes = {};
     /// Describes a problem that did not make the deployment fail.
     QString warning = {};
@@ -108,6 +109,7 @@ struct DeploymentResult {
     std::optional<Review> review = {}; ///< Set if the run has come as far as its review.
     /// The deployments that are in effect, oldest first. Only DeploymentKind::History sets them.
     QList<PastDeployment> history = {};
+    Outcome outcome = {}; ///< The result in words. It is set when the run has ended.
 
     /// Returns the name of the first node that has failed, the cause and the advice, or an empty
     /// string if none has failed.

@@ -27,9 +27,9 @@ QStringList DeploymentRun::nodeIds() const
 
 bool DeploymentRun::canContinue()
 {
-    if (result.outcome == DeploymentResult::Outcome::Done && stopRequest() != StopRequest::None)
-        result.outcome = DeploymentResult::Outcome::Stopped;
-    return result.outcome == DeploymentResult::Outcome::Done;
+    if (result.status == DeploymentResult::Status::Done && stopRequest() != StopRequest::None)
+        result.status = DeploymentResult::Status::Stopped;
+    return result.status == DeploymentResult::Status::Done;
 }
 
 StopRequest DeploymentRun::stopRequest() const
@@ -71,7 +71,7 @@ bool DeploymentRun::confirmTakeOver()
         options.confirmTakeOver &&
         options.confirmTakeOver(lock.holder.isEmpty() ? lock.runId : lock.holder);
     if (!m_isTakeOverConfirmed)
-        result.outcome = DeploymentResult::Outcome::Declined;
+        result.status = DeploymentResult::Status::Declined;
     return m_isTakeOverConfirmed;
 }
 
@@ -84,8 +84,8 @@ void DeploymentRun::fail(const QString &node, const NodeFailure &failure)
     NodeProgress &progress = progressForNode(node);
     if (!progress.hasFailed)
         progress.fail(failure);
-    if (result.outcome != DeploymentResult::Outcome::Declined)
-        result.outcome = DeploymentResult::Outcome::Failed;
+    if (result.status != DeploymentResult::Status::Declined)
+        result.status = DeploymentResult::Status::Failed;
 }
 
 void DeploymentRun::inspect(const QStringList &nodes)
@@ -140,7 +140,7 @@ SignInCallbacks DeploymentRun::signInCallbacks()
             const auto key = std::ranges::find(keys, node.ip, &HostKey::host);
             if (key != keys.end()) {
                 progressForNode(node.id).newHostKey = key->fingerprint;
-                result.outcome = DeploymentResult::Outcome::Declined;
+                result.status = DeploymentResult::Status::Declined;
             }
         }
         return false;

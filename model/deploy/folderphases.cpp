@@ -185,7 +185,7 @@ Result<> installInFolders(DeploymentRun &run)
     // This is one phase, so that a late request to stop cannot leave a complete deployment
     // unrecorded.
     return changeNodes(run).and_then([&run] {
-        return run.result.outcome == DeploymentResult::Outcome::Done
+        return run.result.status == DeploymentResult::Status::Done
                    ? recordDeploymentAndUnlockNodes(run)
                    : Result<>();
     });
@@ -200,8 +200,6 @@ Result<> scheduleFolderUndo(DeploymentRun &run)
                                  Text::tr("To undo a deployment there, name that folder")});
     }
     run.schedule = scheduleFileUndo(run.state);
-    if (run.schedule.batches.isEmpty())
-        run.result.warning = Text::tr("Nothing to restore");
     for (const NodeStep &step : run.schedule.batches.value(0)) {
         const QString restoreTo = backupNameToRestoreTo(step.action);
         QStringList &paths = run.progressForNode(step.node).details;

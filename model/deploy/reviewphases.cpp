@@ -221,7 +221,7 @@ Result<> inspectFormerNodes(DeploymentRun &run)
         if (run.options.confirmSignIn && run.options.confirmSignIn(namesFromOneHost))
             names += namesFromOneHost;
         else if (run.options.kind == DeploymentKind::Deploy)
-            run.result.outcome = DeploymentResult::Outcome::Declined;
+            run.result.status = DeploymentResult::Status::Declined;
     }
     for (const NodeState &state : run.inspector.inspect(names))
         run.state.update(state);
@@ -328,7 +328,7 @@ Result<> reviewChanges(DeploymentRun &run)
         (!review.risks.isEmpty() && !(options.acceptRisks && options.acceptRisks(review.risks))) ||
         (!run.schedule.batches.isEmpty() && options.confirmChanges &&
          !options.confirmChanges(review)))
-        run.result.outcome = DeploymentResult::Outcome::Declined;
+        run.result.status = DeploymentResult::Status::Declined;
     run.isConfirmed = run.canContinue();
     return {};
 }

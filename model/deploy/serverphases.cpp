@@ -62,7 +62,7 @@ Result<> scheduleServers(DeploymentRun &run)
 Result<> judgeServers(DeploymentRun &run)
 {
     if (std::ranges::any_of(run.result.nodes, &NodeProgress::hasFailed)) {
-        run.result.outcome = DeploymentResult::Outcome::Failed;
+        run.result.status = DeploymentResult::Status::Failed;
         return {};
     }
     if (run.options.kind == DeploymentKind::Stop || !run.options.selectedNode.isEmpty())

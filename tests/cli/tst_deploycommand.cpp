@@ -359,7 +359,8 @@ private:
     void node_is_not_restarted_while_its_partner_is_stopped()
     {
         const test::CliRun stopRun = control(u"stop"_s, {u"--node"_s, u"receiver2"_s, u"--yes"_s});
-        QVERIFY2(stopRun.exitCode == ExitDone && stopRun.out == "stopped     receiver2\n",
+        QVERIFY2(stopRun.exitCode == ExitDone &&
+                     stopRun.out.startsWith("stopped     receiver2\n\n"),
                  (stopRun.out + stopRun.err).constData());
         const test::CliRun refusedRun =
             control(u"restart"_s, {u"--node"_s, u"receiver1"_s, u"--yes"_s});

@@ -170,7 +170,7 @@ private slots:
             QString());
         const CliRun secondRun = runRestore({});
         QCOMPARE(secondRun.exitCode, int(ExitDone));
-        QVERIFY(secondRun.err.contains("Nothing to restore"));
+        QVERIFY(secondRun.out.contains("Nothing to restore"));
     }
 
     void restore_refuses_edited_files_unless_forced()

@@ -300,7 +300,7 @@ private slots:
                         return false;
                     }});
         QVERIFY(QDir(lock).removeRecursively());
-        QVERIFY(result && result->outcome == DeploymentResult::Outcome::Declined);
+        QVERIFY(result && result->status == DeploymentResult::Status::Declined);
         QCOMPARE(holder, u"alice@laptop"_s);
     }
 

@@ -173,7 +173,7 @@ private:
                            return hasServerStartBegun ? StopRequest::AfterStep : StopRequest::None;
                        }});
         QVERIFY_OK(result);
-        QCOMPARE(result->outcome, DeploymentResult::Outcome::Stopped);
+        QCOMPARE(result->status, DeploymentResult::Status::Stopped);
         QVERIFY(std::ranges::none_of(result->nodes, &NodeProgress::isBusy));
         QCOMPARE(result->nodes.first().step, DeploymentStep::Starting);
         QCOMPARE(result->nodes.last().step, DeploymentStep::Configured);

@@ -530,7 +530,7 @@ private slots:
         const Result<DeploymentResult> undoResult =
             deploy(deploymentInput, {.kind = DeploymentKind::Undo});
         QVERIFY_OK(undoResult);
-        QVERIFY(undoResult->outcome == DeploymentResult::Outcome::Done);
+        QVERIFY(undoResult->status == DeploymentResult::Status::Done);
         QVERIFY2(undoResult->warning.contains(u"snapshots of the plan were not updated"_s),
                  qPrintable(undoResult->warning));
     }

@@ -278,7 +278,7 @@ void BackupsTarget::finish(const DeploymentResult &result, const QString &proble
 {
     m_fieldsWidget->setEnabled(true);
     reloadBackups();
-    if (result.outcome == DeploymentResult::Outcome::Done)
+    if (result.status == DeploymentResult::Status::Done)
         return emit finished(DeployPhase::Stopped,
                              {u"ok"_s,
                               tr("%n nodes restored to the files before %1", nullptr,

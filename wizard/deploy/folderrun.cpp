@@ -33,7 +33,7 @@ void FolderRun::start(const DeploymentInput &work, const DeploymentOptions &opti
                          "have seen are out of date.");
         task.postToGuiThread([this, result, problem] {
             m_isRunning = false;
-            emit finished(result.value_or(DeploymentResult{DeploymentResult::Outcome::Failed}),
+            emit finished(result.value_or(DeploymentResult{DeploymentResult::Status::Failed}),
                           problem);
         });
     });

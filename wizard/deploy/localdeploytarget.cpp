@@ -303,7 +303,7 @@ void LocalDeployTarget::finish(const DeploymentResult &result, const QString &pr
 {
     m_deploymentInProgressMarker.end();
     m_fields->setEnabled(true);
-    if (result.outcome == DeploymentResult::Outcome::Done) {
+    if (result.status == DeploymentResult::Status::Done) {
         m_isSuccessMessageShown = true;
         m_model->setStateOfAllRows(DeployState::Done);
         qsizetype fileCount = 0;

@@ -34,7 +34,7 @@ DeployMessage withWarning(DeployMessage message, const QString &warning)
 /// Turns the `message` about a finished run into an error if the cluster is not working afterwards.
 DeployMessage withDiagnosis(DeployMessage message, const DeploymentResult &result)
 {
-    if (result.outcome != DeploymentResult::Outcome::NotWorking)
+    if (result.status != DeploymentResult::Status::NotWorking)
         return message;
     message.icon = u"error"_s;
     message.headline = result.diagnosis.summary();
@@ -421,9 +421,8 @@ void SshDeployTarget::finish()
     if (!deploymentResult)
         return emit finished(DeployPhase::Failed, {u"error"_s, tr("Deployment not started"),
                                                    deploymentResult.error().text()});
-    const bool isNotWorking = deploymentResult->outcome == DeploymentResult::Outcome::NotWorking;
-    const bool isDone =
-        isNotWorking || deploymentResult->outcome == DeploymentResult::Outcome::Done;
+    const bool isNotWorking = deploymentResult->status == DeploymentResult::Status::NotWorking;
+    const bool isDone = isNotWorking || deploymentResult->status == DeploymentResult::Status::Done;
     m_canRestore = kind == DeploymentKind::Undo
                        ? !isDone
                        : countNodesThatReachedStep(DeploymentStep::Configured) > 0;

@@ -1,0 +1,156 @@
+#include "deploy/outcome.h"
+
+#include "deploy/deployment.h"
+#include "support/oneline.h"
+#include "support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+QStringList nodesWhere(const DeploymentResult &result, const auto &condition)
+{
+    QStringList names;
+    for (const NodeProgress &node : result.nodes) {
+        if (std::invoke(condition, node))
+            names.append(node.node);
+    }
+    return names;
+}
+
+int countNodesAt(const DeploymentResult &result, DeploymentStep step)
+{
+    return int(std::ranges::count(result.nodes, step, &NodeProgress::step));
+}
+
+Outcome outcomeOfFailure(const DeploymentResult &result)
+{
+    constexpr qsizetype kMaxNamedNodes = 3;
+    const QStringList failedNodes = nodesWhere(result, &NodeProgress::hasFailed);
+    Outcome outcome{Outcome::Severity::Error,
+                    Text::tr("Failed on %1").arg(joinNamesUpTo(failedNodes, kMaxNamedNodes)),
+                    result.firstFailureText()};
+    if (const QStringList changedNodes = nodesWhere(result, &NodeProgress::hasChangedFiles);
+        !changedNodes.isEmpty())
+        outcome.details.append(
+            Text::tr("These nodes have their new files: %1. Deploy again to resume, or undo the "
+                     "deployment.")
+                .arg(joinNamesUpTo(changedNodes, kMaxNamedNodes)));
+    return outcome;
+}
+
+Outcome outcomeOfBrokenCluster(const ClusterDiagnosis &diagnosis, DeploymentKind kind)
+{
+    Outcome outcome{Outcome::Severity::Error, diagnosis.summary()};
+    if (kind == DeploymentKind::Deploy || kind == DeploymentKind::Undo)
+        outcome.details.append(Text::tr("All changes were made, but the cluster is not working."));
+    const auto node = std::ranges::find_if(diagnosis.nodes, &NodeDiagnosis::hasError);
+    if (node != diagnosis.nodes.end())
+        outcome.cause = Text::tr("%1: %2").arg(node->node, node->issues.first().message);
+    return outcome;
+}
+
+Outcome outcomeOfUndo(const DeploymentResult &result)
+{
+    const int restoredCount = countNodesAt(result, DeploymentStep::Restored);
+    if (restoredCount == 0)
+        return {.headline = Text::tr("Nothing to restore")};
+    Outcome outcome{.headline = Text::tr("%n nodes restored", nullptr, restoredCount)};
+    if (!result.diagnosis.nodes.isEmpty())
+        outcome.details.append(Text::tr("Servers that ran before are running again."));
+    if (result.review && !result.review->settings.isEmpty())
+        outcome.details.append(
+            Text::tr("The plan was not changed, so deploying it would repeat the changes."));
+    return outcome;
+}
+
+Outcome outcomeInFolders(const DeploymentResult &result)
+{
+    const int changedCount = countNodesAt(result, DeploymentStep::Configured);
+    if (changedCount == 0)
+        return {.headline = Text::tr("The folders are up to date")};
+    return {.headline = Text::tr("%n nodes configured", nullptr, changedCount),
+            .details = {Text::tr("A backup is kept in each folder. No server was started.")}};
+}
+
+bool hasWarning(const NodeDiagnosis &node)
+{
+    return std::ranges::count(node.issues, Severity::Warning, &Issue::severity) > 0;
+}
+
+/// Returns the outcome of a run that leaves servers running. A server that is not known to have
+/// joined the cluster does not count as a success.
+Outcome outcomeOfRunningServers(const DeploymentResult &result, DeploymentKind kind)
+{
+    Outcome outcome{.headline = result.diagnosis.nodes.isEmpty() ? Text::tr("The server is running")
+                                                                 : result.diagnosis.summary()};
+    if (std::ranges::any_of(result.diagnosis.nodes, hasWarning))
+        outcome.severity = Outcome::Severity::Warning;
+    if (const int count = countNodesAt(result, DeploymentStep::Started);
+        count > 0 && kind == DeploymentKind::Deploy) {
+        outcome.severity = Outcome::Severity::Warning;
+        outcome.details.append(
+            Text::tr("The logs do not show whether %n nodes have joined.", nullptr, count));
+    }
+    return outcome;
+}
+
+Outcome outcomeOfFinishedRun(const DeploymentResult &result, const DeploymentOptions &options)
+{
+    switch (options.kind) {
+    case DeploymentKind::Check:
+        return {.headline = Text::tr("%n nodes are ready", nullptr,
+                                     countNodesAt(result, DeploymentStep::Reached))};
+    case DeploymentKind::Compare:
+    case DeploymentKind::History:
+    case DeploymentKind::DryRun:
+        return {.headline = Text::tr("Nothing was changed")};
+    case DeploymentKind::Undo:
+        return outcomeOfUndo(result);
+    case DeploymentKind::Stop:
+        return {.headline = Text::tr("%n servers were stopped", nullptr,
+                                     countNodesAt(result, DeploymentStep::Stopped))};
+    case DeploymentKind::Deploy:
+    case DeploymentKind::Start:
+    case DeploymentKind::Restart:
+        break;
+    }
+    return changesOnlyFiles(options) ? outcomeInFolders(result)
+                                     : outcomeOfRunningServers(result, options.kind);
+}
+
+Outcome outcomeWithoutWarning(const DeploymentResult &result, const DeploymentOptions &options)
+{
+    switch (result.status) {
+    case DeploymentResult::Status::Declined:
+        return {Outcome::Severity::Incomplete, Text::tr("Nothing was changed")};
+    case DeploymentResult::Status::Stopped:
+        return {.severity = Outcome::Severity::Incomplete,
+                .headline = Text::tr("Stopped before the end"),
+                .details = {Text::tr("Running servers keep running. To resume, start the same "
+                                     "operation again.")}};
+    case DeploymentResult::Status::Failed:
+        return outcomeOfFailure(result);
+    case DeploymentResult::Status::NotWorking:
+        return outcomeOfBrokenCluster(result.diagnosis, options.kind);
+    case DeploymentResult::Status::Done:
+        break;
+    }
+    return outcomeOfFinishedRun(result, options);
+}
+
+} // namespace
+
+Outcome outcomeOf(const DeploymentResult &result, const DeploymentOptions &options)
+{
+    Outcome outcome = outcomeWithoutWarning(result, options);
+    if (!result.warning.isEmpty()) {
+        outcome.severity = std::max(outcome.severity, Outcome::Severity::Warning);
+        outcome.details.append(result.warning);
+    }
+    return outcome;
+}
+
+} // namespace das
