@@ -131,6 +131,17 @@ std::optional<DeploymentInput> loadPlan(const QString &file, CommandContext &con
         *plan, {}, resolvePlanPath(plan->source, file), profileById(plan->product), file};
 }
 
+Result<> updatePlanFile(const QString &planFile, const std::function<void(ClusterPlan &)> &edit)
+{
+    return readRegularFile(planFile)
+        .and_then([&planFile](const QByteArray &json) { return planFromJson(json, planFile); })
+        .and_then([&](ClusterPlan plan) {
+            edit(plan);
+            const QFileInfo file(planFile);
+            return writeFile(file.canonicalFilePath(), planToJson(plan), file.permissions());
+        });
+}
+
 std::optional<DeploymentInput> loadSupportedPlan(const QString &file, CommandContext &context)
 {
     std::optional<DeploymentInput> work = loadPlan(file, context);

@@ -110,4 +110,8 @@ QString formatIssue(const Issue &issue);
 /// Returns the JSON object that represents an issue in the output of --json.
 QJsonObject issueToJson(const Issue &issue);
 
+/// Applies `edit` to the plan in `planFile`, and saves it. The plan is read from disk again,
+/// because loadPlan() has made all its paths absolute, and they must not be saved in that form.
+Result<> updatePlanFile(const QString &planFile, const std::function<void(ClusterPlan &)> &edit);
+
 } // namespace das

@@ -3,8 +3,6 @@
 #include "change/keypair.h"
 #include "cli/secretsource.h"
 #include "pack/keytool.h"
-#include "plan/planjson.h"
-#include "support/fileio.h"
 #include "support/text.h"
 
 #include <QDir>
@@ -29,17 +27,12 @@ Result<> checkCertificateHostNamesAreValid(const DeploymentInput &work)
     return {};
 }
 
-/// Saves the path `keystore` in the plan file. The plan is read from disk again, because loadPlan()
-/// has made all its paths absolute, and they must not be saved in that form.
 Result<> saveKeystorePathInPlanFile(const QString &planFile, const QString &keystore)
 {
-    return readRegularFile(planFile)
-        .and_then([&planFile](const QByteArray &json) { return planFromJson(json, planFile); })
-        .and_then([&](ClusterPlan plan) {
-            plan.security.keystore = keystore;
-            relativizeKeystorePath(plan, QFileInfo(planFile).absoluteDir());
-            return writeFile(planFile, planToJson(plan), kPublicFileMode);
-        });
+    return updatePlanFile(planFile, [&](ClusterPlan &plan) {
+        plan.security.keystore = keystore;
+        relativizeKeystorePath(plan, QFileInfo(planFile).absoluteDir());
+    });
 }
 
 /// Fails if the key pair cannot be created or renewed, for example because keytool is missing. The

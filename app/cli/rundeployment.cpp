@@ -237,6 +237,29 @@ void printNodes(const DeploymentResult &result, const DeploymentOptions &options
     }
 }
 
+/// Enters the values of --user and --owner in the plan file if it has none, so that later commands
+/// and other administrators need no options.
+void saveSignInOptions(const DeploymentInput &work, const CommandContext &context)
+{
+    SshPlan ssh = work.plan.ssh;
+    if (ssh.user.isEmpty())
+        ssh.user = context.text(u"--user"_s);
+    if (ssh.owner.isEmpty())
+        ssh.owner = context.text(u"--owner"_s);
+    if (ssh == work.plan.ssh)
+        return;
+    const Result<> saved = updatePlanFile(work.planFile, [&ssh](ClusterPlan &plan) {
+        plan.ssh.user = ssh.user;
+        plan.ssh.owner = ssh.owner;
+    });
+    context.printMessage(
+        saved ? Text::tr("The options --user and --owner were saved in %1, so later commands do "
+                         "not need them.")
+                    .arg(work.planFile)
+              : Text::tr("The options --user and --owner were not saved in the plan: %1")
+                    .arg(saved.error().text()));
+}
+
 void printResult(const DeploymentResult &result, const DeploymentOptions &options,
                  const DeploymentInput &work, CommandContext &context)
 {
@@ -340,8 +363,15 @@ std::optional<DeploymentResult> askNodes(DeploymentInput work, DeploymentOptions
 void runDeployment(const DeploymentInput &work, const DeploymentOptions &options,
                    CommandContext &context)
 {
-    if (const std::optional<DeploymentResult> result = askNodes(work, options, context))
-        printResult(*result, options, work, context);
+    const std::optional<DeploymentResult> result = askNodes(work, options, context);
+    if (!result)
+        return;
+    const auto isConfigured = [](const NodeProgress &node) {
+        return node.step >= DeploymentStep::Configured;
+    };
+    if (options.kind == DeploymentKind::Deploy && std::ranges::any_of(result->nodes, isConfigured))
+        saveSignInOptions(work, context);
+    printResult(*result, options, work, context);
 }
 
 bool reportFailedNodes(const DeploymentResult &result, CommandContext &context)
