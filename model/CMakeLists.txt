@@ -173,6 +173,7 @@ set(sources
     cluster/eventclient.cpp
     cluster/hostchecks.cpp
     cluster/nodehistory.cpp
+    cluster/nodekeystore.cpp
     cluster/remotelog.cpp
     cluster/serverconnection.cpp
     cluster/testevent.cpp

@@ -1,8 +1,13 @@
 #include "cli/commands.h"
 
 #include "change/keypair.h"
+#include "cli/rundeployment.h"
 #include "cli/secretsource.h"
+#include "cli/signin.h"
+#include "cluster/nodekeystore.h"
 #include "pack/keytool.h"
+#include "plan/secretsfile.h"
+#include "support/fileio.h"
 #include "support/text.h"
 
 #include <QDir>
@@ -44,9 +49,12 @@ Result<> checkKeyPairPrerequisites(const DeploymentInput &work, CertificateRenew
         return fail(Text::tr("The plan has no keystore to renew. Run `das-setup keys` without "
                              "--renew, or enter the nodes' keystore as security/keystore"));
     if (hasKeystoreFile(work.plan) && !QFileInfo::exists(keystore))
-        return fail(Text::tr("The plan's keystore does not exist. Restore it, or remove "
-                             "security/keystore from the plan to create a new key pair"),
-                    keystore);
+        return fail(
+            Text::tr(
+                "The plan's keystore does not exist. If the cluster is deployed, fetch it with "
+                "--from-nodes. Otherwise, remove security/keystore from the plan to "
+                "create a new key pair"),
+            keystore);
     return checkCertificateHostNamesAreValid(work).and_then(
         [] { return findKeytool().map([](const QString & /*path*/) {}); });
 }
@@ -115,8 +123,76 @@ void printKeyPair(const ClusterPlan &plan, const KeyPair &keyPair, const Command
     context.suggestNextCommand(u"deploy"_s, context.planFile());
 }
 
+/// Saves the password of the nodes' keystore beside the plan. A different one that is saved there
+/// belongs to another keystore, so the file is copied first.
+Result<> saveKeystorePassword(const QString &password, const CommandContext &context)
+{
+    const QString file = secretsFilePathForPlan(context.planFile());
+    const auto keepCopy = [&](const QByteArray &bytes) {
+        context.printWrittenPaths({file + kBackupCopySuffix});
+        return writeFile(file + kBackupCopySuffix, bytes, kPrivateFileMode);
+    };
+    return readSecretsFileOfPlan(context.planFile())
+        .and_then([&](const Secrets &saved) {
+            return saved.value(kKeystorePasswordName, password) == password
+                       ? Result<>()
+                       : readRegularFile(file).and_then(keepCopy);
+        })
+        .and_then(
+            [&] { return saveSecretForPlan(context.planFile(), kKeystorePasswordName, password); });
+}
+
+Result<KeyPair> saveKeystore(const DeploymentInput &work, const NodeKeystore &keystore,
+                             const CommandContext &context)
+{
+    const Result<> savedPassword =
+        keystore.password.isEmpty() ? Result<>() : saveKeystorePassword(keystore.password, context);
+    return savedPassword
+        .and_then([&] { return saveKeystoreOfNodes(work.plan, work.planFile, keystore.bytes); })
+        .and_then([&work](const KeyPair &keyPair) {
+            const Result<> entered =
+                keyPair.keystore == work.plan.security.keystore
+                    ? Result<>()
+                    : saveKeystorePathInPlanFile(work.planFile, keyPair.keystore);
+            return entered.map([&keyPair] { return keyPair; });
+        });
+}
+
+void fetchKeystore(CommandContext &context)
+{
+    if (rejectOptions({u"--renew"_s}, u"--from-nodes"_s, context))
+        return;
+    const std::optional<DeploymentInput> work = loadValidPlan(context);
+    if (!work)
+        return;
+    const Result<SshAccess> access = sshAccessFromPlan(work->plan, context);
+    if (!access)
+        return context.reportError(ExitUsage, access.error());
+    const Result<NodeKeystore> keystore = readKeystoreFromNodes(
+        *work, {.access = *access, .signIn = terminalSignInCallbacks(context)});
+    const Result<KeyPair> keyPair = keystore.and_then(
+        [&](const NodeKeystore &read) { return saveKeystore(*work, read, context); });
+    if (!keyPair)
+        return context.reportError(ExitFailure, keyPair.error());
+    context.printMessage(Text::tr("Fetched the keystore from %1. Keep it private, and back it up.")
+                             .arg(keystore->node));
+    context.printMessage(keystore->password.isEmpty()
+                             ? Text::tr("Its password could not be read from carbon.xml.")
+                             : Text::tr("Its password was saved in %1.")
+                                   .arg(secretsFilePathForPlan(work->planFile)));
+    context.print(Text::tr("Keystore: %1").arg(keyPair->keystore));
+    context.print(Text::tr("Certificate: %1").arg(certificatePathForKeystore(keyPair->keystore)));
+}
+
 void runKeys(CommandContext &context)
 {
+    if (context.hasFlag(u"--from-nodes"_s))
+        return fetchKeystore(context);
+    if (!(context.text(u"--user"_s) + context.text(u"--owner"_s) + context.text(u"--new-keys"_s))
+             .isEmpty())
+        return context.reportError(
+            ExitUsage,
+            {Text::tr("--user, --owner and --new-keys can only be used with --from-nodes")});
     const std::optional<DeploymentInput> work = loadPlan(context.planFile(), context);
     if (!work)
         return;
@@ -153,18 +229,23 @@ void runKeys(CommandContext &context)
 
 Command keysCommand()
 {
-    return {u"keys"_s,
-            Text::tr("Creates the cluster's key pair, or renews its certificate"),
-            Text::tr("Creates a keystore and its certificate file beside the plan, and enters the "
-                     "keystore in the plan. Without a password for it, one is generated. If the "
-                     "plan has a keystore, its key is never replaced, but a PKCS12 file is copied "
-                     "into the JKS format. This command needs Java's keytool."),
-            {u"das-setup keys orders.dasplan"_s, u"das-setup keys orders.dasplan --renew"_s},
-            {planOption(),
-             {u"--renew"_s, OptionKind::Flag,
-              Text::tr("Creates a new certificate for the same key, with the names of all nodes")},
-             secretsOption()},
-            runKeys};
+    return {
+        u"keys"_s,
+        Text::tr("Creates the cluster's key pair, or renews its certificate"),
+        Text::tr("Creates a keystore and its certificate file beside the plan, and enters the "
+                 "keystore in the plan. Without a password for it, one is generated. If the "
+                 "plan has a keystore, its key is never replaced, but a PKCS12 file is copied "
+                 "into the JKS format. This command needs Java's keytool."),
+        {u"das-setup keys orders.dasplan"_s, u"das-setup keys orders.dasplan --renew"_s},
+        QList<CommandOption>{
+            planOption(),
+            {u"--renew"_s, OptionKind::Flag,
+             Text::tr("Creates a new certificate for the same key, with the names of all nodes")},
+            {u"--from-nodes"_s, OptionKind::Flag,
+             Text::tr("Fetches the keystore and its password from a node over SSH, and saves both "
+                      "beside the plan")}} +
+            signInOptions(),
+        runKeys};
 }
 
 } // namespace das

@@ -162,6 +162,17 @@ Result<KeyPair> ensureKeyPairExists(const ClusterPlan &plan, const QString &plan
     });
 }
 
+Result<KeyPair> saveKeystoreOfNodes(const ClusterPlan &plan, const QString &planFile,
+                                    const QByteArray &keystore)
+{
+    const QFileInfo planned(plan.security.keystore);
+    const bool canUsePlannedPath =
+        hasKeystoreFile(plan) && planned.dir().exists() &&
+        (!planned.exists() || readRegularFile(planned.filePath()) == keystore);
+    return saveKeyPair(canUsePlannedPath ? planned.filePath() : unusedKeystorePath(planFile),
+                       keystore);
+}
+
 QString certificateRenewalAdvice(const ServerCertificate &certificate)
 {
     if (certificate.isWso2Default)

@@ -58,6 +58,12 @@ struct KeyPair {
 Result<KeyPair> ensureKeyPairExists(const ClusterPlan &plan, const QString &planFile,
                                     const QString &password, CertificateRenewal renewal);
 
+/// Saves a JKS `keystore` that was read from a node, and writes its certificate file. It gets the
+/// plan's path if that file is missing or the same, and otherwise a new name next to `planFile`.
+/// Fails if a file cannot be written.
+Result<KeyPair> saveKeystoreOfNodes(const ClusterPlan &plan, const QString &planFile,
+                                    const QByteArray &keystore);
+
 /// Returns instructions for replacing a certificate that is about to expire or lacks a host name.
 QString certificateRenewalAdvice(const ServerCertificate &certificate);
 

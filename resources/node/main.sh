@@ -110,7 +110,7 @@ main() {
     [ $# = 0 ] || shift
     case $command in
     help | -h | --help) print_help ;;
-    check | install | start | stop | restart | status | undo | service | lock | unlock | prune | inspect | log | stream | standby)
+    check | install | start | stop | restart | status | undo | service | lock | unlock | prune | inspect | log | keystore | stream | standby)
         command -v "run_$command" >/dev/null || refuse "this copy of the script does not have the command $command"
         das_script=${das_script:-$(cat -- "$0")}
         read_options "$@"

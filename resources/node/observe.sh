@@ -107,16 +107,38 @@ print_keystore_settings() {
         $1 == "/KeyStore" { print values["KeyAlias"]; print values["Location"]; exit }'
 }
 
-print_server_certificate() {
-    { read -r key_alias && read -r keystore; } <<SETTINGS || return 0
+# Sets `keystore` to the path of the server's keystore, and `key_alias` to the alias of its key. Fails if there is no such file.
+find_keystore() {
+    { read -r key_alias && read -r keystore; } <<SETTINGS || return 1
 $(print_keystore_settings)
 SETTINGS
     # shellcheck disable=SC2016 # The product expands this variable.
     keystore=${keystore#'${carbon.home}/'}
     [ "${keystore#/}" != "$keystore" ] || keystore=$server_home/$keystore
-    [ -f "$keystore" ] || return 0
+    [ -f "$keystore" ]
+}
+
+print_server_certificate() {
+    find_keystore || return 0
     report key_alias "$key_alias"
     report certificates "$(print_certificates "$keystore")"
+}
+
+print_keystore() {
+    find_keystore || refuse "the keystore that carbon.xml names is missing"
+    report keystore "$(od -A n -v -t x1 "$keystore" | tr -d ' \n')"
+    report password "$(head -c 1048576 "$home/$configuration/carbon.xml" | awk 'BEGIN { RS = "<"; FS = ">" }
+        /^!--/ { is_comment = 1 }
+        is_comment { is_comment = !/-->/; next }
+        $1 == "KeyStore" { is_inside = 1 }
+        is_inside && $1 == "Password" { print substr($0, length("Password>") + 1); exit }
+        $1 == "/KeyStore" { exit }')"
+}
+
+# Implements the command "keystore", which prints the server's keystore with its private key, and its password.
+run_keystore() {
+    find_home
+    call_as_owner print_keystore
 }
 
 print_observations() {
