@@ -24,12 +24,17 @@ CommandOption acceptOption()
             u"NAME"_s, Completion::oneOf(riskNames)};
 }
 
+bool isRiskAccepted(Risk risk, const CommandContext &context)
+{
+    return context.optionValues(u"--accept"_s).contains(riskTexts(risk).name);
+}
+
 bool acceptRisks(const QList<Risk> &risks, CommandContext &context)
 {
     QStringList missingOptions;
     for (const Risk risk : risks) {
         const RiskTexts texts = riskTexts(risk);
-        if (context.optionValues(u"--accept"_s).contains(texts.name))
+        if (isRiskAccepted(risk, context))
             continue;
         context.printMessage(texts.explanation);
         if (!missingOptions.isEmpty() || !context.askYesNo(texts.question))

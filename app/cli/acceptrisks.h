@@ -13,4 +13,7 @@ CommandOption acceptOption();
 /// Otherwise, prints the option that is missing, and sets the exit code to ExitUsage.
 bool acceptRisks(const QList<Risk> &risks, CommandContext &context);
 
+/// Returns true if the option --accept names `risk`.
+bool isRiskAccepted(Risk risk, const CommandContext &context);
+
 } // namespace das

@@ -22,6 +22,8 @@ void runAnsible(CommandContext &context)
     printPackWarnings(*work, *packs, context);
     if (!acceptRisks(risksOfPlan(work->plan), context))
         return;
+    work->newPasswordNames = context.streams.environment.keys();
+    work->replacesKey = isRiskAccepted(Risk::KeyChange, context);
     const Result<ExportResult> written = writeAnsible(*work, context.text(u"--out"_s));
     if (!written)
         return context.reportError(ExitFailure, written.error());

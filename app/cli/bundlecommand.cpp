@@ -22,6 +22,7 @@ void runBundle(CommandContext &context)
         return;
     if (!acceptRisks(risksOfPlan(work->plan), context))
         return;
+    work->replacesKey = isRiskAccepted(Risk::KeyChange, context);
     const bool wantsFullBundles = context.hasFlag(u"--full"_s);
     if (const Result<> packIsZipResult =
             wantsFullBundles ? checkPackIsNotFolder(work->source) : Result<>();
@@ -57,7 +58,9 @@ Command bundleCommand()
     return {u"bundle"_s,
             Text::tr("Creates a zip for each node, and a folder for the whole cluster"),
             Text::tr("The zips contain passwords. Share them only over a secure channel. Continue "
-                     "with cluster/RUNBOOK.md."),
+                     "with cluster/RUNBOOK.md. A node that was deployed before keeps its "
+                     "administrator's password unless --secrets or the environment has one, and "
+                     "its key unless --accept key-change is given."),
             {u"das-setup bundle orders.dasplan --out bundles"_s},
             {planOption(),
              {u"--out"_s, OptionKind::Required,

@@ -303,6 +303,11 @@ bool loadPlanSecrets(DeploymentInput &work, bool arePasswordsOptional, CommandCo
     }
     if (!loadSecrets(work, requiredNames, context, optionalNames + optionalSecretNames(work.plan)))
         return false;
+    work.newPasswordNames = passwordNamesOfCommand(work.plan, context);
+    if (!work.newPasswordNames.contains(kAdminPasswordName) && canNodesKeepAdminPassword(work)) {
+        work.secrets.remove(kAdminPasswordName);
+        return true;
+    }
     if (work.secrets.contains(kAdminPasswordName))
         return true;
     const std::optional<QString> deployedPassword = deployedAdminPassword(work);

@@ -5,6 +5,7 @@
 #include "bundle/snapshotscript.h"
 #include "change/clusterkey.h"
 #include "change/peerfiles.h"
+#include "document/xmlpath.h"
 #include "pack/applications.h"
 #include "pack/jars.h"
 #include "pack/previoushome.h"
@@ -219,6 +220,50 @@ QString deploymentShellVariables(const ClusterPlan &plan)
     return u'\n' + shellAssignment("cluster_nodes"_L1, nodes.join(u'\n'));
 }
 
+/// Returns the secret that `edit` writes, if `changes` lets a node keep it: "password", "key", or
+/// an empty string.
+QString keptSecretOf(const EditOp &edit, const NodeChanges &changes)
+{
+    if (changes.keepsKey && edit.id.startsWith("keys."_L1))
+        return u"key"_s;
+    return changes.keepsAdminPassword && edit.value == "${admin.password}"_L1 ? u"password"_s
+                                                                              : QString();
+}
+
+/// Returns the name of the XML element or attribute that `edit` writes. For another kind of file,
+/// returns "-", which lets the node keep the whole file.
+QString keptNameOf(const FileEditRules &file, const EditOp &edit)
+{
+    const Result<XmlPath> path =
+        file.kind == DocumentKind::Xml ? parseXmlPath(edit.location) : fail({});
+    if (!path)
+        return u"-"_s;
+    return path->attribute.isEmpty() ? path->steps.last().name : path->attribute;
+}
+
+/// Returns keep.sh with its table, or an empty string if the node keeps no secret.
+QString keptValuesShellPart(const ProductProfile &profile, const NodeChanges &changes)
+{
+    QMap<QString, QStringList> namesBySecretAndPath;
+    for (const FileEditRules &file : profile.files) {
+        for (const EditRule &rule : file.edits) {
+            if (const QString secret = keptSecretOf(rule.op, changes); !secret.isEmpty())
+                namesBySecretAndPath[secret + u' ' + file.path].append(keptNameOf(file, rule.op));
+        }
+    }
+    for (const QString &path : changes.keepsKey ? deployedKeystorePaths(profile) : QStringList())
+        namesBySecretAndPath[u"key "_s + path].append(u"-"_s);
+    QStringList rows;
+    for (auto [secretAndPath, names] : namesBySecretAndPath.asKeyValueRange()) {
+        names.removeDuplicates();
+        rows.append(secretAndPath + u' ' + names.join(u'|'));
+    }
+    if (rows.isEmpty())
+        return {};
+    return u'\n' + shellAssignment("kept_values"_L1, rows.join(u'\n')) +
+           concatenateShellFiles(u"keep"_s);
+}
+
 QString inspectionShellVariables(const ProductProfile &profile, const ClusterPlan &plan)
 {
     return shellAssignment("jar_folders"_L1,
@@ -248,7 +293,8 @@ NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan,
 
 QByteArray NodeScripts::bundleScript(const NodePlan &node, const NodeChanges &changes) const
 {
-    return script(node, changes, installationParts(changes));
+    return script(node, changes,
+                  keptValuesShellPart(m_profile, changes) + installationParts(changes));
 }
 
 QByteArray NodeScripts::installationScript(const NodePlan &node, const NodeChanges &changes) const

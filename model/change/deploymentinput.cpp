@@ -56,10 +56,21 @@ Result<NodeChanges> DeploymentChangeCalculator::changesFor(const NodeSource &nod
                                       : changesForPack(nodeSource);
     if (changes && changes->refusalReason.isEmpty())
         changes->refusalReason = userStoreMismatchReason(nodeSource);
+    if (changes && changes->unchangedFiles && !m_input.replacesKey &&
+        std::ranges::any_of(changes->files, replacesOwnKey))
+        changes->refusalReason =
+            Text::tr("%1 has a key of its own, which the plan's keystore would replace. To confirm "
+                     "that, use --accept key-change")
+                .arg(nodeSource.node.id);
     if (changes && !changes->refusalReason.isEmpty() && !m_input.isPreview)
         return fail(changes->refusalReason);
     if (changes && std::ranges::any_of(changes->files, replacesAdminPassword))
         changes->notes.append(adminPasswordChangeAdvice());
+    // A snapshot shows what its node has, and with Secure Vault the files have no such values.
+    if (changes && !changes->unchangedFiles && !m_input.plan.cluster.usesSecureVault) {
+        changes->keepsAdminPassword = !m_input.newPasswordNames.contains(kAdminPasswordName);
+        changes->keepsKey = !m_input.replacesKey;
+    }
     return changes;
 }
 

@@ -54,6 +54,9 @@ struct NodeChanges {
     QString refusalReason = {};
     /// The certificate of the plan's keystore in the PEM format, or empty if the plan has none.
     QByteArray certificatePem = {};
+    /// True if a bundle leaves a node that was deployed before its administrator's password.
+    bool keepsAdminPassword = false;
+    bool keepsKey = false; ///< True if a bundle leaves such a node its key.
 };
 
 } // namespace das

@@ -130,20 +130,6 @@ QStringList databasePasswordNamesIn(const Secrets &secrets)
     return names;
 }
 
-/// Returns true if a node has its own administrator's password, and every other node either has
-/// been configured too, or copies its files from such a node.
-bool canNodesKeepAdminPassword(const DeploymentInput &input)
-{
-    const auto hasOwnPassword = [&input](const NodePlan &node) {
-        return hasOwnAdminPassword(node.snapshot, *input.profile);
-    };
-    const auto startsFromPack = [](const NodePlan &node) {
-        return node.snapshot.isEmpty() && node.templateNodeId.isEmpty();
-    };
-    return std::ranges::any_of(input.plan.nodes, hasOwnPassword) &&
-           std::ranges::none_of(input.plan.nodes, startsFromPack);
-}
-
 } // namespace
 
 std::optional<QString> deployedAdminPassword(const DeploymentInput &input)
@@ -256,6 +242,18 @@ DeploymentPasswords selectPasswordsForSnapshots(const DeploymentInput &input)
     chosen.missing.removeIf(
         [&chosen](const QString &name) { return !chosen.secrets.contains(name); });
     return chosen;
+}
+
+bool canNodesKeepAdminPassword(const DeploymentInput &input)
+{
+    const auto hasOwnPassword = [&input](const NodePlan &node) {
+        return hasOwnAdminPassword(node.snapshot, *input.profile);
+    };
+    const auto startsFromPack = [](const NodePlan &node) {
+        return node.snapshot.isEmpty() && node.templateNodeId.isEmpty();
+    };
+    return std::ranges::any_of(input.plan.nodes, hasOwnPassword) &&
+           std::ranges::none_of(input.plan.nodes, startsFromPack);
 }
 
 bool hasOwnAdminPassword(const QString &path, const ProductProfile &profile)

@@ -43,6 +43,10 @@ QStringList addPasswordPlaceholders(Secrets &secrets, const ClusterPlan &plan);
 /// lists it. No installation folder on this computer is read.
 DeploymentPasswords selectPasswordsForSnapshots(const DeploymentInput &input);
 
+/// Returns true if the snapshot of a node has an administrator's password of its own, and every
+/// other node has a snapshot too, or copies its files from another node.
+bool canNodesKeepAdminPassword(const DeploymentInput &input);
+
 /// Returns true if the snapshot or the installation folder at `path` has another administrator's
 /// password than the default.
 bool hasOwnAdminPassword(const QString &path, const ProductProfile &profile);

@@ -271,6 +271,7 @@ void noteKeptFiles(DeploymentRun &run, const DeploymentInput &sources)
 Result<> scheduleChanges(DeploymentRun &run)
 {
     DeploymentInput work = run.work;
+    work.replacesKey = true; // The review asks for that confirmation.
     if (const QString reason = reasonToKeepKey(run); !reason.isEmpty()) {
         run.notes.append(reason);
         work.plan.security.keystore.clear();

@@ -21,7 +21,7 @@ each_target() { # COMMAND
     [ "$from_snapshot" = 0 ] && [ -z "$is_files_only" ] || return 0
     deployed_paths=$(for name in $applied_backups; do cut -d ' ' -f 3- "$backups/$name/list"; done | sort -u)
     while IFS= read -r path; do
-        if [ -n "$path" ] && each_file is_other_path; then
+        if [ -n "$path" ] && each_file is_other_path && { [ -z "$kept_secrets" ] || ! has_kept_secret "$path"; }; then
             find_original "$path"
             find_hash "$original"
             case $hash$path in
@@ -176,6 +176,7 @@ buffer_bundle_file() { # MODE BEFORE AFTER PATH
     find_bundle_file "$4"
     has_hash "$bundle_file" "$3" || refuse "$bundle/$4 is missing or damaged: unzip the bundle again. Nothing was changed in $home"
     [ "$has_placeholders" = 0 ] || insert_passwords "$4"
+    [ -z "$kept_secrets" ] || keep_own_secret "$4" || return 0
     filled_table="$filled_table$1 $2 $hash $4$newline"
     append_to_bundle_buffer "$bundle_file"
 }
@@ -186,6 +187,7 @@ buffer_bundle_file() { # MODE BEFORE AFTER PATH
 open_bundle() {
     file_table=$bundle_files filled_table='' bundle=.
     [ "$has_placeholders" = 0 ] || read_passwords
+    [ -z "${kept_values:-}" ] || find_kept_secrets
     [ -n "$input_size" ] || bundle=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd -P) || exit 3
     { bundle_buffer=$(mktemp) && scratch_file=$(mktemp); } || refuse_full_temporary_folder
     # shellcheck disable=SC2094 # The temporary file is written first and read later.
@@ -203,6 +205,7 @@ open_bundle() {
         [ "$(wc -c </proc/self/fd/3)" -eq "$input_size" ] || refuse "nothing was changed: the files of this node have not arrived"
     fi
     exec 4>&- 7<&- 8<&-
+    [ -z "$kept_secrets" ] || note_key_without_replacement
 }
 
 verify_links_of_root() {

@@ -9,6 +9,7 @@
 #include "support/clirun.h"
 #include "support/exhaustive.h"
 #include "support/fileio.h"
+#include "support/localpair.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/stock.h"
@@ -182,10 +183,16 @@ class TestKeysCommand : public QObject {
         savePlan();
     }
 
-    CliRun installBundle() const
+    CliRun installBundle(const QString &options = {}) const
     {
-        if (const CliRun bundle = run(u"bundle --out "_s + path(u"zips"_s)); bundle.exitCode != 0)
+        if (const CliRun bundle = run(u"bundle --out "_s + path(u"zips"_s) + options);
+            bundle.exitCode != 0)
             return bundle;
+        return installCreatedBundle();
+    }
+
+    CliRun installCreatedBundle() const
+    {
         return runShell(path({}), {u"-ec"_s,
                                    u"rm -rf bundle; unzip -q zips/$0.zip -d bundle\n"
                                    "sh bundle/das-setup/node.sh install --no-host-check"_s,
@@ -298,7 +305,7 @@ private slots:
         QVERIFY_EXIT(run(u"keys"_s), ExitDone);
         QCOMPARE(fileContent(path(u"cluster-2.jks"_s)), firstKeystore);
         QVERIFY(QFile::remove(path(u"cluster-2.jks"_s)));
-        QVERIFY(run(u"keys"_s).err.contains("Restore it"));
+        QVERIFY(run(u"keys"_s).err.contains("--from-nodes"));
     }
 
     void renewal_keeps_the_key_and_adds_new_names()
@@ -484,7 +491,7 @@ private slots:
         QVERIFY_EXIT(run(u"keys"_s), ExitDone);
         QCOMPARE(fileContent(path(u"expired.p12"_s)), fixtureKeystoreBytes(u"expired.p12"_s));
         QVERIFY(describeKeystore(u"cluster.jks"_s, kPassword).contains("Keystore type: JKS"));
-        QVERIFY_EXIT(installBundle(), 0);
+        QVERIFY_EXIT(installBundle(u" --accept key-change"_s), 0);
         verifyNodeUsesKeystore(u"cluster.jks"_s);
     }
 
@@ -534,6 +541,74 @@ private slots:
         verifyNodeUsesKeystore(u"usage.jks"_s);
         QVERIFY(
             fileContent(home() + u"/repository/conf/axis2/axis2.xml"_s).contains("changed.domain"));
+    }
+
+    void bundle_of_a_colleague_keeps_the_key_and_the_admin_password_data()
+    {
+        QTest::addColumn<QString>("product");
+        QTest::newRow("sample files") << QString();
+        for (const QString &product : test::unpackedPackNames())
+            QTest::newRow(qPrintable(product)) << product;
+    }
+
+    /// The colleague has neither the keystore nor the administrator's password.
+    void bundle_of_a_colleague_keeps_the_key_and_the_admin_password()
+    {
+        QFETCH(QString, product);
+        std::optional<test::LocalPair> pair;
+        if (!product.isEmpty())
+            m_plan = pair.emplace(product).plan;
+        m_plan.spark.symbolicLink = path(u"link"_s);
+        m_plan.security.hasCustomAdminPassword = true;
+        useKeystore(u"own.jks"_s);
+        QVERIFY_EXIT(installBundle(), 0);
+        const auto filesExceptAxis2 = [this] {
+            test::FolderSnapshot files = test::snapshotTree(home());
+            files.removeIf([](const test::FolderSnapshot::iterator &entry) {
+                return entry.key().startsWith("das-setup"_L1) ||
+                       entry.key().endsWith("/axis2.xml"_L1);
+            });
+            return files;
+        };
+        const test::FolderSnapshot deployedFiles = filesExceptAxis2();
+        qunsetenv(kAdminPasswordVariable);
+        qunsetenv(kKeystorePasswordVariable);
+        for (const bool createsKey : {false, true}) {
+            m_plan.cluster.domain += u'x';
+            m_plan.security.keystore.clear();
+            savePlan();
+            if (createsKey)
+                QVERIFY_EXIT(run(u"keys"_s), ExitDone);
+            // The colleague's computer does not have the installation folder either.
+            QVERIFY(QDir().rename(home(), home() + u"-hidden"_s));
+            QVERIFY_EXIT(run(u"bundle --out "_s + path(u"zips"_s)), ExitDone);
+            QVERIFY(QDir().rename(home() + u"-hidden"_s, home()));
+            const CliRun installation = installCreatedBundle();
+            QVERIFY_EXIT(installation, 0);
+            QCOMPARE(installation.out.count("keeps its key"), 1);
+            QCOMPARE(installation.out.count("keeps its administrator's password"), 1);
+            QCOMPARE(test::firstDifference(filesExceptAxis2(), deployedFiles), QString());
+            QVERIFY(fileContent(home() + u'/' + profileById(m_plan.product)->configuration +
+                                u"/axis2/axis2.xml"_s)
+                        .contains(m_plan.cluster.domain.toUtf8()));
+        }
+    }
+
+    void bundle_replaces_the_key_and_the_admin_password_on_request()
+    {
+        useKeystore(u"own.jks"_s);
+        QVERIFY_EXIT(installBundle(), 0);
+        useKeystore(u"usage.jks"_s);
+        qputenv(kAdminPasswordVariable, "another-one");
+        const CliRun installation = installBundle(u" --accept key-change"_s);
+        QVERIFY_EXIT(installation, 0);
+        QVERIFY2(!installation.out.contains("keeps"), installation.out.constData());
+        verifyNodeUsesKeystore(u"usage.jks"_s);
+        QVERIFY(fileContent(home() + u"/repository/conf/user-mgt.xml"_s).contains("another-one"));
+        useKeystore(u"own.jks"_s);
+        QVERIFY(run(u"deploy --local"_s).err.contains("use --accept key-change"));
+        takeSnapshots();
+        QVERIFY(installBundle().err.contains("use --accept key-change"));
     }
 
     void imported_node_gets_the_key_once_and_keeps_its_trusted_certificates()
