@@ -165,6 +165,7 @@ set(sources
     import/peercomparison.cpp
     import/remainingchanges.cpp
     import/remoteimport.cpp
+    import/storedplans.cpp
     cluster/clusterinspector.cpp
     cluster/clustermonitor.cpp
     cluster/clusterstate.cpp

@@ -10,17 +10,6 @@ namespace {
 
 const Roles kAllRoles = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
 
-/// Converts a folder or host name into a valid node ID of at most 60 characters.
-QString toNodeId(const QString &folder)
-{
-    static const QRegularExpression invalidIdCharactersRegex(u"[^A-Za-z0-9._-]+"_s);
-    static const QRegularExpression leadingPunctuationRegex(u"\\A[._-]+"_s);
-    return QString(folder)
-        .replace(invalidIdCharactersRegex, u"-"_s)
-        .remove(leadingPunctuationRegex)
-        .left(60);
-}
-
 /// Returns true if the names are non-empty and distinct, ignoring case. If there is only one node,
 /// its name must not start with "wso2", because such a name describes the product, not the node.
 bool areUsableNodeIds(const QStringList &names)
@@ -129,6 +118,16 @@ std::optional<Roles> rolesFromJavaOptions(const ImportedInstallation &home,
 }
 
 } // namespace
+
+QString toNodeId(const QString &name)
+{
+    static const QRegularExpression invalidIdCharactersRegex(u"[^A-Za-z0-9._-]+"_s);
+    static const QRegularExpression leadingPunctuationRegex(u"\\A[._-]+"_s);
+    return QString(name)
+        .replace(invalidIdCharactersRegex, u"-"_s)
+        .remove(leadingPunctuationRegex)
+        .left(60);
+}
 
 void assignNodeIds(QList<ImportedInstallation> &homes)
 {

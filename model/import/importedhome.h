@@ -29,6 +29,9 @@ struct ImportedInstallation : Home {
     QList<ConfigValue> sparkKeysWithoutSeparator = {};
     QList<DuplicateXmlElement> duplicateElements = {};
     std::optional<Roles> declaredRoles = {};
+    /// The plan that the node's last deployment has stored, if that plan contains the node.
+    std::optional<ClusterPlan> storedPlan = {};
+    qsizetype storedNodeIndex = 0; ///< The index of the node in `storedPlan`.
     /// The roles that the node gets in the plan. They are based on `declaredRoles` if that is set.
     Roles roles = {};
     bool rolesAreKnown = true; ///< False if `roles` was guessed from the configuration.
@@ -155,5 +158,16 @@ void reportDifferingSettings(ImportState &state);
 /// Previews a deployment of the imported plan, and adds a hint for each file that would change in a
 /// way that no issue mentions yet. This import step must run last, because it needs the final plan.
 void reportRemainingFileChanges(ImportState &state);
+
+/// Converts a folder or host name into a valid node ID of at most 60 characters.
+QString toNodeId(const QString &name);
+/// Reads the plan that the node has stored, and takes the node's roles from it.
+void readStoredPlanOfNode(ImportedInstallation &home);
+/// Gives the nodes the IDs and the order of their stored plans, if each has a different ID there.
+void applyStoredNodeIds(QList<ImportedInstallation> &homes);
+/// Replaces the plan that was read from the files by the stored one, if all nodes have stored the
+/// same plan and their files match it. Otherwise, only the name of the cluster is taken. A stored
+/// jump host is only offered, because it decides where this computer connects to.
+void adoptStoredPlan(ImportState &state);
 
 } // namespace das

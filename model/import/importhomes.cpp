@@ -1,11 +1,8 @@
 #include "import/importhomes.h"
 
 #include "import/importedhome.h"
-#include "pack/backups.h"
 #include "pack/packproduct.h"
-#include "plan/planjson.h"
 #include "rules/validate.h"
-#include "support/fileio.h"
 #include "support/text.h"
 
 #include <QDir>
@@ -22,27 +19,6 @@ tl::unexpected<InstallationOpenError>
 unsupportedInstallationError(const Error &error, const QStringList &candidateProductIds = {})
 {
     return tl::unexpected(InstallationOpenError{error, true, candidateProductIds});
-}
-
-/// Reads the node's roles from the backup of its latest deployment.
-void readDeployedRoles(ImportedInstallation &home)
-{
-    QList<BackupSet> backups = listBackups(home.inspection.path).value_or(QList<BackupSet>());
-    backups.removeIf([](const BackupSet &backup) { return backup.state != BackupState::Applied; });
-    if (backups.isEmpty())
-        return;
-    if (backups.last().roles) {
-        home.declaredRoles = *backups.last().roles;
-        return;
-    }
-    // Version 2.0 saved the whole plan in a backup instead.
-    const ClusterPlan plan =
-        readRegularFile(backups.last().folder() + u"/plan.dasplan"_s)
-            .and_then([](const QByteArray &json) { return planFromJson(json, {}); })
-            .value_or(ClusterPlan());
-    const auto node = std::ranges::find(plan.nodes, home.endpoint, &NodePlan::endpoint);
-    if (node != plan.nodes.end())
-        home.declaredRoles = node->roles;
 }
 
 /// Excludes a tie-breaker server from the import. Such a server joins the cluster only to provide a
@@ -74,6 +50,7 @@ void omitTieBreakerServer(ImportState &state)
 PackInspectionResults addNodesToPlan(ImportState &state)
 {
     assignNodeIds(state.homes);
+    applyStoredNodeIds(state.homes);
     state.plan.pattern = assignRoles(state.homes, state.profile);
     PackInspectionResults folderInspections;
     for (ImportedInstallation &home : state.homes) {
@@ -219,7 +196,7 @@ Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
             home->names.members.insert(*internedStrings.insert(member), line);
         for (ConfigValue &value : home->values)
             value.text = *internedStrings.insert(value.text);
-        readDeployedRoles(*home);
+        readStoredPlanOfNode(*home);
         state.homes.append(*std::move(home));
     }
     omitTieBreakerServer(state);
@@ -236,6 +213,7 @@ Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
         reportPlannedChanges(state);
         reportDifferingSettings(state);
         dropClusterIssuesIfStandalone(state);
+        adoptStoredPlan(state);
         reportRemainingFileChanges(state);
     }
     std::ranges::stable_sort(state.issues, std::ranges::greater{}, &Issue::severity);

@@ -3,6 +3,7 @@
 #include "bundle/nodescript.h"
 #include "pack/home.h"
 #include "pack/packproduct.h"
+#include "plan/storedplan.h"
 #include "profile/profilecatalog.h"
 #include "support/fileio.h"
 #include "support/oneline.h"
@@ -53,6 +54,9 @@ ClusterMembership readClusterMembership(const Snapshot &snapshot)
     PackFiles files(snapshot, *profile);
     const Home home = readHome(files, *profile);
     QStringList members = home.isClustered ? home.names.members.keys() : QStringList();
+    // The stored plan also has the nodes that are not well-known members.
+    for (const NodePlan &node : readStoredPlan(snapshot.storedPlan()).value_or(ClusterPlan()).nodes)
+        members.append(node.endpoint());
     members.sort();
     return {files.value(u"clustering.domain"_s).text.trimmed(),
             files.value(u"clustering.host"_s).text, files.value(u"clustering.port"_s).text,
@@ -73,6 +77,19 @@ void removeServersOfOtherClusters(QList<Snapshot> &servers, const QString &host,
     });
     if (!std::ranges::all_of(servers, hasOtherMemberHost))
         servers.removeIf(hasOtherMemberHost);
+}
+
+/// Enters in `ssh` the user who has signed in. If all folders belong to one other user, that is the
+/// owner. Root needs no owner, so a stored one then stays.
+void enterSignIn(SshPlan &ssh, const QString &user, const QList<Snapshot> &snapshots)
+{
+    const QString owner = snapshots.first().owner;
+    const bool haveOneOwner =
+        std::ranges::count(snapshots, owner, &Snapshot::owner) == snapshots.size();
+    ssh.user = user;
+    ssh.port = 0; // The import has worked with the user's SSH configuration.
+    if (user != "root"_L1 && haveOneOwner)
+        ssh.owner = owner == user ? QString() : owner;
 }
 
 Issue unreachableMemberIssue(const QString &host, const QString &reason)
@@ -182,6 +199,7 @@ Result<ImportedCluster> RemoteImport::import(const QString &folder, const QStrin
     Result<ImportedCluster> cluster =
         opened ? importHomes(*opened) : tl::unexpected(opened.error().error);
     if (cluster) {
+        enterSignIn(cluster->plan.ssh, m_user, m_snapshots);
         cluster->issues = m_issues + cluster->issues;
         std::ranges::stable_sort(cluster->issues, std::ranges::greater{}, &Issue::severity);
     }

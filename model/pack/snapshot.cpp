@@ -88,6 +88,8 @@ std::optional<Snapshot> parseSnapshot(const QByteArray &bytes, qsizetype &offset
             snapshot.host = value;
         else if (key == "home"_L1)
             snapshot.home = value;
+        else if (key == "owner"_L1)
+            snapshot.owner = value;
         else if (key == "secrets"_L1)
             snapshot.hasSecrets = value == "sent"_L1;
         else if (key == "running"_L1)
@@ -161,6 +163,11 @@ QStringList Snapshot::fileNames(const QString &folder) const
 QString Snapshot::describe(const QString &path) const
 {
     return host + u':' + home + u'/' + path;
+}
+
+QByteArray Snapshot::storedPlan() const
+{
+    return files.value(u"das-setup/plan.dasplan"_s);
 }
 
 Result<QList<Snapshot>> readSnapshots(const QByteArray &bytes, const QString &file)

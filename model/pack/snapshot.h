@@ -17,6 +17,8 @@ struct Snapshot final : PackSource {
     QString host;
     /// The installation folder on the node.
     QString home;
+    /// The user who owns the installation folder. Snapshots of version 2.0 do not have it.
+    QString owner;
     /// True if the copied files contain real passwords, false if placeholders replace them.
     bool hasSecrets = false;
     bool isRunning = false;
@@ -48,6 +50,9 @@ struct Snapshot final : PackSource {
     Result<std::optional<PackFile>> read(const QString &path) const override;
     QStringList fileNames(const QString &folder) const override;
     QString describe(const QString &path) const override;
+
+    /// Returns the JSON of the plan that the node has stored, or an empty array if it has none.
+    QByteArray storedPlan() const;
 };
 
 /// Parses the output of snapshot.sh, the script that copies a node's configuration. Returns one

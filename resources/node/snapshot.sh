@@ -124,6 +124,17 @@ snapshot_print_comparable_files() {
     done
 }
 
+# Prints the plan that the last deployment has stored, as a file of the snapshot. Only version 3.0 and later record a cluster, and
+# store a plan without unknown keys and paths.
+snapshot_print_stored_plan() {
+    # shellcheck disable=SC2016 # The inner shell expands the variables.
+    as_owner sh -c 'plan=
+        for backup in "$0"/das-setup-backup/*Z-*[0-9]; do
+            [ ! -f "$backup/plan.dasplan" ] || ! grep -q -s "^cluster=" "$backup/deployment" || plan=$backup/plan.dasplan
+        done
+        [ -z "$plan" ] || { printf "file %d das-setup/plan.dasplan\n" "$(wc -c <"$plan")" && cat -- "$plan" && echo; }' "$home"
+}
+
 snapshot_print() {
     patterns=$snapshot_files
     [ "$secrets" = kept ] || patterns="$patterns $snapshot_folders"
@@ -131,6 +142,8 @@ snapshot_print() {
     applications=$(snapshot_list_applications)
     [ "$secrets" = kept ] || sent_paths=$(printf '%s\n' "$sent_paths" && printf '%s\n' "$applications" | cut -d ' ' -f 2- | grep -v -E '/server/(web|jaggery)apps/')
     printf 'das-setup-snapshot 1\nhost %s\nhome %s\nsecrets %s\n' "$(uname -n)" "$home" "$secrets"
+    printf 'owner %s\n' "$(stat -L -c %U -- "$home")"
+    snapshot_print_stored_plan
     snapshot_servers | while read -r process folder; do
         # shellcheck disable=SC3013 # Every current shell has -ef.
         [ "$folder" -ef "$home" ] || continue
