@@ -70,6 +70,16 @@ print_linked_predecessor() { # LINK KIND
     [ "$2" = home ] || [ ! -h "$1" ] || print_predecessor "$(readlink -f -- "$1" | sed "s|/$analytics_folder\$||")" || :
 }
 
+# Prints the installation folders of the servers that run in this network, and of those for which DAS Setup has written a unit.
+print_folders_in_use() {
+    grep -l -s -F -e -Dcarbon.home= /proc/[0-9]*/cmdline | while read -r arguments_file; do
+        # shellcheck disable=SC3013 # Every current shell has -ef.
+        [ ! "${arguments_file%/*}/ns/net" -ef /proc/self/ns/net ] ||
+            tr '\0' '\n' <"$arguments_file" | sed -n "s|/$analytics_folder\$||; s/^-Dcarbon\.home=//p"
+    done
+    ! has_systemd || sed -n "s|^ExecStart=/bin/sh \"\(.*\)/$launcher\".*|\1|p" "$unit_folder"/das-*.service
+}
+
 # Searches for the node's existing installation when the requested folder $home is new, as in a product update. Sets `last_home`
 # to the folder found and `last_account` to its owner.
 find_predecessor() {
@@ -77,6 +87,9 @@ find_predecessor() {
     candidates=$({
         for candidate in "$earlier_home" "$snapshot_home" "$parent"/*; do print_predecessor "$candidate"; done
         each_link print_linked_predecessor
+        [ -z "$is_for_deployment" ] || [ -n "$is_files_only" ] || print_folders_in_use | while IFS= read -r candidate; do
+            print_predecessor "$candidate"
+        done
     } 2>/dev/null)
     [ -n "$candidates" ] || return 0
     candidates=$(say "$candidates" | sort -u)
