@@ -109,6 +109,8 @@ run_lock() {
 
 run_unlock() {
     locate_home
+    # If an undo has removed the node's folder, a folder that the node once moved to is found in its place. This run never locked it.
+    [ -z "$planned_home" ] || [ -z "$is_planned_missing" ] || as_owner test -e "$backups/deployment-lock" || return 0
     [ -n "$is_missing" ] || call_as_owner release_lock "$is_finished"
 }
 

@@ -88,6 +88,7 @@ private slots:
         m_plan.nodes[0].roles = Role::Receiver | Role::Indexer | Role::Dashboard;
         m_plan.deploymentSync.autoCommitNodeId = u"receiver1"_s;
         m_cluster.useSshConfiguration();
+        QVERIFY(QDir(m_plan.nodes[0].home).removeRecursively()); // The deployment unpacks this one.
         qputenv(kDatabasePasswordVariable, "mysql-Passw0rd");
         qputenv(kSvnPasswordVariable, "svn-Passw0rd");
         QVERIFY2(runCommand(u"deploy"_s) == ExitDone, m_lastOutput.constData());
@@ -103,6 +104,7 @@ private slots:
         DAS_RUN_STEP(nodes_move_to_their_new_folders_one_at_a_time());
         DAS_RUN_STEP(undo_returns_to_the_old_folders());
         DAS_RUN_STEP(deploying_the_earlier_plan_returns_to_the_old_folders());
+        DAS_RUN_STEP(last_undo_succeeds_although_the_new_folders_remain());
     }
 
 private:
@@ -162,6 +164,14 @@ private:
         QCOMPARE(takeServerStartsAndStops(),
                  u"-new/analyzer1 +homes/analyzer1 -new/receiver1 +homes/receiver1"_s);
         verifyAnalyzerFolderAndIndex(u"homes"_s, "fourth");
+    }
+
+    void last_undo_succeeds_although_the_new_folders_remain()
+    {
+        for (int i = 0; i < 3; ++i)
+            QVERIFY2(runCommand(u"undo"_s, {u"--yes"_s}) == ExitDone, m_lastOutput.constData());
+        QCOMPARE(m_cluster.java.runningServerCount(), 0);
+        QVERIFY(!QFileInfo::exists(m_plan.nodes[0].home));
     }
 };
 
