@@ -62,6 +62,7 @@ add_library(das_wizard STATIC
     nodes/rangeexpansion.cpp
     nodes/securityform.cpp
     nodes/suggestions.cpp
+    page/clustertasks.cpp
     page/dialogs.cpp
     page/planpage.cpp
     product/folderscanner.cpp
@@ -89,6 +90,7 @@ add_library(das_wizard STATIC
     session/recentplans.cpp
     session/rememberedpasswords.cpp
     session/sandboxrun.cpp
+    session/sessioninput.cpp
     session/startplan.cpp
     start/importissues.cpp
     start/patternpicture.cpp
@@ -100,7 +102,6 @@ add_library(das_wizard STATIC
     steps/stepstatus.cpp
     cluster/clusterpage.cpp
     cluster/clusterpanel.cpp
-    cluster/clustertasks.cpp
     cluster/livecluster.cpp
     widgets/celldelegate.cpp
     widgets/chevronbutton.cpp

@@ -540,4 +540,5 @@ const test::Registration<TestSshDeployTarget, QApplication> registration;
 
 } // namespace das::tst_sshdeploytarget
 
+#include "session/sessioninput.h"
 #include "tst_sshdeploytarget.moc"

@@ -37,21 +37,6 @@ LiveCluster::LiveCluster(PlanSession &session, const PlanPage &page)
     connect(&session, &PlanSession::planChanged, this, &LiveCluster::handlePlanChange);
 }
 
-bool LiveCluster::canConnect() const
-{
-    const auto isComplete = [](const NodePlan &node) {
-        return !node.id.isEmpty() && !node.ip.isEmpty() && !node.home.isEmpty();
-    };
-    // Refuse to connect while a node's ID, address or folder has a validation error, because these
-    // values are passed to ssh and to shell commands.
-    const auto isError = [](const Issue &issue) { return issue.severity == Severity::Error; };
-    return !m_plan.nodes.isEmpty() && std::ranges::all_of(m_plan.nodes, isComplete) &&
-           m_session.profile() != nullptr &&
-           std::ranges::none_of(m_session.issuesForSettings({u"nodes/*/id"_s, u"nodes/*/ip"_s,
-                                                             u"nodes/*/home"_s, u"ssh"_s}),
-                                isError);
-}
-
 void LiveCluster::setPollingEnabled(bool isPollingEnabled)
 {
     if (std::exchange(m_isPollingEnabled, isPollingEnabled) != isPollingEnabled)

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "cluster/clustertasks.h"
 #include "cluster/testevent.h"
 #include "deploy/deployment.h"
+#include "page/clustertasks.h"
 
 #include <QTimer>
 
@@ -23,9 +23,7 @@ class LiveCluster : public QObject {
 public:
     LiveCluster(PlanSession &session, const PlanPage &page);
 
-    /// Returns true if the plan has a supported product, and every node has a valid ID, address and
-    /// folder.
-    bool canConnect() const;
+    bool canConnect() const { return m_tasks.canConnect(); }
     /// Turns the periodic polling of the nodes on or off. Even when it is on, the nodes are polled
     /// only if canConnect() is true and one of these conditions holds:
     /// - The last deployment left the cluster running.

@@ -2,8 +2,8 @@
 
 #include "deploy/backupsmodel.h"
 #include "deploy/folderrun.h"
-#include "review/changesjob.h"
 #include "review/diffview.h"
+#include "session/sessioninput.h"
 #include "support/text.h"
 #include "widgets/controls.h"
 #include "widgets/plantable.h"

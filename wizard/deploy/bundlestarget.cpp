@@ -3,6 +3,7 @@
 #include "bundle/bundle.h"
 #include "product/jarbutton.h"
 #include "review/plannedchanges.h"
+#include "session/sessioninput.h"
 #include "support/fileio.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "cluster/clustertasks.h"
 #include "deploy/deployment.h"
+#include "page/clustertasks.h"
 
 namespace das {
 

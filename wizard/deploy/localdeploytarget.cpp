@@ -2,6 +2,7 @@
 
 #include "deploy/folderrun.h"
 #include "review/plannedchanges.h"
+#include "session/sessioninput.h"
 #include "widgets/controls.h"
 #include "widgets/plantable.h"
 #include "widgets/secondarylabel.h"

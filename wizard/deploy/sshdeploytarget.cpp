@@ -10,6 +10,7 @@
 #include "review/changesjob.h"
 #include "review/plannedchanges.h"
 #include "services/preparedatabases.h"
+#include "session/sessioninput.h"
 #include "support/text.h"
 #include "widgets/plantable.h"
 

@@ -1,8 +1,6 @@
 #include "review/changesjob.h"
 
-#include "change/planpaths.h"
 #include "document/secretvalues.h"
-#include "session/plansession.h"
 
 #include <QFileInfo>
 #include <QtConcurrentRun>
@@ -60,16 +58,6 @@ Result<ClusterPreview> computeClusterPreview(DeploymentInput deploymentInput,
 }
 
 } // namespace
-
-DeploymentInput deploymentInputFromSession(const PlanSession &session)
-{
-    DeploymentInput deploymentInput{session.plan(), session.secrets(),
-                                    session.resolvePath(session.plan().source), session.profile(),
-                                    session.filePath()};
-    deploymentInput.unsavedPlanId = session.currentPlanId();
-    resolvePlanPaths(deploymentInput.plan, session.filePath());
-    return deploymentInput;
-}
 
 int ClusterPreview::fileCount() const
 {

@@ -10,12 +10,6 @@
 
 namespace das {
 
-class PlanSession;
-
-/// Collects the input for a deployment from `session`: the plan, with its file paths made absolute,
-/// and the passwords that the user has entered.
-DeploymentInput deploymentInputFromSession(const PlanSession &session);
-
 /// The change that the next deployment will make to one file, and the diff that shows it.
 struct FilePreview {
     FileChange change;

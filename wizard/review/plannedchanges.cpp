@@ -2,6 +2,7 @@
 
 #include "session/clusterkeys.h"
 #include "session/plansession.h"
+#include "session/sessioninput.h"
 #include "steps/stepnames.h"
 
 namespace das {

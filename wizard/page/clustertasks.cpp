@@ -1,9 +1,10 @@
-#include "cluster/clustertasks.h"
+#include "page/clustertasks.h"
 
 #include "page/planpage.h"
-#include "review/changesjob.h"
 #include "session/deploymentstate.h"
+#include "session/sessioninput.h"
 
+#include <algorithm>
 #include <limits>
 
 namespace das {
@@ -70,6 +71,22 @@ void ClusterTasks::forgetPasswords()
 {
     m_sshPassword.clear();
     m_sudoPassword.clear();
+}
+
+bool ClusterTasks::canConnect() const
+{
+    const auto isComplete = [](const NodePlan &node) {
+        return !node.id.isEmpty() && !node.ip.isEmpty() && !node.home.isEmpty();
+    };
+    // Refuse to connect while a node's ID, address or folder has a validation error, because these
+    // values are passed to ssh and to shell commands.
+    const auto isError = [](const Issue &issue) { return issue.severity == Severity::Error; };
+    const QList<NodePlan> &nodes = m_session.plan().nodes;
+    return !nodes.isEmpty() && std::ranges::all_of(nodes, isComplete) &&
+           m_session.profile() != nullptr &&
+           std::ranges::none_of(m_session.issuesForSettings({u"nodes/*/id"_s, u"nodes/*/ip"_s,
+                                                             u"nodes/*/home"_s, u"ssh"_s}),
+                                isError);
 }
 
 bool ClusterTasks::areNodesLocal() const

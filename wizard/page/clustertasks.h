@@ -73,6 +73,9 @@ public:
     void cancelAll();
     /// Discards the passwords that the dialogs have asked for, so that the next task asks again.
     void forgetPasswords();
+    /// Returns true if the plan has a supported product, and every node has a valid ID, address and
+    /// folder.
+    bool canConnect() const;
     /// Returns true if all nodes run on this computer, so that the tasks need no SSH connection.
     bool areNodesLocal() const;
     Dialogs &dialogs() const;

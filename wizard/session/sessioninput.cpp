@@ -1,0 +1,18 @@
+#include "session/sessioninput.h"
+
+#include "change/planpaths.h"
+#include "session/plansession.h"
+
+namespace das {
+
+DeploymentInput deploymentInputFromSession(const PlanSession &session)
+{
+    DeploymentInput deploymentInput{session.plan(), session.secrets(),
+                                    session.resolvePath(session.plan().source), session.profile(),
+                                    session.filePath()};
+    deploymentInput.unsavedPlanId = session.currentPlanId();
+    resolvePlanPaths(deploymentInput.plan, session.filePath());
+    return deploymentInput;
+}
+
+} // namespace das

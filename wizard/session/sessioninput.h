@@ -1,0 +1,13 @@
+#pragma once
+
+#include "change/deploymentinput.h"
+
+namespace das {
+
+class PlanSession;
+
+/// Collects the input for a deployment from `session`: the plan, with its file paths made absolute,
+/// and the passwords that the user has entered.
+DeploymentInput deploymentInputFromSession(const PlanSession &session);
+
+} // namespace das
