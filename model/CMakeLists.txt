@@ -194,7 +194,7 @@ set(sources
     cluster/logs/startchecks.cpp
     deploy/batches.cpp
     deploy/changephases.cpp
-    deploy/changereview.cpp
+    deploy/offlinecomparison.cpp
     deploy/clusteridentity.cpp
     deploy/comparephase.cpp
     deploy/deployment.cpp

@@ -24,8 +24,9 @@ add_library(das_wizard STATIC
     deploy/deployrisks.cpp
     deploy/deploytarget.cpp
     deploy/deploytargets.cpp
-    deploy/foundbackups.cpp
+    deploy/folderbackups.cpp
     deploy/folderrun.cpp
+    deploy/historytarget.cpp
     deploy/localdeploytarget.cpp
     deploy/nodecheckrun.cpp
     deploy/sshfields.cpp
@@ -77,9 +78,13 @@ add_library(das_wizard STATIC
     review/changetree.cpp
     review/changetreemodel.cpp
     review/diffview.cpp
+    review/interactiverun.cpp
+    review/nodecomparison.cpp
     review/passwordchange.cpp
     review/plannedchanges.cpp
+    review/reviewdialog.cpp
     review/reviewpage.cpp
+    review/reviewsummaryview.cpp
     review/worddiff.cpp
     session/clusterkeys.cpp
     session/deploymentstate.cpp

@@ -8,7 +8,7 @@
 #include "cli/secretsource.h"
 #include "cli/signin.h"
 #include "cluster/clusterinspector.h"
-#include "deploy/changereview.h"
+#include "deploy/offlinecomparison.h"
 #include "pack/deployedfiles.h"
 #include "support/text.h"
 
@@ -101,11 +101,11 @@ bool areFoldersOnThisComputer(const ClusterPlan &plan)
 
 /// Prints each node that the plan moves to another installation folder. A move counts as a
 /// difference, so it sets the exit code to ExitIssuesFound.
-void printFolderMoves(const ChangeReview &review, CommandContext &context)
+void printFolderMoves(const OfflineComparison &comparison, CommandContext &context)
 {
-    for (qsizetype i = 0; i < review.sources().size(); ++i) {
-        if (const std::optional<FolderMove> move = review.move(i)) {
-            context.printMessage(review.sources()[i].node.id + u": "_s + move->description());
+    for (qsizetype i = 0; i < comparison.sources().size(); ++i) {
+        if (const std::optional<FolderMove> move = comparison.move(i)) {
+            context.printMessage(comparison.sources()[i].node.id + u": "_s + move->description());
             context.exitCode = ExitIssuesFound;
         }
     }
@@ -174,13 +174,13 @@ void runDiff(CommandContext &context)
         return printDiffsOfDeployedFiles(selectedNodes(*work, selectedNodeId), context);
     if (shouldAskNodes(work->plan, context))
         return printReviewOfNodes(selectedNodeId, context);
-    const auto createReview = [&] {
-        ChangeReview reviewOfSelectedNodes(*work);
+    const auto createComparison = [&] {
+        OfflineComparison comparisonOfSelectedNodes(*work);
         if (!selectedNodeId.isEmpty())
-            reviewOfSelectedNodes.selectNode(selectedNodeId);
-        return reviewOfSelectedNodes;
+            comparisonOfSelectedNodes.selectNode(selectedNodeId);
+        return comparisonOfSelectedNodes;
     };
-    const QList<NodeSource> nodeSources = createReview().sources();
+    const QList<NodeSource> nodeSources = createComparison().sources();
     const std::optional<PackInspectionResults> packs =
         inspectNodeSources(nodeSources, *work, context);
     if (!packs)
@@ -195,11 +195,11 @@ void runDiff(CommandContext &context)
         printNodeDiffs(node, context);
         return Result<>();
     };
-    const ChangeReview review = createReview();
-    context.printMessage(review.describeBaselines());
-    if (const Result<> diffResult = review.run(printNode); !diffResult)
+    const OfflineComparison comparison = createComparison();
+    context.printMessage(comparison.describeBaselines());
+    if (const Result<> diffResult = comparison.run(printNode); !diffResult)
         return context.reportError(diffResult.error());
-    printFolderMoves(review, context);
+    printFolderMoves(comparison, context);
     printPackWarnings(*work, *packs, context);
     context.printJsonItems();
     if (!context.wantsJson())

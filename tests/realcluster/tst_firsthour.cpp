@@ -87,7 +87,7 @@ private:
         QVERIFY2(driver().isNextEnabled(), qPrintable(driver().reason()));
         driver().next();
         QTRY_VERIFY_WITH_TIMEOUT(!driver().wizard().isNavigationBlocked(), kDeploymentTimeoutMs);
-        QCOMPARE(headline(), u"2 nodes have joined the cluster"_s);
+        QVERIFY2(headline().startsWith(u"Both nodes are running"_s), qPrintable(headline()));
     }
 
     void cluster_page_shows_the_active_and_the_standby_node()

@@ -1,6 +1,5 @@
 #include "cluster/clustermonitor.h"
 #include "deploy/deployment.h"
-#include "deploy/deploymentrecords.h"
 #include "diagram/diagramview.h"
 #include "drawing/topologystate.h"
 #include "look/desktoplook.h"
@@ -8,6 +7,7 @@
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
+#include "session/deploymentstate.h"
 #include "support/clirun.h"
 #include "support/fakenodes.h"
 #include "support/fileio.h"
@@ -226,12 +226,9 @@ private slots:
         test::WizardDriver driver;
         const QString file = driver.files().path(u"pair.dasplan"_s);
         QVERIFY(writeFile(file, planToJson(remoteHaPairPlan()), kPublicFileMode));
-        QList<NodeProgress> progress = initialProgress(remoteHaPairPlan());
-        for (NodeProgress &node : progress) {
-            node.step = DeploymentStep::Joined;
-            node.hasChangedFiles = true;
-        }
-        recordDeployment(remoteHaPairPlan(), DeploymentKind::Deploy, progress);
+        QVERIFY(driver.session().open(file));
+        DeploymentState::of(driver.session()).markAsDeployed();
+        driver.session().start({});
         QVERIFY(driver.session().open(file));
         driver.wizard().showOpenedPlan();
         QCOMPARE(driver.step(), u"cluster"_s);

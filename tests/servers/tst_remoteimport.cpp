@@ -1,6 +1,7 @@
 #include "cli/cli.h"
 #include "plan/planjson.h"
 #include "review/plannedchanges.h"
+#include "session/deploymentstate.h"
 #include "session/startplan.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
@@ -181,6 +182,8 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(driver.session().plan().nodes.size(), 3,
                                   test::kBackgroundWorkTimeoutMs);
         QCOMPARE(driver.session().plan().nodes.last().roles, m_cluster.plan.nodes.last().roles);
+        QCOMPARE(driver.session().plan().ssh.user, firstNodeAddress().section(u'@', 0, 0));
+        QVERIFY(DeploymentState::of(driver.session()).isKnownAsDeployed());
         driver.saveScreenshot(u"start-imported"_s);
         driver.click(u"closeReadingButton"_s);
 

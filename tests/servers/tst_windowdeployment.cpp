@@ -2,7 +2,9 @@
 #include "import/remoteimport.h"
 #include "page/dialogs.h"
 #include "page/planpage.h"
+#include "plan/planjson.h"
 #include "plan/sampleplan.h"
+#include "review/nodecomparison.h"
 #include "review/plannedchanges.h"
 #include "support/fileio.h"
 #include "support/keyboarduser.h"
@@ -10,6 +12,7 @@
 #include "support/networksandbox.h"
 #include "support/packzip.h"
 #include "support/resultmacros.h"
+#include "support/rundialogs.h"
 #include "support/samplehomes.h"
 #include "support/scenario.h"
 #include "support/sshserver.h"
@@ -21,8 +24,8 @@
 #include <QCheckBox>
 #include <QDir>
 #include <QLabel>
-#include <QMessageBox>
 #include <QSettings>
+#include <QTabBar>
 #include <QTcpServer>
 
 #include <array>
@@ -63,6 +66,7 @@ class TestWindowDeployment : public QObject {
     /// The names of the simulated hosts, by IP address.
     QHash<QString, QString> m_hostNameByAddress;
     test::FolderSnapshot m_initialSnapshot;
+    test::FolderSnapshot m_snapshotBeforeColleague;
     std::unique_ptr<test::KeyboardUser> m_keyboardUser;
     std::unique_ptr<Dialogs> m_dialogs;
     test::WizardInputValues m_inputValues;
@@ -86,11 +90,11 @@ class TestWindowDeployment : public QObject {
         return tree;
     }
 
-    /// Returns the files that the Review page has shown, as "HOST/PATH".
-    QStringList filesShownOnReviewPage()
+    /// Returns the files of `preview`, as "HOST/PATH".
+    QStringList filesOfPreview(const ClusterPreview &preview)
     {
         QStringList files;
-        for (const NodePreview &node : PlannedChanges::of(driver().session()).preview().nodes) {
+        for (const NodePreview &node : preview.nodes) {
             // Look up the host by its address, because an import gives the nodes other IDs.
             const QString address = driver().session().plan().node(node.nodeId)->ip;
             for (const FilePreview &file : node.files)
@@ -98,6 +102,19 @@ class TestWindowDeployment : public QObject {
         }
         files.sort();
         return files;
+    }
+
+    const NodeComparison &comparison()
+    {
+        return *driver().wizard().page(u"review"_s)->findChild<NodeComparison *>();
+    }
+
+    void waitForComparisonWithNodes()
+    {
+        QTRY_VERIFY2_WITH_TIMEOUT(comparison().state() > NodeComparison::State::Running,
+                                  qPrintable(driver().reason()), kDeploymentTimeoutMs);
+        QVERIFY2(comparison().state() == NodeComparison::State::Ready,
+                 qPrintable(comparison().failureText()));
     }
 
     /// Returns the product's files that differ from the snapshot `before`, as "HOST/PATH".
@@ -124,13 +141,39 @@ class TestWindowDeployment : public QObject {
             QTest::keyClick(checkBox, Qt::Key_Space);
     }
 
-    void deployAll()
+    void startDeployment()
     {
+        QVERIFY(driver().wizard().goToStep(u"write"_s));
+        driver().click(u"rolloutTargetRadio"_s);
+        driver().click(u"writeRemedyButton"_s);
         acceptRootServers();
         QTRY_VERIFY2_WITH_TIMEOUT(driver().isNextEnabled(), qPrintable(driver().reason()),
                                   kDeploymentTimeoutMs);
         driver().next();
+    }
+
+    void waitForEndOfRun(const QString &startOfHeadline = u"All 7 nodes are running"_s)
+    {
         QTRY_VERIFY_WITH_TIMEOUT(!driver().wizard().isNavigationBlocked(), kDeploymentTimeoutMs);
+        QVERIFY2(headline().startsWith(startOfHeadline),
+                 qPrintable(headline() + u' ' + driver().find<QLabel>(u"writeDetail"_s)->text()));
+    }
+
+    /// Deploys what the Review page has observed, and verifies that exactly those files change.
+    void deployReviewedChange(const QString &expectedFile)
+    {
+        waitForComparisonWithNodes();
+        const QStringList reviewedFiles = filesOfPreview(comparison().preview());
+        QCOMPARE(reviewedFiles, QStringList(expectedFile));
+        const test::FolderSnapshot before = snapshotFilesOnAllHosts();
+        startDeployment();
+        auto *dialog = test::waitForDialog<ReviewDialog>(kDeploymentTimeoutMs);
+        QVERIFY2(dialog != nullptr, qPrintable(headline()));
+        test::saveDialogScreenshot(*dialog, u"review-dialog"_s);
+        QCOMPARE(filesWrittenSince(before), QStringList());
+        QVERIFY(test::answerReview(true).contains(u"restart the servers"_s));
+        waitForEndOfRun();
+        QCOMPARE(filesWrittenSince(before), reviewedFiles);
     }
 
     /// Replaces the plan with one that is imported over SSH from its nodes.
@@ -240,6 +283,8 @@ private slots:
         DAS_RUN_STEP(cluster_page_shows_that_all_nodes_run());
         DAS_RUN_STEP(restore_returns_every_node_to_its_previous_state());
         DAS_RUN_STEP(second_deployment_writes_only_the_reviewed_files());
+        DAS_RUN_STEP(second_administrator_changes_the_cluster_with_only_the_plan());
+        DAS_RUN_STEP(second_administrator_undoes_the_change());
         DAS_RUN_STEP(deployment_after_an_import_writes_only_the_reviewed_files());
     }
 
@@ -268,10 +313,13 @@ private:
     {
         acceptRootServers();
         QTRY_VERIFY_WITH_TIMEOUT(driver().isNextEnabled(), kDeploymentTimeoutMs);
-        const QStringList pathsShownOnReviewPage = filesShownOnReviewPage();
-        press(Qt::Key_D, Qt::AltModifier);
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes have joined the cluster"_s,
+        const PlannedChanges &changes = PlannedChanges::of(driver().session());
+        QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready,
                                   kDeploymentTimeoutMs);
+        const QStringList pathsShownOnReviewPage = filesOfPreview(changes.preview());
+        press(Qt::Key_D, Qt::AltModifier);
+        QTRY_VERIFY(driver().wizard().isNavigationBlocked());
+        waitForEndOfRun();
         QCOMPARE(m_java.runningServerCount(), 7);
         QCOMPARE(filesWrittenSince(m_initialSnapshot), pathsShownOnReviewPage);
         QVERIFY2(m_keyboardUser->enteredValueCount() <= kMaxEnteredValueCount,
@@ -289,66 +337,75 @@ private:
     {
         press(Qt::Key_Left, Qt::AltModifier);
         QCOMPARE(driver().step(), u"write"_s);
-        press(Qt::Key_D, Qt::AltModifier);
-        QTRY_VERIFY(QApplication::activeModalWidget() != nullptr);
-        // Confirm with the Space key on the destructive button, because Enter would press the
-        // default button, which cancels.
-        const auto *question = qobject_cast<QMessageBox *>(QApplication::activeModalWidget());
-        QVERIFY(question != nullptr);
-        for (QAbstractButton *button : question->buttons()) {
-            if (question->buttonRole(button) == QMessageBox::DestructiveRole)
-                QTest::keyClick(button, Qt::Key_Space);
-        }
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes restored"_s, kDeploymentTimeoutMs);
+        press(Qt::Key_U, Qt::AltModifier);
+        QVERIFY(test::answerReview(true, kDeploymentTimeoutMs)
+                    .contains(u"This undoes the deployment of"_s));
+        waitForEndOfRun(u"7 nodes restored"_s);
         QCOMPARE(m_java.runningServerCount(), 0);
         QCOMPARE(test::firstDifference(snapshotFilesOnAllHosts(), m_initialSnapshot), QString());
     }
 
     void second_deployment_writes_only_the_reviewed_files()
     {
-        driver().click(u"rolloutTargetRadio"_s);
         driver().session().update({},
                                   [](ClusterPlan &plan) { plan.nodes[2].heapSize = u"512m"_s; });
-        driver().click(u"writeRemedyButton"_s);
-        deployAll();
-        QCOMPARE(headline(), u"7 nodes have joined the cluster"_s);
-        const test::FolderSnapshot snapshotAfterFirstDeployment = snapshotFilesOnAllHosts();
-
+        startDeployment();
+        waitForEndOfRun();
         driver().session().update({},
                                   [](ClusterPlan &plan) { plan.nodes[2].heapSize = u"600m"_s; });
-        QTRY_VERIFY_WITH_TIMEOUT(!filesShownOnReviewPage().isEmpty(), kDeploymentTimeoutMs);
-        const QStringList pathsShownOnReviewPage = filesShownOnReviewPage();
-        QCOMPARE(pathsShownOnReviewPage, QStringList(u"analyzer1/bin/wso2server.sh"_s));
+        QVERIFY(driver().wizard().goToStep(u"review"_s));
+        deployReviewedChange(u"analyzer1/bin/wso2server.sh"_s);
+    }
+
+    void second_administrator_changes_the_cluster_with_only_the_plan()
+    {
+        ClusterPlan plan = driver().session().plan();
+        plan.source = path(u"missing.zip"_s);
+        plan.security.keystore = path(u"missing.jks"_s);
+        plan.connection().driverJar = path(u"missing/mysql-connector-java-5.1.49.jar"_s);
+        plan.nodes[3].heapSize = u"640m"_s;
+        QVERIFY_OK(writeFile(path(u"colleague.dasplan"_s), planToJson(plan), kPublicFileMode));
+        QVERIFY_OK(driver().session().open(path(u"colleague.dasplan"_s)));
+        QCOMPARE(driver().session().secrets(), Secrets());
+        // A password that was mistyped for a connection test must not reach the nodes.
+        driver().session().setSecret(kDatabasePasswordName, u"mistyped"_s);
+        QVERIFY(driver().wizard().goToStep(u"review"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(driver().session().packs().keystore, kDeploymentTimeoutMs);
+        QVERIFY(comparison().state() == NodeComparison::State::NotAsked);
+        driver().click(u"compareNodesButton"_s);
+        waitForComparisonWithNodes();
+        const QString summary = test::reviewSummaryIn(*driver().wizard().page(u"review"_s));
+        QVERIFY2(summary.startsWith(u"Last deployment"_s) && summary.contains(u"640m"_s),
+                 qPrintable(summary));
+        driver().saveScreenshot(u"review-observed"_s);
+        m_snapshotBeforeColleague = snapshotFilesOnAllHosts();
+        deployReviewedChange(u"analyzer2/bin/wso2server.sh"_s);
+    }
+
+    void second_administrator_undoes_the_change()
+    {
+        driver().find<QTabBar>(u"writeTabs"_s)->setCurrentIndex(1);
+        QTRY_VERIFY_WITH_TIMEOUT(headline().startsWith(u"Last deployment"_s), kDeploymentTimeoutMs);
+        driver().saveScreenshot(u"backups-on-nodes"_s);
         driver().click(u"writeRemedyButton"_s);
-        deployAll(); // The first click only shows a warning that nodes will restart.
-        QCOMPARE(headline(), u"1 node will change, one after another"_s);
-        driver().saveScreenshot(u"windowrollout-risks"_s);
-        deployAll();
-        QCOMPARE(filesWrittenSince(snapshotAfterFirstDeployment), pathsShownOnReviewPage);
+        const QString review = test::answerReview(true, kDeploymentTimeoutMs);
+        QVERIFY2(review.contains(u"640m →"_s), qPrintable(review));
+        waitForEndOfRun(u"7 nodes restored"_s);
+        QCOMPARE(filesWrittenSince(m_snapshotBeforeColleague), QStringList());
     }
 
     void deployment_after_an_import_writes_only_the_reviewed_files()
     {
-        const test::FolderSnapshot snapshotBeforeImport = snapshotFilesOnAllHosts();
         importCluster();
         QVERIFY(!QTest::currentTestFailed());
+        // A colleague may get the plan without its snapshots.
+        for (const NodePlan &node : driver().session().plan().nodes)
+            QVERIFY(QFile::remove(node.snapshot));
         driver().session().update({},
                                   [](ClusterPlan &plan) { plan.nodes[5].heapSize = u"700m"_s; });
-
         QVERIFY(driver().wizard().goToStep(u"review"_s));
-        const PlannedChanges &changes = PlannedChanges::of(driver().session());
-        QTRY_VERIFY2_WITH_TIMEOUT(changes.state() == PlannedChanges::State::Ready,
-                                  qPrintable(changes.error().text()), kDeploymentTimeoutMs);
-        const QStringList pathsShownOnReviewPage = filesShownOnReviewPage();
-        QVERIFY2(pathsShownOnReviewPage.contains(u"indexer2/bin/wso2server.sh"_s),
-                 qPrintable(pathsShownOnReviewPage.join(u' ')));
-        QVERIFY(driver().wizard().goToStep(u"write"_s));
-        driver().click(u"rolloutTargetRadio"_s);
-        driver().click(u"writeRemedyButton"_s);
-        deployAll(); // The first click only shows a warning that nodes will restart.
-        QCOMPARE(filesWrittenSince(snapshotBeforeImport), QStringList());
-        deployAll();
-        QCOMPARE(filesWrittenSince(snapshotBeforeImport), pathsShownOnReviewPage);
+        driver().click(u"compareNodesButton"_s);
+        deployReviewedChange(u"indexer2/bin/wso2server.sh"_s);
     }
 };
 

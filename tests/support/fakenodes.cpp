@@ -144,7 +144,9 @@ void FakeNodes::addFormerNode(const ClusterPlan &plan, const KnownNode &node) co
     appendStatusOutput(firstNode.ip,
                        "history=" + nodeIdentityLine(plan, firstNode.ip, firstNode.home) +
                            "history=node=" + node.toHistoryRecord().toUtf8());
-    appendStatusOutput(node.address, "history=" + nodeIdentityLine(plan, node.address, node.home));
+    const KnownNode member{firstNode.id, firstNode.ip, firstNode.home};
+    appendStatusOutput(node.address, "history=" + nodeIdentityLine(plan, node.address, node.home) +
+                                         "history=node=" + member.toHistoryRecord().toUtf8());
 }
 
 void FakeNodes::appendStatusOutput(const QString &address, const QByteArray &lines) const

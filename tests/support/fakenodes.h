@@ -23,7 +23,7 @@ public:
     /// restart. Call prepareForDeployment() first.
     void simulateServersNeedingRestart(const ClusterPlan &plan) const;
     /// Simulates a node that was deployed earlier and has since been removed from `plan`. The
-    /// deployment history of the plan's first node still lists `node`.
+    /// deployment history of the plan's first node still lists `node`, and the other way round.
     void addFormerNode(const ClusterPlan &plan, const KnownNode &node) const;
     /// Adds `lines` to the output of `node.sh inspect`.
     void appendStatusOutput(const QString &address, const QByteArray &lines) const;

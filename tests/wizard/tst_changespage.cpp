@@ -210,7 +210,9 @@ private slots:
         auto secrets = fixture.driver.session().secrets();
         secrets.insert({{kDatabasePasswordName, u"a"_s}, {kSvnPasswordName, u"b"_s}});
         fixture.driver.session().setSecrets(secrets);
-        QTRY_COMPARE(notes->text(), u"Compared with the original files of the product pack."_s);
+        QTRY_COMPARE(
+            notes->text(),
+            u"Compared with the original files of the product pack. The nodes were not asked."_s);
     }
 
     void missing_pack_is_reported_with_a_button_to_the_start_page()

@@ -9,6 +9,7 @@
 
 #include <QApplication>
 #include <QClipboard>
+#include <QLineEdit>
 #include <QTemporaryDir>
 
 using namespace Qt::StringLiterals;
@@ -61,6 +62,23 @@ class TestGeneratedPasswords : public QObject {
     Q_OBJECT
 
 private slots:
+    void only_an_edit_in_an_existing_plan_changes_the_password_of_the_nodes()
+    {
+        SecurityTabFixture tab;
+        PlanSession &session = tab.screen.session;
+        auto *field = tab.screen.page->findChild<QLineEdit *>(u"adminPasswordEdit"_s);
+        field->setText(u"for-a-new-cluster"_s);
+        QCOMPARE(session.newPasswordNames(), QStringList());
+
+        session.start(planWithCustomAdminPassword(), true);
+        session.setSecret(kAdminPasswordName, u"remembered"_s);
+        QCOMPARE(session.newPasswordNames(), QStringList());
+        field->setText(u"edited"_s);
+        QCOMPARE(session.newPasswordNames(), QStringList(kAdminPasswordName));
+        field->clear();
+        QCOMPARE(session.newPasswordNames(), QStringList());
+    }
+
     void each_new_plan_gets_its_own_password()
     {
         SecurityTabFixture fixture;

@@ -20,6 +20,7 @@
 #include <QSettings>
 #include <QTabBar>
 #include <QTableView>
+#include <QTextEdit>
 
 using namespace Qt::StringLiterals;
 
@@ -52,7 +53,7 @@ public:
     void deployAndWait()
     {
         QVERIFY(!page()->validatePage());
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"Deployed to 7 nodes"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes configured"_s,
                                   test::kBackgroundWorkTimeoutMs);
     }
     void waitForRestoreButton(const QString &text)
@@ -187,8 +188,8 @@ private slots:
                 newInstallationFolder;
         });
         QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.driver.find<QLabel>(u"reviewValues"_s)
-                                     ->text()
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.driver.find<QTextEdit>(u"reviewSummary"_s)
+                                     ->toPlainText()
                                      .startsWith(u"indexer1: moves from "_s),
                                  test::kBackgroundWorkTimeoutMs);
         fixture.driver.saveScreenshot(u"review-move"_s);
@@ -198,7 +199,8 @@ private slots:
                                  test::kBackgroundWorkTimeoutMs);
         fixture.driver.saveScreenshot(u"homes-move"_s);
         QVERIFY(!fixture.page()->validatePage());
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.headline().startsWith(u"Deployed to 1"_s),
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.headline().startsWith(u"1 node"_s) &&
+                                     fixture.headline().endsWith(u"configured"_s),
                                  test::kBackgroundWorkTimeoutMs);
         QCOMPARE(readFile(newInstallationFolder + indexDataPath).value_or("missing"), "old");
 
@@ -348,7 +350,7 @@ private slots:
         QVERIFY_OK(writeFile(carbonXmlPath, editedContent, kPublicFileMode));
         fixture.initialSnapshot = test::snapshotTree(fixture.homesFolder());
         QVERIFY(!fixture.page()->validatePage());
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"The deployment failed"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Nothing was changed"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QVERIFY2(fixture.detail().contains(u"have changed since"_s), qPrintable(fixture.detail()));
         QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
@@ -409,7 +411,7 @@ private slots:
         QVERIFY(!QSettings().contains(inProgressKey));
         QVERIFY(!fixture.page()->validatePage());
         QCOMPARE(QSettings().value(inProgressKey).toString(), fixture.planFile());
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Deployed to 7 nodes"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes configured"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QVERIFY(!QSettings().contains(inProgressKey));
     }
@@ -423,7 +425,7 @@ private slots:
         QTest::mouseClick(fixture.page()->findChild<QWidget *>(u"stopWritingButton"_s),
                           Qt::LeftButton);
         QTRY_VERIFY(!fixture.page()->blocksNavigation());
-        QCOMPARE(fixture.headline(), u"Stopped. No node was configured"_s);
+        QCOMPARE(fixture.headline(), u"Stopped before the end"_s);
         QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
     }
 };

@@ -3,9 +3,11 @@
 #include "import/importhomes.h"
 #include "page/planpage.h"
 #include "review/plannedchanges.h"
+#include "review/reviewdialog.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
+#include "support/rundialogs.h"
 #include "support/samplehomes.h"
 #include "support/scriptedprobes.h"
 #include "support/simulateduser.h"
@@ -18,6 +20,7 @@
 #include <QLabel>
 #include <QProcess>
 #include <QRadioButton>
+#include <QTextEdit>
 
 using namespace Qt::StringLiterals;
 
@@ -151,6 +154,15 @@ public:
         });
     }
 
+    void installBundles()
+    {
+        QCOMPARE(labelText(u"writeHeadline"_s), u"7 bundles created"_s);
+        for (const NodePlan &node : std::as_const(plan.nodes))
+            runShell(u"rm -rf bundle; unzip -q bundles/%1.zip -d bundle; "
+                     "sh bundle/das-setup/node.sh install --no-host-check \"$PWD/homes/%1\""_s.arg(
+                         node.id));
+    }
+
 private:
     void runShell(const QString &command) const
     {
@@ -160,15 +172,6 @@ private:
         QVERIFY(shell.waitForFinished(kBackgroundWorkTimeoutMs));
         QVERIFY2(shell.exitCode() == 0,
                  (shell.readAllStandardOutput() + shell.readAllStandardError()).constData());
-    }
-
-    void installBundles()
-    {
-        QCOMPARE(labelText(u"writeHeadline"_s), u"7 bundles created"_s);
-        for (const NodePlan &node : std::as_const(plan.nodes))
-            runShell(u"rm -rf bundle; unzip -q bundles/%1.zip -d bundle; "
-                     "sh bundle/das-setup/node.sh install --no-host-check \"$PWD/homes/%1\""_s.arg(
-                         node.id));
     }
 
     QTemporaryDir m_folder;
@@ -209,9 +212,8 @@ private slots:
         window.driver.session().setSecrets({});
         window.changeDatabaseHost();
         window.collectReviewedFiles();
-        QVERIFY2(window.labelText(u"reviewValues"_s)
-                     .contains(window.plan.connection().host + u" → db2 (7 nodes)"_s),
-                 qPrintable(window.labelText(u"reviewValues"_s)));
+        QCOMPARE(window.driver.find<QTextEdit>(u"reviewSummary"_s)->toPlainText(),
+                 u"Database host: %1 → db2"_s.arg(window.plan.connection().host));
         window.driver.saveScreenshot(u"review-second"_s);
         window.deployAndVerifyReviewedFiles(way);
         QCOMPARE_LT(window.reviewedFiles.size(), firstDeploymentFileCount);
@@ -279,6 +281,64 @@ private slots:
         QVERIFY(contents.contains("svn-works"));
     }
 
+    void bundles_replace_the_administrator_password_only_on_request()
+    {
+        LocalClusterFixture window;
+        PlanSession &session = window.driver.session();
+        session.update({}, [](ClusterPlan &plan) { plan.security.hasCustomAdminPassword = true; });
+        session.setSecret(kAdminPasswordName, u"admin-first"_s);
+        QVERIFY_OK(session.save(window.path(u"plan.dasplan"_s)));
+        window.deployAndVerifyReviewedFiles(u"bundles"_s);
+        const auto hasPassword = [&window](const char *password) {
+            return window.productFiles().values().join().contains(password);
+        };
+        session.setSecret(kAdminPasswordName, u"admin-second"_s);
+        window.startDeployment();
+        window.installBundles();
+        QVERIFY(hasPassword("admin-first") && !hasPassword("admin-second"));
+
+        window.driver.click(u"replaceAdminPasswordCheck"_s);
+        window.driver.saveScreenshot(u"bundles-replace-password"_s);
+        window.startDeployment();
+        window.installBundles();
+        QVERIFY(!hasPassword("admin-first") && hasPassword("admin-second"));
+    }
+
+    void folders_lose_their_key_only_after_a_confirmation()
+    {
+        LocalClusterFixture window;
+        PlanSession &session = window.driver.session();
+        session.update(
+            {}, [](ClusterPlan &plan) { plan.security.keystore = kNewKeystorePathPlaceholder; });
+        QVERIFY_OK(session.save(window.path(u"plan.dasplan"_s)));
+        QVERIFY(window.driver.wizard().goToStep(u"write"_s));
+        window.driver.click(u"homesTargetRadio"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(hasKeystoreFile(session.plan()), kBackgroundWorkTimeoutMs);
+        window.startDeployment();
+        const Files filesWithOwnKey = window.productFiles();
+
+        // A copy of the plan gets a key pair of its own.
+        ClusterPlan copy = session.plan();
+        copy.security.keystore = kNewKeystorePathPlaceholder;
+        session.start(copy, true);
+        QVERIFY_OK(session.save(window.path(u"copy.dasplan"_s)));
+        QVERIFY(window.driver.wizard().goToStep(u"review"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(hasKeystoreFile(session.plan()), kBackgroundWorkTimeoutMs);
+        QVERIFY(window.driver.wizard().goToStep(u"write"_s));
+        window.driver.click(u"homesTargetRadio"_s);
+        QTRY_VERIFY2_WITH_TIMEOUT(window.driver.isNextEnabled(),
+                                  qPrintable(window.labelText(u"writeDetail"_s)),
+                                  kBackgroundWorkTimeoutMs);
+        window.driver.next();
+        auto *dialog = test::waitForDialog<ReviewDialog>();
+        QVERIFY2(dialog != nullptr, qPrintable(window.labelText(u"writeDetail"_s)));
+        QVERIFY(dialog->findChild<QWidget *>(u"reviewRiskCheck-key-change"_s) != nullptr);
+        dialog->reject();
+        QTRY_COMPARE_WITH_TIMEOUT(window.labelText(u"writeHeadline"_s), u"Nothing was changed"_s,
+                                  kBackgroundWorkTimeoutMs);
+        QVERIFY(window.productFiles() == filesWithOwnKey);
+    }
+
     void missing_folders_are_unpacked_below_the_chosen_parent()
     {
         LocalClusterFixture window;
@@ -300,7 +360,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(window.driver.isNextEnabled(), kBackgroundWorkTimeoutMs);
         window.driver.saveScreenshot(u"folders-chosen"_s);
         window.startDeployment();
-        QCOMPARE(window.labelText(u"writeHeadline"_s), u"Deployed to 7 nodes"_s);
+        QCOMPARE(window.labelText(u"writeHeadline"_s), u"7 nodes configured"_s);
         window.driver.saveScreenshot(u"folders-done"_s);
         for (const QString &folder : {u"homes/receiver1"_s, u"homes/indexer1"_s, u"empty"_s})
             QVERIFY(readFile(window.path(folder) + kAxis2File)

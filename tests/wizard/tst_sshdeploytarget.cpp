@@ -1,15 +1,18 @@
 #include "deploy/deployment.h"
-#include "deploy/deploymentrecords.h"
 #include "deploy/deploypage.h"
 #include "deploy/interruptionmarker.h"
 #include "deploy/nodeprogressmodel.h"
 #include "diagram/diagramview.h"
-#include "review/plannedchanges.h"
+#include "plan/secretsfile.h"
+#include "review/changesview.h"
+#include "review/reviewdialog.h"
 #include "session/deploymentstate.h"
+#include "session/sessioninput.h"
 #include "support/clirun.h"
 #include "support/fakenodes.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
+#include "support/rundialogs.h"
 #include "support/simulateduser.h"
 #include "support/testmain.h"
 #include "support/windowtexts.h"
@@ -18,8 +21,10 @@
 
 #include <QAbstractItemModelTester>
 #include <QApplication>
+#include <QCheckBox>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPushButton>
 #include <QSettings>
 #include <QTabBar>
 #include <QTableView>
@@ -32,6 +37,9 @@ namespace das::tst_sshdeploytarget {
 using test::WizardDriver;
 
 namespace {
+
+/// The simulated nodes have no logs, which gives each of them a warning.
+const QString kDeployedHeadline = u"All 7 nodes are running. There are 7 warnings."_s;
 
 /// A wizard on the Deploy page, with the sample plan and simulated nodes.
 class WizardWithFakeNodes {
@@ -53,8 +61,8 @@ public:
     QString nodeAddress(const QString &node) const { return plan().node(node)->ip; }
     void enterPasswords()
     {
-        driver.fill(u"writeDatabasePasswordEdit"_s, u"mysql-pass"_s);
-        driver.fill(u"writeSvnPasswordEdit"_s, u"svn-pass"_s);
+        driver.session().setSecret(kDatabasePasswordName, u"mysql-pass"_s);
+        driver.session().setSecret(kSvnPasswordName, u"svn-pass"_s);
         QTRY_VERIFY2_WITH_TIMEOUT(page()->isComplete(), qPrintable(page()->reasonNotReady()),
                                   test::kBackgroundWorkTimeoutMs);
         nodes.prepareForDeployment(deploymentInputFromSession(driver.session()));
@@ -64,24 +72,21 @@ public:
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes are ready"_s,
                                   test::kBackgroundWorkTimeoutMs);
     }
-    /// Presses Next twice: once to check the nodes, and once to deploy. Answers "no" to the
-    /// confirmation dialog that follows, and returns the dialog's text.
-    QString confirmationTextAfterNodeCheck()
+    bool hasRun(const QString &address, const QString &command) const
     {
-        driver.dialogs().shouldAcceptQuestions = false;
-        page()->validatePage();
-        if (QTest::qWaitFor([this] { return !page()->blocksNavigation(); },
-                            test::kBackgroundWorkTimeoutMs))
-            page()->validatePage();
-        return driver.dialogs().confirmationQuestions.value(0);
+        return nodes.lastArguments(address, command).contains(command);
+    }
+    void waitForEndOfRun(const QString &expectedHeadline)
+    {
+        QTRY_VERIFY_WITH_TIMEOUT(!page()->blocksNavigation(), test::kBackgroundWorkTimeoutMs);
+        QVERIFY2(headline() == expectedHeadline, qPrintable(headline() + u' ' + detail()));
     }
     /// Presses Next, accepts all questions, and waits for the given headline.
     void deployAndExpectHeadline(const QString &expectedHeadline)
     {
         driver.dialogs().shouldAcceptQuestions = true;
         page()->validatePage();
-        QTRY_VERIFY_WITH_TIMEOUT(!page()->blocksNavigation(), test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(headline(), expectedHeadline);
+        waitForEndOfRun(expectedHeadline);
     }
     const ClusterPlan &plan() const { return driver.session().plan(); }
     DeployPage *page() { return qobject_cast<DeployPage *>(driver.wizard().page(u"write"_s)); }
@@ -124,30 +129,66 @@ private slots:
         QVERIFY(!window.nodes.wasContactedSinceLastCall());
     }
 
-    void files_that_were_not_reviewed_are_shown_before_they_change()
+    void run_asks_for_the_passwords_that_it_needs()
+    {
+        WizardWithFakeNodes fixture;
+        fixture.enterPasswords();
+        fixture.driver.session().setSecret(kSvnPasswordName, std::nullopt);
+        QVERIFY(fixture.page()->isComplete());
+        QVERIFY(!fixture.driver.find(u"writeSvnPasswordEdit"_s)->isVisible());
+        fixture.page()->validatePage();
+        QCOMPARE(test::answerPasswordQuestion({}), u"Enter the Subversion password"_s);
+        fixture.waitForEndOfRun(u"Failed on this computer"_s);
+        QVERIFY(!fixture.hasRun(fixture.nodeAddress(u"receiver1"_s), u"install"_s));
+
+        fixture.page()->validatePage();
+        QCOMPARE(test::answerPasswordQuestion(u"svn-pass"_s), u"Enter the Subversion password"_s);
+        fixture.waitForEndOfRun(kDeployedHeadline);
+    }
+
+    void administrator_password_is_generated_and_saved_for_new_nodes()
     {
         WizardWithFakeNodes fixture(false);
-        // Add a fake successful deployment to the history. The Review page then assumes that the
-        // nodes are up to date, although they are still unconfigured.
-        QList<NodeProgress> deployed = initialProgress(fixture.plan());
-        for (NodeProgress &node : deployed) {
-            node.step = DeploymentStep::Joined;
-            node.hasChangedFiles = true;
-        }
-        recordDeployment(fixture.plan(), DeploymentKind::Deploy, deployed);
+        PlanSession &session = fixture.driver.session();
+        session.update({}, [](ClusterPlan &plan) { plan.security.hasCustomAdminPassword = true; });
         fixture.driver.click(u"writeRemedyButton"_s);
         fixture.enterPasswords();
-        QCOMPARE(PlannedChanges::of(fixture.driver.session()).preview().fileCount(), 0);
-        fixture.page()->validatePage();
-        QTRY_VERIFY_WITH_TIMEOUT(!fixture.page()->blocksNavigation(),
+        session.setSecret(kAdminPasswordName, std::nullopt);
+        const QString previous =
+            readSecretsFileOfPlan(session.filePath()).value().value(kAdminPasswordName);
+        fixture.deployAndExpectHeadline(kDeployedHeadline);
+        const QString saved =
+            readSecretsFileOfPlan(session.filePath()).value().value(kAdminPasswordName);
+        QVERIFY(!saved.isEmpty() && saved != previous);
+        QCOMPARE(session.secrets().value(kAdminPasswordName), saved);
+    }
+
+    void review_page_signs_in_only_if_asked_or_deployed()
+    {
+        WizardWithFakeNodes fixture(false);
+        QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
+        const auto *notes = fixture.driver.find<QLabel>(u"reviewNotes"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(notes->text().contains(u"The nodes were not asked"_s),
                                  test::kBackgroundWorkTimeoutMs);
-        QVERIFY2(fixture.headline().contains(u"not reviewed"_s), qPrintable(fixture.headline()));
-        QCOMPARE(fixture.cellIconName(0, NodeProgressModel::ConfiguredColumn), u"todo"_s);
-        fixture.driver.saveScreenshot(u"rollout-not-reviewed"_s);
-        fixture.driver.click(u"writeAlternativeButton"_s);
-        QVERIFY(fixture.driver.dialogs().shownDialogTexts.last().contains(
-            u"indexer1: repository/conf/carbon.xml"_s));
-        fixture.deployAndExpectHeadline(u"7 nodes have joined the cluster"_s);
+        QVERIFY(!fixture.nodes.wasContactedSinceLastCall());
+        QVERIFY(test::duplicateMnemonics(fixture.driver.wizard()).isEmpty());
+        fixture.driver.saveScreenshot(u"review-offline"_s);
+        fixture.driver.click(u"compareNodesButton"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(notes->text().startsWith(u"Compared with the nodes at"_s),
+                                 test::kBackgroundWorkTimeoutMs);
+
+        QVERIFY_OK(fixture.driver.session().open(fixture.path(u"sample.dasplan"_s)));
+        QVERIFY(fixture.driver.wizard().goToStep(u"write"_s));
+        DeploymentState::of(fixture.driver.session()).markAsDeployed();
+        fixture.nodes.setSshError(fixture.nodeAddress(u"indexer1"_s),
+                                  "root@10.0.0.5: Permission denied (publickey).");
+        QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
+        const PlanPage &page = *fixture.driver.wizard().page(u"review"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            test::reviewSummaryIn(page).startsWith(u"The nodes could not be compared. indexer1"_s),
+            test::kBackgroundWorkTimeoutMs);
+        QCOMPARE(page.status().state, StepState::Warning);
+        fixture.driver.saveScreenshot(u"review-not-compared"_s);
     }
 
     void nodes_are_checked_deployed_and_restored()
@@ -166,7 +207,7 @@ private slots:
 
         fixture.enterPasswords();
         QVERIFY(!fixture.page()->validatePage());
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes have joined the cluster"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), kDeployedHeadline,
                                   test::kBackgroundWorkTimeoutMs);
         QCOMPARE(fixture.cellIconName(0, NodeProgressModel::JoinedColumn), u"ok"_s);
         QCOMPARE(fixture.cell(0, NodeProgressModel::TextColumn).data().toString(),
@@ -174,13 +215,12 @@ private slots:
         fixture.driver.saveScreenshot(u"rollout-done"_s);
         QVERIFY(fixture.page()->validatePage());
 
+        QVERIFY(test::duplicateMnemonics(fixture.driver.wizard()).isEmpty());
         fixture.driver.click(u"writeRemedyButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes restored"_s,
-                                  test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(fixture.driver.dialogs().shownDialogTexts.size(), 1);
-        QVERIFY(!fixture.page()->validatePage()); // After the undo, Next deploys again.
-        QTRY_VERIFY_WITH_TIMEOUT(!fixture.page()->blocksNavigation(),
-                                 test::kBackgroundWorkTimeoutMs);
+        QVERIFY(test::answerReview(true).contains(u"This undoes the deployment of"_s));
+        fixture.waitForEndOfRun(u"7 nodes restored"_s);
+        QCOMPARE(fixture.driver.dialogs().shownDialogTexts, QStringList());
+        QCOMPARE(fixture.page()->buttonText(QWizard::NextButton), u"&Deploy to 7 nodes"_s);
     }
 
     void warnings_of_the_host_check_are_shown()
@@ -203,14 +243,28 @@ private slots:
         fixture.nodes.setCheckOutput(
             fixture.nodeAddress(u"receiver1"_s),
             "runs_as_root=yes\nwarning=/opt/das belongs to root, so the server will run as root\n");
-        fixture.deployAndExpectHeadline(u"Check the nodes again. Nothing was changed"_s);
+        fixture.page()->validatePage();
+        auto *dialog = test::waitForDialog<ReviewDialog>();
+        QVERIFY(dialog != nullptr);
+        const auto *acceptButton = dialog->findChild<QPushButton *>(u"acceptReviewButton"_s);
+        QVERIFY(!acceptButton->isEnabled());
+        test::saveDialogScreenshot(*dialog, u"review-dialog-risk"_s);
+        dialog->findChild<QCheckBox *>(u"reviewRiskCheck-root"_s)->click();
+        QVERIFY(acceptButton->isEnabled());
+        dialog->findChild<QPushButton *>(u"reviewChangesButton"_s)->click();
+        QVERIFY(dialog->findChild<ChangesView *>()->isVisible());
+        QVERIFY(test::duplicateMnemonics(*dialog).isEmpty());
+        test::saveDialogScreenshot(*dialog, u"review-dialog-changes"_s);
+        test::answerReview(false);
+        fixture.waitForEndOfRun(u"Nothing was changed"_s);
+
         fixture.driver.click(u"writeRemedyButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.page()->reasonNotReady(),
                                   u"Select \"Run servers as root\" to continue"_s,
                                   test::kBackgroundWorkTimeoutMs);
         fixture.driver.saveScreenshot(u"rollout-root"_s);
         fixture.driver.click(u"acceptRiskCheck-root"_s);
-        fixture.deployAndExpectHeadline(u"7 nodes have joined the cluster"_s);
+        fixture.deployAndExpectHeadline(kDeployedHeadline);
     }
 
     void mounts_that_delete_must_be_accepted_for_every_way_to_deploy()
@@ -331,7 +385,7 @@ private slots:
         QCOMPARE(fixture.driver.dialogs().shownDialogTexts.size(), 1);
         fixture.page()->validatePage();
         QCOMPARE(fixture.driver.dialogs().shownDialogTexts.size(), 2);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes have joined the cluster"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), kDeployedHeadline,
                                   test::kBackgroundWorkTimeoutMs);
     }
 
@@ -340,7 +394,7 @@ private slots:
         WizardWithFakeNodes fixture;
         fixture.enterPasswords();
         fixture.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes have joined the cluster"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), kDeployedHeadline,
                                   test::kBackgroundWorkTimeoutMs);
 
         // Open the plan again, as after a restart of the program.
@@ -349,15 +403,32 @@ private slots:
         QVERIFY(fixture.driver.wizard().goToStep(u"write"_s));
         auto *tabs = fixture.driver.find<QTabBar>(u"writeTabs"_s);
         tabs->setCurrentIndex(1);
-        QTRY_VERIFY(fixture.driver.find(u"restoreButton"_s)->isEnabled());
-        fixture.driver.saveScreenshot(u"backups-rolled-out"_s);
-        fixture.driver.click(u"restoreButton"_s);
-        QCOMPARE(fixture.driver.dialogs().confirmationQuestions,
-                 QStringList{u"Restore 7 nodes?"_s});
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes restored"_s,
-                                  test::kBackgroundWorkTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.headline().startsWith(u"Last deployment"_s),
+                                 test::kBackgroundWorkTimeoutMs);
+        QCOMPARE(fixture.driver.find<QTableView>(u"historyTable"_s)->model()->rowCount(), 1);
+        fixture.driver.click(u"writeRemedyButton"_s);
+        QVERIFY(test::answerReview(true).startsWith(u"Undo this deployment?"_s));
+        fixture.waitForEndOfRun(u"7 nodes restored"_s);
         tabs->setCurrentIndex(1);
-        QTRY_COMPARE(fixture.headline(), u"No deployment to undo"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"No deployment to undo"_s,
+                                  test::kBackgroundWorkTimeoutMs);
+
+        // The plan still opens on the Cluster page.
+        QVERIFY_OK(fixture.driver.session().open(fixture.path(u"sample.dasplan"_s)));
+        fixture.driver.wizard().showOpenedPlan();
+        QCOMPARE(fixture.driver.step(), u"cluster"_s);
+    }
+
+    void backups_of_an_unknown_plan_are_read_only_on_request()
+    {
+        WizardWithFakeNodes fixture(false);
+        fixture.driver.find<QTabBar>(u"writeTabs"_s)->setCurrentIndex(1);
+        QCOMPARE(fixture.headline(), u"The nodes were not asked yet"_s);
+        QVERIFY(!fixture.nodes.wasContactedSinceLastCall());
+        fixture.driver.click(u"writeRemedyButton"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"No deployment to undo"_s,
+                                  test::kBackgroundWorkTimeoutMs);
+        QVERIFY(!DeploymentState::of(fixture.driver.session()).isKnownAsDeployed());
     }
 
     void failed_node_is_named_and_deployment_resumes_at_it()
@@ -371,9 +442,9 @@ private slots:
             "error=The server has ended\nlog=TID: [-1] [] [2026-01-01 "
             "10:00:00,000] ERROR {a.B} -  Address already in use {a.B}");
         fixture.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"analyzer1: A port is in use"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Failed on analyzer1"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QVERIFY2(fixture.detail().contains(u"2 nodes keep running"_s),
+        QVERIFY2(fixture.detail().contains(u"analyzer1: A port is in use"_s),
                  qPrintable(fixture.detail()));
         QCOMPARE(fixture.cellIconName(2, NodeProgressModel::StartedColumn), u"error"_s);
         QCOMPARE(fixture.cellIconName(4, NodeProgressModel::StartedColumn), u"todo"_s);
@@ -386,7 +457,7 @@ private slots:
         fixture.driver.saveScreenshot(u"rollout-failed-1024x700"_s);
         fixture.nodes.setCommandFailure(analyzerAddress, u"start"_s, {});
         fixture.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes have joined the cluster"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), kDeployedHeadline,
                                   test::kBackgroundWorkTimeoutMs);
     }
 
@@ -413,7 +484,7 @@ private slots:
         QCOMPARE(fixture.driver.find<QLabel>(u"writeProgressHeadline"_s)->text(),
                  u"Stopping after the current step"_s);
         fixture.nodes.setCommandBlocked(fixture.nodeAddress(u"analyzer1"_s), u"start"_s, false);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Stopped: 4 nodes are running"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Stopped before the end"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QCOMPARE(fixture.page()->buttonText(QWizard::NextButton), u"&Resume from indexer1"_s);
         QVERIFY(fixture.driver.find(u"sshDeployTable"_s)->isVisible());
@@ -458,21 +529,21 @@ private slots:
         fixture.enterPasswords();
         fixture.nodes.simulateServersNeedingRestart(fixture.plan());
         fixture.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes will change, one after another"_s,
-                                  test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(fixture.page()->buttonText(QWizard::NextButton), u"&Change 7 nodes"_s);
-        QCOMPARE(fixture.cell(0, NodeProgressModel::NodeColumn).data().toString(), u"dashboard"_s);
-        QVERIFY(fixture.cell(6, NodeProgressModel::TextColumn)
-                    .data()
-                    .toString()
-                    .startsWith(u"restarts, because its files have changed"_s));
-        fixture.driver.saveScreenshot(u"rollout-told"_s);
+        auto *dialog = test::waitForDialog<ReviewDialog>();
+        QVERIFY(dialog != nullptr);
+        test::saveDialogScreenshot(*dialog, u"review-dialog-restarts"_s);
+        const QString review = test::answerReview(false);
+        QVERIFY2(review.contains(u"1. dashboard  restarts, because its files have changed"_s),
+                 qPrintable(review));
+        fixture.waitForEndOfRun(u"Nothing was changed"_s);
+        QVERIFY(!fixture.hasRun(fixture.nodeAddress(u"dashboard"_s), u"restart"_s));
+
         fixture.nodes.setCommandFailure(fixture.nodeAddress(u"indexer2"_s), u"restart"_s,
                                         "error=no line");
         fixture.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"indexer2: no line"_s,
-                                  test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(fixture.detail(), u"Its server is still running. The other nodes keep running."_s);
+        QCOMPARE(test::answerReview(true), review);
+        fixture.waitForEndOfRun(u"Failed on indexer2"_s);
+        QVERIFY2(fixture.detail().startsWith(u"indexer2: no line"_s), qPrintable(fixture.detail()));
         QCOMPARE(fixture.page()->buttonText(QWizard::NextButton), u"&Resume from indexer2"_s);
         fixture.driver.saveScreenshot(u"rollout-changefailed"_s);
     }
@@ -482,9 +553,18 @@ private slots:
         WizardWithFakeNodes fixture;
         fixture.enterPasswords();
         fixture.nodes.addFormerNode(fixture.plan(), {u"old"_s, u"192.0.2.99"_s, u"/opt/das"_s});
-        QCOMPARE(fixture.confirmationTextAfterNodeCheck(), u"Remove 1 node from the cluster?"_s);
-        QVERIFY(!fixture.page()->blocksNavigation());
-        fixture.deployAndExpectHeadline(u"7 nodes have joined the cluster"_s);
+        fixture.driver.dialogs().shouldAcceptQuestions = false;
+        fixture.page()->validatePage();
+        fixture.waitForEndOfRun(u"Nothing was changed"_s);
+        QCOMPARE(fixture.driver.dialogs().confirmationQuestions,
+                 QStringList{u"Sign in to hosts that are not in the plan?"_s});
+        QVERIFY(!fixture.hasRun(u"192.0.2.99"_s, u"inspect"_s));
+
+        fixture.driver.dialogs().shouldAcceptQuestions = true;
+        fixture.page()->validatePage();
+        const QString review = test::answerReview(true);
+        QVERIFY2(review.startsWith(u"1 node is not in the plan"_s), qPrintable(review));
+        fixture.waitForEndOfRun(kDeployedHeadline);
     }
 
     void replacing_an_unfinished_deployment_needs_confirmation()
@@ -493,9 +573,12 @@ private slots:
         fixture.enterPasswords();
         fixture.nodes.appendStatusOutput(fixture.nodeAddress(u"indexer1"_s),
                                          "lock=1 admin@elsewhere, today");
-        QCOMPARE(fixture.confirmationTextAfterNodeCheck(), u"Replace the unfinished deployment?"_s);
-        QVERIFY(!fixture.page()->blocksNavigation());
-        fixture.deployAndExpectHeadline(u"7 nodes have joined the cluster"_s);
+        fixture.driver.dialogs().shouldAcceptQuestions = false;
+        fixture.page()->validatePage();
+        fixture.waitForEndOfRun(u"Nothing was changed"_s);
+        QCOMPARE(fixture.driver.dialogs().confirmationQuestions,
+                 QStringList{u"Another deployment has not finished: admin@elsewhere, today"_s});
+        fixture.deployAndExpectHeadline(kDeployedHeadline);
     }
 
     void ssh_settings_except_the_password_are_stored_in_the_plan()
@@ -540,5 +623,4 @@ const test::Registration<TestSshDeployTarget, QApplication> registration;
 
 } // namespace das::tst_sshdeploytarget
 
-#include "session/sessioninput.h"
 #include "tst_sshdeploytarget.moc"

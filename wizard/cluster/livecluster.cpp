@@ -1,6 +1,7 @@
 #include "cluster/livecluster.h"
 
 #include "page/dialogs.h"
+#include "review/interactiverun.h"
 #include "session/deploymentstate.h"
 
 #include <algorithm>
@@ -68,26 +69,27 @@ QDateTime LiveCluster::observedAt() const
 void LiveCluster::startOrRestartServer(const QString &node, DeploymentKind command)
 {
     m_runningCommandByNode.insert(node, command);
-    const auto finish = [this, node](const Result<DeploymentResult> &result) {
+    const auto finish = [this, node](const Outcome &outcome) {
         m_runningCommandByNode.remove(node);
         restartPolling(); // Poll again, because the command may have changed the node's state.
-        const Error error = result ? Error{result->firstFailureText()} : result.error();
-        if (!error.message.isEmpty())
-            m_tasks.dialogs().showError(tr("%1 was not started").arg(node), error);
+        if (outcome.severity == Outcome::Severity::Error ||
+            outcome.severity == Outcome::Severity::Warning)
+            m_tasks.dialogs().showText(outcome.headline, outcomeText(outcome));
     };
     m_tasks.start([this, node, command, finish](ClusterTask &task, const DeploymentInput &work,
                                                 const NodeAccess &access) {
-        const Result<DeploymentResult> result =
-            deploy(work, {.kind = command,
-                          .access = access.access,
-                          .isLocal = access.isLocal,
-                          .selectedNode = node,
-                          .signIn = access.signIn,
-                          .confirmTakeOver = m_tasks.takeOverQuestion(task),
-                          .stopRequest = [&task] {
-                              return task.isCancelled() ? StopRequest::Now : StopRequest::None;
-                          }});
-        task.postToGuiThread([finish, result] { finish(result); });
+        const DeploymentOptions options{
+            .kind = command,
+            .access = access.access,
+            .isLocal = access.isLocal,
+            .selectedNode = node,
+            .signIn = access.signIn,
+            // The page has asked already, and the run changes no files.
+            .confirmChanges = [](const Review & /*review*/) { return true; }};
+        task.postToGuiThread(
+            [finish, outcome = InteractiveRun(m_tasks, task).deploy(work, options).outcome] {
+                finish(outcome);
+            });
     });
     emit changed();
 }
@@ -158,7 +160,7 @@ void LiveCluster::restartPolling()
     if (m_pollingTask != nullptr)
         std::exchange(m_pollingTask, nullptr)->cancel();
     if (m_isPollingEnabled && canConnect() &&
-        (m_wasStatusCheckRequested || DeploymentState::of(m_session).isRunning() ||
+        (m_wasStatusCheckRequested || DeploymentState::of(m_session).isKnownAsDeployed() ||
          m_tasks.areNodesLocal())) {
         m_pollingTask = m_tasks.start(
             [this](ClusterTask &task, const DeploymentInput &work, const NodeAccess &options) {
@@ -199,7 +201,8 @@ TestEventOptions LiveCluster::createTestEventOptions(ClusterTask &task, const QS
     TestEventOptions options{.password = password};
     options.askPassword = [this, &task](const QString &user) {
         const auto enteredPassword = task.ask<QString>([this, user](const auto &answer) {
-            m_tasks.dialogs().askForPassword(tr("Password of the DAS user %1").arg(user), answer);
+            m_tasks.dialogs().askForPassword(tr("Password of the DAS user %1").arg(user),
+                                             tr("&Sign in"), answer);
         });
         return enteredPassword.isEmpty() ? std::nullopt : std::optional(enteredPassword);
     };

@@ -26,7 +26,7 @@ public:
     bool canConnect() const { return m_tasks.canConnect(); }
     /// Turns the periodic polling of the nodes on or off. Even when it is on, the nodes are polled
     /// only if canConnect() is true and one of these conditions holds:
-    /// - The last deployment left the cluster running.
+    /// - The plan is known to be deployed.
     /// - The nodes are on this computer.
     /// - checkStatusNow() has been called.
     void setPollingEnabled(bool isPollingEnabled);
@@ -42,7 +42,7 @@ public:
     /// Returns the time of the oldest node status in lastDiagnosis(), converted to local time.
     QDateTime observedAt() const;
 
-    /// Starts or restarts a server. A failure is shown in a dialog.
+    /// Starts or restarts a server. An outcome with an error or a warning is shown in a dialog.
     void startOrRestartServer(const QString &node, DeploymentKind command);
     /// Returns the commands that are in progress, by node.
     const QHash<QString, DeploymentKind> &runningCommands() const { return m_runningCommandByNode; }

@@ -10,19 +10,16 @@ namespace {
 
 QString fileCountText(const BackupRow &home)
 {
-    return home.files.isEmpty() ? QString() : QString::number(home.files.size());
+    return QString::number(home.files.size());
 }
 
 QString restoredFilesText(const BackupRow &home)
 {
-    return home.files.isEmpty() ? BackupsModel::tr("all deployed files")
-                                : abbreviatedFileListText(home.files);
+    return abbreviatedFileListText(home.files);
 }
 
 QString editedText(const BackupRow &home)
 {
-    if (home.files.isEmpty())
-        return BackupsModel::tr("checked before restoring");
     const QString names = abbreviatedFileListText(editedFiles(home));
     return names.isEmpty() ? BackupsModel::tr("No")
                            : BackupsModel::tr("%1, %2").arg(names, home.firstManualEditTimeText);
@@ -30,9 +27,7 @@ QString editedText(const BackupRow &home)
 
 QString editedFilesStatusIcon(const BackupRow &home)
 {
-    return home.files.isEmpty()                     ? u"todo"_s
-           : home.firstManualEditTimeText.isEmpty() ? u"ok"_s
-                                                    : u"warning"_s;
+    return home.firstManualEditTimeText.isEmpty() ? u"ok"_s : u"warning"_s;
 }
 
 QString restoredPathsText(const QList<FileToRestore> &files)

@@ -9,7 +9,7 @@ namespace das {
 struct BackupRow {
     QString node = {};
     QString home = {};
-    /// The files that an undo would restore. Empty if the node was deployed over SSH.
+    /// The files that an undo would restore.
     QList<FileToRestore> files = {};
     /// The time of the earliest edit to `files` after the deployment, as text. Empty if no file was
     /// edited.

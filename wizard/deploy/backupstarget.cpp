@@ -96,7 +96,7 @@ BackupsTarget::BackupsTarget(PlanPage &page, PlanSession &session)
     connect(m_model, &QAbstractItemModel::dataChanged, this,
             &DeployTarget::deploymentResultOutdated);
     connect(&m_watcher, &QFutureWatcherBase::finished, this,
-            [this] { showFoundBackups(m_watcher.result()); });
+            [this] { showBackups(m_watcher.result()); });
 }
 
 void BackupsTarget::reloadBackups()
@@ -104,17 +104,16 @@ void BackupsTarget::reloadBackups()
     if (m_run->isRunning())
         return;
     m_isReadingBackups = true;
-    m_watcher.setFuture(QtConcurrent::run(findBackups, plan()));
+    m_watcher.setFuture(QtConcurrent::run(findFolderBackups, plan()));
     refresh();
     emit changed();
 }
 
 void BackupsTarget::refresh()
 {
-    m_summaryLabel->setText(m_foundBackups.homes.isEmpty()
-                                ? QString()
-                                : tr("Last deployment: %1").arg(m_foundBackups.timeText));
-    m_showChangesButton->setEnabled(!m_foundBackups.sets.isEmpty());
+    m_summaryLabel->setText(
+        m_backups.homes.isEmpty() ? QString() : tr("Last deployment: %1").arg(m_backups.timeText));
+    m_showChangesButton->setEnabled(!m_backups.sets.isEmpty());
     m_restoreButton->setText(nextButtonText());
     m_restoreButton->setEnabled(reasonNotReady().isEmpty());
 }
@@ -123,27 +122,23 @@ QString BackupsTarget::reasonNotReady() const
 {
     if (m_isReadingBackups)
         return tr("Reading the backups");
-    if (m_foundBackups.problem)
+    if (m_backups.problem)
         return tr("Cannot read the backups");
     if (session().profile() == nullptr)
         return tr("Choose a product pack");
-    if (m_foundBackups.homes.isEmpty())
+    if (m_backups.homes.isEmpty())
         return tr("No deployment to undo");
     return count() == 0 ? tr("Select the nodes to restore") : QString();
 }
 
 DeployMessage BackupsTarget::readyMessage() const
 {
-    if (m_foundBackups.problem)
-        return {u"error"_s, tr("Cannot read the backups"), m_foundBackups.problem->text(),
+    if (m_backups.problem)
+        return {u"error"_s, tr("Cannot read the backups"), m_backups.problem->text(),
                 tr("Re&fresh")};
-    if (m_foundBackups.homes.isEmpty())
+    if (m_backups.homes.isEmpty())
         return {{}, reasonNotReady(), tr("DAS Setup creates a backup before each deployment.")};
     const QString headline = tr("Undo the last deployment");
-    if (m_foundBackups.planDeployedOverSsh)
-        return {{},
-                headline,
-                tr("Over SSH, the servers are stopped first. To undo this, deploy again.")};
     QList<BackupRow> nodesWithEditedFiles = selectedNodes();
     nodesWithEditedFiles.removeIf(
         [](const BackupRow &home) { return home.firstManualEditTimeText.isEmpty(); });
@@ -163,7 +158,7 @@ DeployMessage BackupsTarget::readyMessage() const
 
 void BackupsTarget::handleFixButtonClick()
 {
-    if (m_foundBackups.problem)
+    if (m_backups.problem)
         return reloadBackups();
     QList<BackupRow> homes = m_model->rows();
     for (BackupRow &home : homes)
@@ -185,7 +180,7 @@ void BackupsTarget::start()
     for (const BackupRow &row : selectedNodes()) {
         options.skippedNodes.removeAll(row.node);
         shownBackups[row.node] =
-            std::ranges::find(m_foundBackups.sets, row.home, &BackupSet::home)->name;
+            std::ranges::find(m_backups.sets, row.home, &BackupSet::home)->name;
         // An undo refuses to replace edited files, unless the table has warned about them.
         options.restoresEditedFiles |= !row.firstManualEditTimeText.isEmpty();
     }
@@ -221,14 +216,6 @@ void BackupsTarget::addFields()
 
 void BackupsTarget::restore()
 {
-    if (m_foundBackups.planDeployedOverSsh) {
-        ClusterPlan deployed = *m_foundBackups.planDeployedOverSsh;
-        const QList<BackupRow> chosen = selectedNodes();
-        deployed.nodes.removeIf([&chosen](const NodePlan &node) {
-            return std::ranges::find(chosen, node.id, &BackupRow::node) == chosen.end();
-        });
-        return emit sshDeploymentUndoRequested(deployed);
-    }
     const auto restoreIfConfirmed = [this](bool isConfirmed) {
         if (isConfirmed && !m_run->isRunning() && reasonNotReady().isEmpty())
             emit startRequested();
@@ -236,13 +223,13 @@ void BackupsTarget::restore()
     page().dialogs().confirm(
         tr("Restore %n nodes?", nullptr, count()),
         tr("The nodes get the files that they had before the last deployment (%1).")
-            .arg(m_foundBackups.timeText),
+            .arg(m_backups.timeText),
         tr("&Restore"), tr("Cancel"), restoreIfConfirmed);
 }
 
-void BackupsTarget::showFoundBackups(const FoundBackups &found)
+void BackupsTarget::showBackups(const FolderBackups &found)
 {
-    m_foundBackups = found;
+    m_backups = found;
     m_isReadingBackups = false;
     // Block signals while the rows are replaced. Otherwise, this object would emit
     // deploymentResultOutdated(), and the page would hide the result of the last restore.
@@ -270,25 +257,17 @@ void BackupsTarget::toggleSelectedRows()
 void BackupsTarget::showRestorePreview()
 {
     QDialog *dialog = newRestorePreview(m_model->rows(), m_fieldsWidget->window());
-    dialog->setWindowTitle(tr("Files to restore: %1").arg(m_foundBackups.timeText));
+    dialog->setWindowTitle(tr("Files to restore: %1").arg(m_backups.timeText));
     dialog->open();
 }
 
-void BackupsTarget::finish(const DeploymentResult &result, const QString &problem)
+void BackupsTarget::finish(const DeploymentResult &result)
 {
     m_fieldsWidget->setEnabled(true);
     reloadBackups();
-    if (result.status == DeploymentResult::Status::Done)
-        return emit finished(DeployPhase::Stopped,
-                             {u"ok"_s,
-                              tr("%n nodes restored to the files before %1", nullptr,
-                                 int(std::ranges::count(result.nodes, DeploymentStep::Restored,
-                                                        &NodeProgress::step)))
-                                  .arg(m_foundBackups.timeText),
-                              tr("To apply the plan again, use the Deploy tab.")});
-    emit finished(
-        problem.isEmpty() ? DeployPhase::Stopped : DeployPhase::Failed,
-        {problem.isEmpty() ? u"hint"_s : u"error"_s, tr("The nodes were not restored"), problem});
+    emit finished(result.outcome.severity == Outcome::Severity::Error ? DeployPhase::Failed
+                                                                      : DeployPhase::Stopped,
+                  messageForOutcome(result.outcome));
 }
 
 QList<BackupRow> BackupsTarget::selectedNodes() const

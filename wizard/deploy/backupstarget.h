@@ -1,7 +1,7 @@
 #pragma once
 
 #include "deploy/deploytarget.h"
-#include "deploy/foundbackups.h"
+#include "deploy/folderbackups.h"
 
 #include <QFutureWatcher>
 
@@ -13,9 +13,9 @@ namespace das {
 class FolderRun;
 struct DeploymentResult;
 
-/// The Backups tab. It shows what the last deployment changed, and undoes that deployment after a
-/// confirmation. The tab has its own Restore button, because the wizard's Next button must never
-/// restore files.
+/// The Backups tab for folders on this computer. It shows what the last deployment changed, and
+/// undoes that deployment after a confirmation. The tab has its own Restore button, because the
+/// wizard's Next button must never restore files.
 class BackupsTarget : public DeployTarget {
     Q_OBJECT
 
@@ -40,18 +40,13 @@ public:
     QString stopButtonToolTip() const override;
     int count() const override { return int(selectedNodes().size()); }
 
-signals:
-    /// Emitted when the user asks to undo a deployment that was made over SSH. `plan` contains only
-    /// the nodes that the user has selected.
-    void sshDeploymentUndoRequested(const das::ClusterPlan &plan);
-
 private:
     void addFields();
     void restore();
-    void showFoundBackups(const FoundBackups &found);
+    void showBackups(const FolderBackups &found);
     void toggleSelectedRows();
     void showRestorePreview();
-    void finish(const DeploymentResult &result, const QString &problem);
+    void finish(const DeploymentResult &result);
     QList<BackupRow> selectedNodes() const;
 
     FolderRun *m_run;
@@ -61,11 +56,11 @@ private:
     QLabel *m_summaryLabel;
     QPushButton *m_showChangesButton;
     QPushButton *m_restoreButton;
-    QFutureWatcher<FoundBackups> m_watcher;
+    QFutureWatcher<FolderBackups> m_watcher;
     /// True while the backups are being read. The flag stays set after the worker thread has
     /// finished, until its result is shown.
     bool m_isReadingBackups = false;
-    FoundBackups m_foundBackups;
+    FolderBackups m_backups;
 };
 
 } // namespace das

@@ -82,6 +82,9 @@ void BundlesTarget::refresh()
 {
     prefillOutputFolder();
     showPlannedBundles();
+    m_replaceAdminPasswordCheckBox->setChecked(
+        session().newPasswordNames().contains(kAdminPasswordName));
+    m_replaceAdminPasswordCheckBox->setEnabled(plan().security.hasCustomAdminPassword);
     // The option "Include the whole product" copies entries directly from WSO2's zip file into each
     // bundle. It is therefore disabled if the user has chosen an unpacked folder instead.
     const QFileInfo source(session().resolvePath(plan().source));
@@ -171,8 +174,10 @@ void BundlesTarget::start()
     QSettings().setValue(kBundleFoldersSettingsKey, folders);
     const bool includesProductFiles =
         m_includeProductCheckBox->isChecked() && m_includeProductCheckBox->isEnabled();
-    startWriting([work = changes().remoteDeploymentInput(), path = folder(),
-                  foreignExportPolicy = m_foreignFileOverwritePolicy,
+    DeploymentInput work = deploymentInputFromSession(session());
+    work.secrets = changes().preview().passwordsForNodeBundles.secrets;
+    work.replacesKey = m_replaceKeyCheckBox->isChecked();
+    startWriting([work, path = folder(), foreignExportPolicy = m_foreignFileOverwritePolicy,
                   kind = includesProductFiles ? BundleKind::WholePack : BundleKind::ChangedFiles](
                      const ProgressCallback &progress) -> Result<QStringList> {
         return writeBundles(work, path, progress, kind, foreignExportPolicy)
@@ -218,6 +223,29 @@ void BundlesTarget::addFields()
     addField(grid, 0, tr("&Folder"), m_folder);
     grid->addWidget(chooseButton, 0, 2);
     grid->addWidget(m_includeProductCheckBox, 1, 1, 1, 2);
+    addReplacementCheckBoxes(*grid);
+}
+
+void BundlesTarget::addReplacementCheckBoxes(QGridLayout &grid)
+{
+    m_replaceAdminPasswordCheckBox =
+        new QCheckBox(tr("Replace the administrator password of deployed nodes"));
+    m_replaceAdminPasswordCheckBox->setObjectName(u"replaceAdminPasswordCheck"_s);
+    setHelp(*m_replaceAdminPasswordCheckBox,
+            tr("Without this, a node that was deployed before keeps its administrator password."));
+    connect(m_replaceAdminPasswordCheckBox, &QCheckBox::clicked, this, [this](bool isChecked) {
+        session().setPasswordIsNew(kAdminPasswordName, isChecked);
+        emit deploymentResultOutdated();
+    });
+    m_replaceKeyCheckBox = new QCheckBox(tr("Replace the key of deployed nodes"));
+    m_replaceKeyCheckBox->setObjectName(u"replaceKeyCheck"_s);
+    setHelp(*m_replaceKeyCheckBox, riskTexts(Risk::KeyChange).explanation);
+    connect(m_replaceKeyCheckBox, &QCheckBox::clicked, this,
+            &DeployTarget::deploymentResultOutdated);
+    connect(&session(), &PlanSession::planReplaced, this,
+            [this] { m_replaceKeyCheckBox->setChecked(false); });
+    grid.addWidget(m_replaceAdminPasswordCheckBox, 2, 1, 1, 2);
+    grid.addWidget(m_replaceKeyCheckBox, 3, 1, 1, 2);
 }
 
 /// Prefills the output folder with the one that was last used for this plan's bundles, or else with

@@ -34,6 +34,7 @@ public:
 
 private:
     void addFields();
+    void addReplacementCheckBoxes(QGridLayout &grid);
     void prefillOutputFolder();
     QStringList outputFileNames() const;
     void showPlannedBundles();
@@ -45,6 +46,8 @@ private:
     QWidget *m_fields;
     QLineEdit *m_folder = nullptr;
     QCheckBox *m_includeProductCheckBox = nullptr;
+    QCheckBox *m_replaceAdminPasswordCheckBox = nullptr;
+    QCheckBox *m_replaceKeyCheckBox = nullptr;
     /// The output folder that was last filled in automatically. If the folder field has a different
     /// text, the user has changed it.
     QString m_prefilledOutputFolder;

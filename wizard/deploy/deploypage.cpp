@@ -7,12 +7,14 @@
 #include "deploy/deploypasswords.h"
 #include "deploy/deployrisks.h"
 #include "deploy/deploytargets.h"
+#include "deploy/historytarget.h"
 #include "deploy/localdeploytarget.h"
 #include "deploy/sshdeploytarget.h"
 #include "diagram/diagramview.h"
 #include "look/grid.h"
 #include "review/plannedchanges.h"
 #include "session/clusterkeys.h"
+#include "session/deploymentstate.h"
 #include "session/generatedpasswords.h"
 #include "session/sandboxrun.h"
 #include "widgets/controls.h"
@@ -73,6 +75,10 @@ DeployPage::DeployPage(PlanSession &session)
         if (isVisible())
             refresh();
     };
+    connect(&session, &PlanSession::planChanged, this, [this] {
+        if (m_target == m_nodeHistory) // The plan may have other nodes now.
+            showBackups();
+    });
     connect(&session, &PlanSession::planChanged, this, refreshAfterEdit);
     connect(&session, &PlanSession::secretsChanged, this, refreshAfterEdit);
     connect(&session, &PlanSession::planReplaced, this, [this] {
@@ -107,7 +113,7 @@ StepStatus DeployPage::status() const
         return {.summary = tr("Failed"), .state = StepState::Error};
     if (const ClusterPreview &preview = PlannedChanges::of(session()).preview();
         preview.nodes.size() == plan().nodes.size() && !preview.nodes.isEmpty() &&
-        !preview.hasChanges())
+        !preview.hasChanges() && !DeploymentState::of(session()).isKnownAsDeployed())
         return {.summary = tr("No pending changes")};
     return {.state = StepState::NotVisited};
 }
@@ -116,7 +122,7 @@ QString DeployPage::reasonNotReady() const
 {
     if (m_phase == DeployPhase::Writing)
         return tr("Deployment in progress");
-    if (isDeployed() || m_target == m_backupsTab)
+    if (isDeployed() || isBackupsTabShown())
         return {};
     if (hasErrors())
         return tr("Fix %n errors in the plan", nullptr,
@@ -126,7 +132,8 @@ QString DeployPage::reasonNotReady() const
     if (const QString reason = m_target->reasonNotReady(); !reason.isEmpty())
         return reason;
     if (const PlannedChanges::State state = PlannedChanges::of(session()).state();
-        state == PlannedChanges::State::Outdated || state == PlannedChanges::State::Running)
+        m_target->requiresOfflineComparison() &&
+        (state == PlannedChanges::State::Outdated || state == PlannedChanges::State::Running))
         return tr("Comparing the files...");
     const QStringList missing = m_target->missingPasswords();
     if (missing.isEmpty())
@@ -141,8 +148,9 @@ QString DeployPage::reasonNotReady() const
 QString DeployPage::helpText() const
 {
     return tr("Over SSH, DAS Setup configures all nodes or none, then starts them "
-              "in order. It signs in with your SSH key or password. You can stop and resume at any "
-              "time.") +
+              "in order. It signs in with your SSH key or password. Before it changes a running "
+              "cluster, it shows what it has found on the nodes, and asks. It also asks for any "
+              "password that it needs. You can stop and resume at any time.") +
            u"\n\n"_s +
            tr("Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a "
               "row to choose its folder. DAS Setup keeps a "
@@ -170,7 +178,7 @@ bool DeployPage::blocksNavigation() const
 
 bool DeployPage::validatePage()
 {
-    if (m_target == m_backupsTab && m_phase != DeployPhase::Writing) {
+    if (isBackupsTabShown() && m_phase != DeployPhase::Writing) {
         m_tabs->setCurrentIndex(0);
         return false;
     }
@@ -193,10 +201,10 @@ void DeployPage::hideEvent(QHideEvent *event)
 
 void DeployPage::load(const ClusterPlan & /*plan*/)
 {
-    if (m_phase == DeployPhase::Ready && m_target != m_backupsTab && !m_hasUserChosenDeployMethod)
+    if (m_phase == DeployPhase::Ready && !isBackupsTabShown() && !m_hasUserChosenDeployMethod)
         showDeployMethod(defaultDeployMethod());
-    if (m_target == m_backupsTab)
-        m_backupsTab->reloadBackups();
+    if (m_target == m_folderBackups)
+        m_folderBackups->reloadBackups();
     refresh();
 }
 
@@ -230,20 +238,20 @@ void DeployPage::addDeployMethods()
     m_localFoldersMethod = new LocalDeployTarget(*this, session());
     m_bundlesMethod = new BundlesTarget(*this, session());
     m_sshMethod = new SshDeployTarget(*this, session());
-    m_backupsTab = new BackupsTarget(*this, session());
+    m_folderBackups = new BackupsTarget(*this, session());
+    m_nodeHistory = new HistoryTarget(*this, session());
     m_deployMethodChooser = new DeployTargets({m_sshMethod, m_localFoldersMethod, m_bundlesMethod});
     body()->addWidget(m_deployMethodChooser);
     for (DeployTarget *target : std::initializer_list<DeployTarget *>{
-             m_sshMethod, m_localFoldersMethod, m_bundlesMethod, m_backupsTab})
+             m_sshMethod, m_localFoldersMethod, m_bundlesMethod, m_folderBackups, m_nodeHistory})
         addDeployMethod(target);
     m_tableStack->addWidget(m_sshMethod->progressDiagram());
     connect(m_deployMethodChooser, &DeployTargets::chosen, this, &DeployPage::onDeployMethodChosen);
-    connect(m_backupsTab, &BackupsTarget::sshDeploymentUndoRequested, this,
-            [this](const ClusterPlan &deployed) {
-                m_tabs->setCurrentIndex(0);
-                m_deployMethodChooser->choose(m_sshMethod);
-                m_sshMethod->restoreNodes(deployed);
-            });
+    connect(m_nodeHistory, &HistoryTarget::undoRequested, this, [this] {
+        m_tabs->setCurrentIndex(0);
+        m_deployMethodChooser->choose(m_sshMethod);
+        m_sshMethod->undoLastDeployment();
+    });
     connect(m_tabs, &QTabBar::currentChanged, this, &DeployPage::showTab);
     // Show the fields for node bundles as a placeholder. load() selects the right deployment method
     // once a plan exists.
@@ -260,7 +268,7 @@ void DeployPage::addDeployMethod(DeployTarget *target)
             refresh();
     });
     connect(target, &DeployTarget::deploymentResultOutdated, this, [this, target] {
-        if (target == m_backupsTab && m_phase != DeployPhase::Writing)
+        if (target == m_folderBackups && m_phase != DeployPhase::Writing)
             m_phase = DeployPhase::Ready;
         else if (target == m_target)
             discardDeploymentResult();
@@ -277,7 +285,7 @@ void DeployPage::showDeployMethod(DeployTarget *target)
 {
     m_target = target;
     const int index = m_tableStack->indexOf(target->table());
-    const bool isBackupsTab = target == m_backupsTab;
+    const bool isBackupsTab = isBackupsTabShown();
     if (!isBackupsTab) {
         m_selectedDeployMethod = target;
         m_deployMethodChooser->setChosen(target);
@@ -316,8 +324,9 @@ void DeployPage::onDeployMethodChosen(DeployTarget *target)
 void DeployPage::showTab(int tab)
 {
     if (tab == 1)
-        m_backupsTab->reloadBackups();
-    showDeployMethod(tab == 1 ? m_backupsTab : m_selectedDeployMethod);
+        showBackups();
+    else
+        showDeployMethod(m_selectedDeployMethod);
     m_phase = tab == 0 && m_lastSuccessfulDeployment ? DeployPhase::Written : DeployPhase::Ready;
     m_passwordFields->hideAll();
     refresh();
@@ -325,11 +334,32 @@ void DeployPage::showTab(int tab)
         showDeploymentResult();
 }
 
+/// Shows the backups in the folders on this computer if there are such folders, and the user has
+/// not chosen to deploy over SSH. Otherwise, shows those on the nodes.
+void DeployPage::showBackups()
+{
+    const bool hasLocalFolder = std::ranges::any_of(plan().nodes, [](const NodePlan &node) {
+        return QFileInfo(node.folderOnThisComputer()).isDir();
+    });
+    if (m_nodeHistory->canSignIn() && (m_selectedDeployMethod == m_sshMethod || !hasLocalFolder)) {
+        m_nodeHistory->reload();
+        showDeployMethod(m_nodeHistory);
+    } else {
+        m_folderBackups->reloadBackups();
+        showDeployMethod(m_folderBackups);
+    }
+}
+
+bool DeployPage::isBackupsTabShown() const
+{
+    return m_target == m_folderBackups || m_target == m_nodeHistory;
+}
+
 /// Refreshes the page after the list of file changes to deploy has been recomputed. Does not
 /// refresh it while it shows a running deployment or its result.
 void DeployPage::onPlannedChangesUpdated()
 {
-    if (!isVisible() && m_target != m_bundlesMethod &&
+    if (!isVisible() && m_target == m_localFoldersMethod &&
         PlannedChanges::of(session()).preview().hasChanges())
         // There are new changes to deploy, so the last result is outdated.
         discardDeploymentResult();
@@ -354,8 +384,7 @@ void DeployPage::refresh()
     const bool isAlreadyDeployed = isDeployed();
     m_risks->setRisks(isAlreadyDeployed ? QList<Risk>() : m_target->risks());
     m_risks->setEnabled(!isDeploying);
-    const QString nextButtonText =
-        m_target == m_backupsTab ? tr("&Next") : m_target->nextButtonText();
+    const QString nextButtonText = isBackupsTabShown() ? tr("&Next") : m_target->nextButtonText();
     setButtonText(QWizard::NextButton,
                   isAlreadyDeployed || isDeploying ? tr("&Next") : nextButtonText);
     setButtonText(QWizard::FinishButton, isAlreadyDeployed ? tr("&Close") : nextButtonText);
@@ -443,16 +472,17 @@ void DeployPage::finish(DeployPhase finalPhase, const DeployMessage &message)
                                           .arg(m_target->formatItemCount(m_target->count()),
                                                QTime::currentTime().toString(u"HH:mm"_s)),
                                       message};
-    if (finalPhase == DeployPhase::Written && m_target != m_bundlesMethod)
+    if (finalPhase == DeployPhase::Written && m_target != m_bundlesMethod) {
         // Importing the cluster may have reported issues in the nodes' configuration files. The
         // deployment has just replaced those files, so clear the issues.
         session().setImportIssues({});
-    // Recompute the list of file changes to deploy, because the nodes' files may have changed.
-    // After a stopped or failed SSH deployment, keep the old list, which is needed to resume it.
-    if (finalPhase == DeployPhase::Written || m_target != m_sshMethod) {
-        PlannedChanges::of(session()).invalidate();
-        PlannedChanges::of(session()).request();
+        // The nodes have the new passwords now. A later deployment must not write them again,
+        // because a colleague may change them in the meantime.
+        session().clearNewPasswordNames();
     }
+    // Compare again, because the folders or the snapshots may have changed.
+    PlannedChanges::of(session()).invalidate();
+    PlannedChanges::of(session()).request();
     refresh();
     if (finalPhase != DeployPhase::Written)
         return m_panel->showMessage(message);

@@ -14,6 +14,7 @@ class QTabBar;
 namespace das {
 
 class BackupsTarget;
+class HistoryTarget;
 class SshDeployTarget;
 class DeployPanel;
 class DeployPasswords;
@@ -64,6 +65,8 @@ private:
     void finish(DeployPhase finalPhase, const DeployMessage &message);
     void showDeploymentResult();
     void showTab(int tab);
+    void showBackups();
+    bool isBackupsTabShown() const;
     void onFixButtonClicked();
     /// Returns true if nothing is left to deploy.
     bool isDeployed() const;
@@ -77,7 +80,7 @@ private:
 
     DeployTargets *m_deployMethodChooser = nullptr;
     /// The deployment method whose fields and table are shown. While the Backups tab is open, this
-    /// is m_backupsTab.
+    /// is m_folderBackups or m_nodeHistory.
     DeployTarget *m_target = nullptr;
     /// The deployment method that is selected on the Deploy tab.
     DeployTarget *m_selectedDeployMethod = nullptr;
@@ -97,7 +100,8 @@ private:
     DeployTarget *m_localFoldersMethod = nullptr;
     DeployTarget *m_bundlesMethod = nullptr;
     SshDeployTarget *m_sshMethod = nullptr;
-    BackupsTarget *m_backupsTab = nullptr;
+    BackupsTarget *m_folderBackups = nullptr;
+    HistoryTarget *m_nodeHistory = nullptr;
 };
 
 } // namespace das

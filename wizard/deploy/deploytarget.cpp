@@ -1,6 +1,8 @@
 #include "deploy/deploytarget.h"
 
+#include "deploy/outcome.h"
 #include "look/grid.h"
+#include "review/interactiverun.h"
 #include "review/plannedchanges.h"
 
 #include <QGridLayout>
@@ -13,7 +15,27 @@ namespace {
 
 constexpr qreal kLabelColumnWidthChars = 17;
 
+QString iconNameForOutcome(Outcome::Severity severity)
+{
+    switch (severity) {
+    case Outcome::Severity::Success:
+        return u"ok"_s;
+    case Outcome::Severity::Warning:
+        return u"warning"_s;
+    case Outcome::Severity::Incomplete:
+        return u"hint"_s;
+    case Outcome::Severity::Error:
+        break;
+    }
+    return u"error"_s;
+}
+
 } // namespace
+
+DeployMessage messageForOutcome(const Outcome &outcome)
+{
+    return {iconNameForOutcome(outcome.severity), outcome.headline, outcomeText(outcome)};
+}
 
 DeployTarget::DeployTarget(PlanPage &page, PlanSession &session,
                            DeployMethodDescription methodDescription)

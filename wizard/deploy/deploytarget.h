@@ -19,6 +19,7 @@ namespace das {
 
 class PlannedChanges;
 class PlanTable;
+struct Outcome;
 
 /// A message in the panel of the Deploy page.
 struct DeployMessage {
@@ -32,6 +33,9 @@ struct DeployMessage {
     /// it calls DeployTarget::handleSecondaryButtonClick().
     QString secondaryButtonText = {};
 };
+
+/// Returns the message that shows `outcome`. It has no buttons.
+DeployMessage messageForOutcome(const Outcome &outcome);
 
 /// Describes the card with which the user chooses a deployment method.
 struct DeployMethodDescription {
@@ -82,6 +86,8 @@ public:
     virtual QStringList missingPasswords() const;
     /// Returns the risks that the user must accept. The Deploy page does not deploy before that.
     virtual QList<Risk> risks() const { return risksOfPlan(plan()); }
+    /// Returns whether start() depends on the offline comparison in PlannedChanges.
+    virtual bool requiresOfflineComparison() const { return true; }
     /// Returns whether the plan must be free of errors before start() may be called.
     virtual bool requiresValidPlan() const { return true; }
 

@@ -1,6 +1,7 @@
 #include "deploy/folderrun.h"
 
 #include "page/dialogs.h"
+#include "review/interactiverun.h"
 #include "support/literals.h"
 
 namespace das {
@@ -19,22 +20,20 @@ void FolderRun::start(const DeploymentInput &work, const DeploymentOptions &opti
         bool isAsReviewed = true;
         DeploymentOptions runOptions = options;
         runOptions.isLocal = true;
-        runOptions.confirmTakeOver = m_tasks.takeOverQuestion(task);
-        // A run in local folders has only the risks of the plan, which the page has asked about.
-        runOptions.acceptRisks = [](const QList<Risk> & /*risks*/) { return true; };
         runOptions.confirmChanges = [&](const Review &review) {
             isAsReviewed = options.confirmChanges(review);
             return isAsReviewed && confirmRunningServers(task, review.unmanagedServers);
         };
-        const Result<DeploymentResult> result = deploy(work, runOptions);
-        QString problem = result ? result->firstFailureText() : result.error().text();
-        if (!isAsReviewed)
-            problem = tr("The folders have changed since they were read, so the files that you "
-                         "have seen are out of date.");
-        task.postToGuiThread([this, result, problem] {
+        DeploymentResult result =
+            InteractiveRun(m_tasks, task, risksOfPlan(work.plan)).deploy(work, runOptions);
+        if (!isAsReviewed) {
+            result.outcome.severity = Outcome::Severity::Error;
+            result.outcome.cause = tr("The folders have changed since they were read, so the files "
+                                      "that you have seen are out of date.");
+        }
+        task.postToGuiThread([this, result] {
             m_isRunning = false;
-            emit finished(result.value_or(DeploymentResult{DeploymentResult::Status::Failed}),
-                          problem);
+            emit finished(result);
         });
     });
 }

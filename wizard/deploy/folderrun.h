@@ -6,7 +6,7 @@
 namespace das {
 
 /// Runs a deployment or an undo in folders on this computer. It calls deploy() in a worker thread,
-/// and shows its questions about another deployment and about running servers as dialogs.
+/// and shows its questions as dialogs.
 class FolderRun : public QObject {
     Q_OBJECT
 
@@ -14,14 +14,13 @@ public:
     FolderRun(PlanSession &session, const PlanPage &page, QObject *parent);
 
     /// Starts the run. `options.confirmChanges` is called in the worker thread. It must return
-    /// whether the run would do what the user has seen.
+    /// whether the run would do what the user has seen. The page must have asked about the risks
+    /// of the plan. The run asks about those that only the folders reveal.
     void start(const DeploymentInput &work, const DeploymentOptions &options);
     bool isRunning() const { return m_isRunning; }
 
 signals:
-    /// Emitted when the run has ended. `problem` is empty if the run is complete, or if the user
-    /// has stopped or declined it.
-    void finished(const das::DeploymentResult &result, const QString &problem);
+    void finished(const das::DeploymentResult &result);
 
 private:
     bool confirmRunningServers(ClusterTask &task, const QStringList &nodes) const;

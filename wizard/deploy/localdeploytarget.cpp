@@ -300,36 +300,25 @@ void LocalDeployTarget::chooseParentFolder()
         });
 }
 
-void LocalDeployTarget::finish(const DeploymentResult &result, const QString &problem)
+void LocalDeployTarget::finish(const DeploymentResult &result)
 {
     m_deploymentInProgressMarker.end();
     m_fields->setEnabled(true);
-    if (result.status == DeploymentResult::Status::Done) {
-        m_isSuccessMessageShown = true;
-        m_model->setStateOfAllRows(DeployState::Done);
-        qsizetype fileCount = 0;
-        QStringList notes(result.warning.isEmpty() ? 0 : 1, result.warning);
-        for (const NodeProgress &node : result.nodes) {
-            fileCount += node.details.size();
-            for (const QString &warning : node.warnings)
-                notes.append(node.node + u": "_s + warning);
-        }
-        const QString summary =
-            tr("%n files changed. You can undo this deployment on the Backups tab.", nullptr,
-               int(fileCount));
-        return emit finished(DeployPhase::Written,
-                             {notes.isEmpty() ? u"ok"_s : u"warning"_s,
-                              tr("Deployed to %n nodes", nullptr, count()),
-                              (QStringList(summary) + notes).join(u'\n'), tr("&Restore...")});
+    DeployMessage message = messageForOutcome(result.outcome);
+    if (!result.outcome.isComplete()) {
+        const bool hasFailed = result.outcome.severity == Outcome::Severity::Error;
+        m_model->setStateOfAllRows(hasFailed ? DeployState::Failed : DeployState::Planned);
+        message.fixButtonText = tr("Chec&k again");
+        return emit finished(hasFailed ? DeployPhase::Failed : DeployPhase::Stopped, message);
     }
-    m_model->setStateOfAllRows(problem.isEmpty() ? DeployState::Planned : DeployState::Failed);
-    if (problem.isEmpty())
-        return emit finished(DeployPhase::Stopped,
-                             {u"hint"_s, tr("Stopped. No node was configured"),
-                              tr("All nodes still have their previous files."),
-                              tr("Chec&k again")});
-    emit finished(DeployPhase::Failed,
-                  {u"error"_s, tr("The deployment failed"), problem, tr("Chec&k again")});
+    m_isSuccessMessageShown = true;
+    m_model->setStateOfAllRows(DeployState::Done);
+    for (const NodeProgress &node : result.nodes) {
+        for (const QString &warning : node.warnings)
+            message.detail += u'\n' + tr("%1: %2").arg(node.node, warning);
+    }
+    message.fixButtonText = tr("&Restore...");
+    emit finished(DeployPhase::Written, message);
 }
 
 } // namespace das

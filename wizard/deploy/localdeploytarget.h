@@ -39,7 +39,7 @@ private:
     void chooseParentFolder();
     void addRowForNode(const NodePlan &node, QList<DeployRow> &rows);
     DeployMessage plannedChangesMessage() const;
-    void finish(const DeploymentResult &result, const QString &problem);
+    void finish(const DeploymentResult &result);
 
     FolderRun *m_run;
     DeployModel *m_model;

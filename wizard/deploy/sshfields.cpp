@@ -184,15 +184,9 @@ void SshFields::store(const QString &planKey)
     m_session.update(SshDeployTarget::tr("change of the SSH settings"), change, planKey);
 }
 
-void SshFields::setCanCreateDatabases(bool canCreateDatabases)
-{
-    m_canCreateDatabases = canCreateDatabases;
-    m_createDatabasesCheckBox->setVisible(canCreateDatabases);
-}
-
 bool SshFields::createsDatabases() const
 {
-    return m_canCreateDatabases && m_createDatabasesCheckBox->isChecked();
+    return m_createDatabasesCheckBox->isChecked();
 }
 
 bool SshFields::closesEventPorts() const

@@ -18,9 +18,6 @@ class SshFields : public QWidget {
 public:
     explicit SshFields(PlanSession &session);
 
-    /// Shows or hides the check box that creates the databases. The caller hides it while the
-    /// database password is unknown.
-    void setCanCreateDatabases(bool canCreateDatabases);
     bool createsDatabases() const;
     /// Returns true if the user allows a temporary firewall rule that closes the event ports of a
     /// receiver node while it restarts.
@@ -47,7 +44,6 @@ private:
     QMap<QString, QLineEdit *> m_lineEditBySettingPath; ///< Keyed by paths like "ssh/user".
     QCheckBox *m_createDatabasesCheckBox = nullptr;
     QCheckBox *m_closeEventPortsCheckBox = nullptr;
-    bool m_canCreateDatabases = true;
 };
 
 } // namespace das

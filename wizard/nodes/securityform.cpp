@@ -4,6 +4,7 @@
 #include "page/planpage.h"
 #include "plan/databases.h"
 #include "plan/secretsfile.h"
+#include "session/deploymentstate.h"
 #include "session/generatedpasswords.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/passwordfield.h"
@@ -39,6 +40,13 @@ FormRow *SecurityForm::addPasswordRow(const QString &label, const QString &name,
                                           ? hasKeystoreFile(plan)
                                           : generatedPasswordNames(plan).contains(name));
                   });
+    if (name == kAdminPasswordName)
+        connect(field, &PasswordField::passwordEdited, this, [this, field] {
+            const bool mayBeDeployed =
+                !session().isNew() || DeploymentState::of(session()).isKnownAsDeployed();
+            session().setPasswordIsNew(kAdminPasswordName,
+                                       mayBeDeployed && !field->text().isEmpty());
+        });
     QPushButton *copyButton = row->addButton(tr("Copy"), objectName + u"CopyButton"_s);
     setHelp(*copyButton, tr("Copies the password to the clipboard."));
     connect(copyButton, &QPushButton::clicked, this,

@@ -103,15 +103,9 @@ Dialogs &ClusterTasks::dialogs() const
     return m_page.dialogs();
 }
 
-std::function<bool(const QString &)> ClusterTasks::takeOverQuestion(ClusterTask &task) const
+QWidget *ClusterTasks::window() const
 {
-    return [this, &task](const QString &holder) {
-        return task.ask<bool>([this, holder](const auto &answer) {
-            dialogs().confirm(tr("Another deployment has not finished: %1").arg(holder),
-                              tr("Continue only if nobody else is deploying to these nodes now."),
-                              tr("&Continue anyway"), tr("Cancel"), answer);
-        });
-    };
+    return m_page.window();
 }
 
 NodeAccess ClusterTasks::createNodeAccess(ClusterTask &task)
@@ -148,10 +142,11 @@ void ClusterTasks::askForPassword(PasswordKind kind, const QString &host,
 {
     const bool isForSsh = kind == PasswordKind::Ssh;
     const QString label = isForSsh ? tr("Password for SSH on %1") : tr("Password for sudo on %1");
-    dialogs().askForPassword(label.arg(host), [this, isForSsh, answer](const QString &password) {
-        (isForSsh ? m_sshPassword : m_sudoPassword) = password;
-        answer(password);
-    });
+    dialogs().askForPassword(label.arg(host), tr("&Sign in"),
+                             [this, isForSsh, answer](const QString &password) {
+                                 (isForSsh ? m_sshPassword : m_sudoPassword) = password;
+                                 answer(password);
+                             });
 }
 
 } // namespace das

@@ -79,9 +79,9 @@ public:
     /// Returns true if all nodes run on this computer, so that the tasks need no SSH connection.
     bool areNodesLocal() const;
     Dialogs &dialogs() const;
-    /// Returns a callback for DeploymentOptions::confirmTakeOver that asks in a dialog. Call it
-    /// from the worker thread of `task`.
-    std::function<bool(const QString &holder)> takeOverQuestion(ClusterTask &task) const;
+    /// Returns the window over which the questions of the tasks appear.
+    QWidget *window() const;
+    PlanSession &session() const { return m_session; }
 
 private:
     NodeAccess createNodeAccess(ClusterTask &task);

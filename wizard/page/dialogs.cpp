@@ -155,13 +155,14 @@ void Dialogs::confirm(const QString &text, const QString &detail, const QString 
                                QMessageBox::DestructiveRole, rejectText, callback);
 }
 
-void Dialogs::askForPassword(const QString &label, const std::function<void(QString)> &callback)
+void Dialogs::askForPassword(const QString &label, const QString &acceptText,
+                             const std::function<void(QString)> &callback)
 {
     auto *dialog = new QInputDialog(m_window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setLabelText(label);
     dialog->setTextEchoMode(QLineEdit::Password);
-    dialog->setOkButtonText(tr("&Sign in"));
+    dialog->setOkButtonText(acceptText);
     connect(dialog, &QDialog::finished, dialog, [dialog, callback](int result) {
         callback(result == QDialog::Accepted ? dialog->textValue() : QString());
     });

@@ -48,7 +48,8 @@ public:
     virtual void confirm(const QString &text, const QString &detail, const QString &acceptText,
                          const QString &rejectText, const std::function<void(bool)> &callback);
     /// Asks for a password. `callback` receives an empty string if the user cancels.
-    virtual void askForPassword(const QString &label, const std::function<void(QString)> &callback);
+    virtual void askForPassword(const QString &label, const QString &acceptText,
+                                const std::function<void(QString)> &callback);
     virtual void showText(const QString &text, const QString &detail);
     /// Shows the help of a page: `text`, the help of each field, and a link to the user's guide.
     virtual void showHelp(const QString &title, const QString &text,

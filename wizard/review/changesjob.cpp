@@ -1,5 +1,6 @@
 #include "review/changesjob.h"
 
+#include "deploy/review.h"
 #include "document/secretvalues.h"
 
 #include <QFileInfo>
@@ -11,50 +12,61 @@ namespace das {
 
 namespace {
 
-/// Returns the diffs of the node at `index` in `review`.
-NodePreview createNodePreview(const ChangeReview &review, int index, const NodeChanges &changes)
+QList<FilePreview> createFilePreviews(const QString &node, const QList<FileChange> &files)
 {
-    NodePreview node{
-        changes.nodeId, review.baseline(index), {}, changes.refusalReason, review.move(index)};
-    for (const FileChange &file : changes.files) {
-        const FileDiff maskedDiff = unifiedDiff(changes.nodeId, file, PasswordVisibility::Masked);
+    QList<FilePreview> previews;
+    for (const FileChange &file : files) {
+        const FileDiff maskedDiff = unifiedDiff(node, file, PasswordVisibility::Masked);
         const bool diffContainsPassword = maskedDiff.unified.contains(kMaskedPassword);
-        node.files.append(
-            {file, maskedDiff,
-             diffContainsPassword
-                 ? unifiedDiff(changes.nodeId, file, PasswordVisibility::Shown).unified
-                 : maskedDiff.unified});
+        previews.append({file, maskedDiff,
+                         diffContainsPassword
+                             ? unifiedDiff(node, file, PasswordVisibility::Shown).unified
+                             : maskedDiff.unified});
     }
-    return node;
+    return previews;
+}
+
+/// Returns the passwords for configuring the nodes from `sources`. Imported nodes keep their
+/// administrator's password, unless the user wants to change it.
+DeploymentPasswords choosePreviewPasswords(const DeploymentInput &input,
+                                           const QList<NodeSource> &sources)
+{
+    DeploymentPasswords passwords =
+        selectDeploymentPasswords(input, sources, input.newPasswordNames);
+    if (!input.newPasswordNames.contains(kAdminPasswordName) && canNodesKeepAdminPassword(input)) {
+        passwords.secrets.remove(kAdminPasswordName);
+        passwords.missing.removeAll(kAdminPasswordName);
+    }
+    return passwords;
 }
 
 Result<ClusterPreview> computeClusterPreview(DeploymentInput deploymentInput,
-                                             const QStringList &replacedPasswords,
                                              const ProgressCallback &progress)
 {
     const bool productPackExists = QFileInfo::exists(deploymentInput.source);
-    const auto createChangeReview = [&] {
-        ChangeReview review(deploymentInput, replacedPasswords);
+    const auto createComparison = [&] {
+        OfflineComparison comparison(deploymentInput);
         if (!productPackExists)
-            review.selectNodesWithLocalFiles();
-        return review;
+            comparison.selectNodesWithLocalFiles();
+        return comparison;
     };
     ClusterPreview preview;
-    preview.passwords = selectDeploymentPasswords(deploymentInput, createChangeReview().sources(),
-                                                  replacedPasswords);
+    preview.passwords = choosePreviewPasswords(deploymentInput, createComparison().sources());
     preview.passwordsForNodeBundles =
         productPackExists
-            ? selectDeploymentPasswords(deploymentInput, nodeSourcesForBundles(deploymentInput),
-                                        replacedPasswords)
+            ? choosePreviewPasswords(deploymentInput, nodeSourcesForBundles(deploymentInput))
             : preview.passwords;
     deploymentInput.secrets = preview.passwords.secrets;
-    const ChangeReview review = createChangeReview();
+    const OfflineComparison comparison = createComparison();
     const auto addNode = [&](int index, const NodeChanges &changes,
                              const CancelCheck & /*isCancelled*/) {
-        preview.nodes.append(createNodePreview(review, index, changes));
+        preview.nodes.append({changes.nodeId, comparison.baseline(index),
+                              createFilePreviews(changes.nodeId, changes.files),
+                              changes.refusalReason, comparison.move(index),
+                              comparison.changedSettingsOfNode(index)});
         return Result<>();
     };
-    return review.run(addNode, progress).map([&preview] { return preview; });
+    return comparison.run(addNode, progress).map([&preview] { return preview; });
 }
 
 } // namespace
@@ -89,15 +101,26 @@ int ClusterPreview::lineCount() const
     return count;
 }
 
-QFuture<Result<ClusterPreview>> computePreviewAsync(const DeploymentInput &deploymentInput,
-                                                    const QStringList &replacedPasswords)
+ClusterPreview previewOfReview(const Review &review)
 {
-    return QtConcurrent::run(
-        [deploymentInput, replacedPasswords](QPromise<Result<ClusterPreview>> &promise) {
-            promise.addResult(
-                computeClusterPreview(deploymentInput, replacedPasswords,
-                                      [&promise](int /*node*/) { return !promise.isCanceled(); }));
-        });
+    ClusterPreview preview;
+    for (const NodeProgress &progress : review.nodes) {
+        const auto node = review.filesByNode.constFind(progress.node);
+        if (node != review.filesByNode.constEnd())
+            preview.nodes.append({.nodeId = progress.node,
+                                  .files = createFilePreviews(progress.node, node->files),
+                                  .refusalReason = {},
+                                  .move = node->move});
+    }
+    return preview;
+}
+
+QFuture<Result<ClusterPreview>> computePreviewAsync(const DeploymentInput &deploymentInput)
+{
+    return QtConcurrent::run([deploymentInput](QPromise<Result<ClusterPreview>> &promise) {
+        promise.addResult(computeClusterPreview(
+            deploymentInput, [&promise](int /*node*/) { return !promise.isCanceled(); }));
+    });
 }
 
 } // namespace das

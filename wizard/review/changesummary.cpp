@@ -3,8 +3,11 @@
 #include "connections/connectionstatus.h"
 #include "page/planpage.h"
 #include "review/changetexts.h"
+#include "review/interactiverun.h"
+#include "review/nodecomparison.h"
 #include "review/passwordchange.h"
 #include "review/plannedchanges.h"
+#include "review/reviewsummaryview.h"
 #include "widgets/controls.h"
 #include "widgets/screenreader.h"
 #include "widgets/secondarylabel.h"
@@ -12,33 +15,39 @@
 
 #include <QPushButton>
 
-#include <algorithm>
-
 namespace das {
 
-ChangeSummary::ChangeSummary(PlanPage &page, PlanSession &session)
+namespace {
+
+constexpr int kSummaryLinesOnReviewPage = 6;
+
+} // namespace
+
+ChangeSummary::ChangeSummary(PlanPage &page, PlanSession &session, NodeComparison &comparison)
     : Panel(nullptr, Background::ThemeDependent),
       m_page(page),
       m_session(session),
       m_changes(PlannedChanges::of(session)),
+      m_comparison(comparison),
       m_icon(new StateIcon),
       m_headline(newHeading({}, 1.2)),
-      m_changedSettingsLabel(new QLabel),
+      m_summaryView(new ReviewSummaryView(kSummaryLinesOnReviewPage)),
       m_deploymentNotesLabel(new SecondaryLabel),
       m_buttonLayout(newLayout<QHBoxLayout>()),
       m_goToErrorButton(newButton({}, u"goToCauseButton"_s)),
+      m_compareButton(newButton({}, u"compareNodesButton"_s)),
       m_changePasswordButton(newButton({}, u"changePasswordButton"_s))
 {
     m_headline->setObjectName(u"reviewHeadline"_s);
-    m_changedSettingsLabel->setObjectName(u"reviewValues"_s);
     m_deploymentNotesLabel->setObjectName(u"reviewNotes"_s);
-    for (QLabel *label : {m_headline, m_changedSettingsLabel, m_deploymentNotesLabel}) {
+    for (QLabel *label : {m_headline, m_deploymentNotesLabel}) {
         label->setTextFormat(Qt::PlainText);
         label->setWordWrap(true);
     }
     m_icon->setAlignedToFirstLine(false);
     m_icon->setIconSize(Grid(this).lines(1.2));
     m_buttonLayout->addWidget(m_goToErrorButton);
+    m_buttonLayout->addWidget(m_compareButton);
     m_buttonLayout->addWidget(m_changePasswordButton);
     auto *headlineRow = newLayout<QHBoxLayout>();
     headlineRow->addWidget(m_icon);
@@ -46,15 +55,14 @@ ChangeSummary::ChangeSummary(PlanPage &page, PlanSession &session)
     headlineRow->addLayout(m_buttonLayout);
     auto *layout = newLayout<QVBoxLayout>(this, 1.0 / 6);
     layout->addLayout(headlineRow);
-    layout->addWidget(m_changedSettingsLabel);
+    layout->addWidget(m_summaryView);
     layout->addWidget(m_deploymentNotesLabel);
     connect(m_goToErrorButton, &QPushButton::clicked, this,
             [this] { emit m_page.stepRequested(m_changes.stepIdForFixingError()); });
     connect(m_changePasswordButton, &QPushButton::clicked, this,
             &ChangeSummary::onChangePasswordClicked);
-    connect(&m_changes, &PlannedChanges::changed, this, &ChangeSummary::refresh);
+    connect(m_compareButton, &QPushButton::clicked, &m_comparison, &NodeComparison::request);
     m_changePasswordButton->hide();
-    refresh();
 }
 
 void ChangeSummary::addButton(QPushButton *button)
@@ -64,48 +72,91 @@ void ChangeSummary::addButton(QPushButton *button)
 
 void ChangeSummary::refresh()
 {
+    updateButtons();
+    if (m_comparison.state() == NodeComparison::State::Ready)
+        showObservedChanges();
+    else if (m_comparison.state() == NodeComparison::State::Running)
+        showText(u"running"_s, tr("Comparing with the nodes..."), {}, {});
+    else
+        showOfflineChanges();
+}
+
+void ChangeSummary::updateButtons()
+{
+    using enum NodeComparison::State;
+    const NodeComparison::State state = m_comparison.state();
+    const bool isOffline = state == NotAsked || state == Failed;
+    m_goToErrorButton->setVisible(isOffline &&
+                                  m_changes.state() == PlannedChanges::State::NotPossible);
+    m_goToErrorButton->setText(tr("Go to %1").arg(stepTitle(m_changes.stepIdForFixingError())));
+    m_compareButton->setVisible(m_comparison.isPossible());
+    m_compareButton->setText(state == NotAsked ? tr("Compare with n&odes") : tr("Compare &again"));
+    const bool isComputing = isOffline ? m_changes.state() == PlannedChanges::State::Outdated ||
+                                             m_changes.state() == PlannedChanges::State::Running
+                                       : state == Running;
+    if (isComputing) // The button stays as it is, because it may have the focus.
+        return;
+    const bool isReplacingPasswords = !m_session.newPasswordNames().isEmpty();
+    const bool haveNodesPasswords =
+        isOffline ? !m_changes.preview().passwords.unchangedPasswordNames.isEmpty()
+                  : hasDeployedNodes(m_comparison.review());
+    m_changePasswordButton->setText(isReplacingPasswords ? tr("Keep old &password")
+                                                         : tr("Change &password..."));
+    m_changePasswordButton->setVisible(isReplacingPasswords || haveNodesPasswords);
+}
+
+void ChangeSummary::showObservedChanges()
+{
+    const Review &review = m_comparison.review();
+    const ClusterPreview &preview = m_comparison.preview();
+    QStringList lines = review.summary();
+    for (const Risk risk : review.risks)
+        lines.append(riskTexts(risk).explanation);
+    QString icon = review.hasChanges() ? QString() : u"ok"_s;
+    if (review.revertsSettings || !review.risks.isEmpty())
+        icon = u"warning"_s;
+    showText(icon,
+             review.hasChanges() && !preview.hasChanges() ? tr("The plan differs from the nodes")
+                                                          : pendingChangesHeadline(preview),
+             lines,
+             {tr("Compared with the nodes at %1.")
+                  .arg(review.observedAt.toLocalTime().toString(u"HH:mm"_s))});
+}
+
+void ChangeSummary::showOfflineChanges()
+{
     using enum PlannedChanges::State;
-    m_goToErrorButton->setVisible(m_changes.state() == NotPossible);
-    if (m_changes.state() == NotPossible) {
-        m_goToErrorButton->setText(tr("Go to %1").arg(stepTitle(m_changes.stepIdForFixingError())));
-        m_changePasswordButton->hide();
+    if (m_changes.state() == NotPossible)
         return showText(m_changes.error().file.isEmpty() ? u"hint"_s : u"error"_s,
                         tr("The changes cannot be computed yet"), {m_changes.error().text()}, {});
-    }
     if (m_changes.state() != Ready)
         return showText(u"running"_s, tr("Comparing the files..."), {}, {});
     const ClusterPreview &preview = m_changes.preview();
-    const bool isReplacingPasswords = !m_changes.replacedPasswords().isEmpty();
-    const bool wasDeployed = std::ranges::find(preview.nodes, DiffBaseline::LastDeployment,
-                                               &NodePreview::baseline) != preview.nodes.end();
-    m_changePasswordButton->setText(isReplacingPasswords ? tr("Keep old &password")
-                                                         : tr("Change &password..."));
-    m_changePasswordButton->setVisible(isReplacingPasswords || wasDeployed ||
-                                       !preview.passwords.unchangedPasswordNames.isEmpty());
     QStringList values = changedSettingSummaryLines(preview);
     const auto uncomparedNodeCount = int(m_session.plan().nodes.size() - preview.nodes.size());
     if (uncomparedNodeCount > 0)
-        values.append(tr("%n nodes were not compared, because the product pack is missing.",
-                         nullptr, uncomparedNodeCount));
-    showText(uncomparedNodeCount > 0 ? u"warning"_s
-             : !preview.hasChanges() ? u"ok"_s
-                                     : QString(),
-             pendingChangesHeadline(preview), values,
+        values.prepend(tr("%n nodes were not compared, because the product pack is missing.",
+                          nullptr, uncomparedNodeCount));
+    QString icon = preview.hasChanges() ? QString() : u"ok"_s;
+    if (uncomparedNodeCount > 0 || m_comparison.state() == NodeComparison::State::Failed)
+        icon = u"warning"_s;
+    showText(icon, pendingChangesHeadline(preview), values,
              QStringList(restartRequirementText(preview)) + describePasswordChanges() +
                  describeDiffBaselines(preview));
 }
 
-void ChangeSummary::showText(const QString &iconName, const QString &headline,
-                             const QStringList &values, const QStringList &notes)
+void ChangeSummary::showText(const QString &iconName, const QString &headline, QStringList values,
+                             const QStringList &notes)
 {
+    if (m_comparison.state() == NodeComparison::State::Failed)
+        values.prepend(tr("The nodes could not be compared. %1").arg(m_comparison.failureText()));
     m_icon->setIcon(iconName);
     m_icon->setVisible(!iconName.isEmpty());
     m_headline->setText(headline);
-    m_changedSettingsLabel->setText(values.join(u'\n'));
-    m_changedSettingsLabel->setVisible(!values.isEmpty());
+    m_summaryView->setLines(values);
     m_deploymentNotesLabel->setText(notes.join(u' ').simplified());
     m_deploymentNotesLabel->setVisible(!notes.isEmpty());
-    if (isVisible() && m_changes.state() == PlannedChanges::State::Ready)
+    if (isVisible() && !notes.isEmpty())
         announce(*m_headline, headline);
 }
 
@@ -117,7 +168,7 @@ QStringList ChangeSummary::describePasswordChanges() const
         for (const QString &name : names)
             sentences.append(sentence.arg(serviceTitlesForPasswords(m_session.plan(), {name})));
     };
-    const QStringList replacedPasswordNames = m_changes.replacedPasswords();
+    const QStringList &replacedPasswordNames = m_session.newPasswordNames();
     addSentencePerPassword(replacedPasswordNames, tr("The nodes get the new %1 password."));
     addSentencePerPassword(passwords.ignoredPasswordNames,
                            tr("The nodes have another %1 password than you entered."));
@@ -133,8 +184,8 @@ QStringList ChangeSummary::describePasswordChanges() const
 
 void ChangeSummary::onChangePasswordClicked()
 {
-    if (!m_changes.replacedPasswords().isEmpty())
-        return m_changes.cancelPasswordReplacements();
+    if (!m_session.newPasswordNames().isEmpty())
+        return m_session.clearNewPasswordNames();
     if (m_passwordChangePopover == nullptr)
         m_passwordChangePopover = new PasswordChange(m_session, &m_page);
     m_passwordChangePopover->open(m_changePasswordButton);

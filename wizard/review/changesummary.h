@@ -8,25 +8,31 @@ class QPushButton;
 
 namespace das {
 
+class NodeComparison;
 class PasswordChange;
 class PlanPage;
 class PlannedChanges;
 class PlanSession;
+class ReviewSummaryView;
 class StateIcon;
 
 /// Shows in plain words what the next deployment will change, and what it will do with passwords.
+/// It prefers what was observed on the nodes to the offline comparison.
 class ChangeSummary : public Panel {
     Q_OBJECT
 
 public:
-    ChangeSummary(PlanPage &page, PlanSession &session);
+    ChangeSummary(PlanPage &page, PlanSession &session, NodeComparison &comparison);
 
     /// Adds `button` next to the summary's headline, such as "28 files on 7 nodes will change".
     void addButton(QPushButton *button);
+    void refresh();
 
 private:
-    void refresh();
-    void showText(const QString &iconName, const QString &headline, const QStringList &values,
+    void updateButtons();
+    void showObservedChanges();
+    void showOfflineChanges();
+    void showText(const QString &iconName, const QString &headline, QStringList values,
                   const QStringList &notes);
     QStringList describePasswordChanges() const;
     void onChangePasswordClicked();
@@ -34,12 +40,14 @@ private:
     PlanPage &m_page;
     PlanSession &m_session;
     PlannedChanges &m_changes;
+    NodeComparison &m_comparison;
     StateIcon *m_icon;
     QLabel *m_headline;
-    QLabel *m_changedSettingsLabel;
+    ReviewSummaryView *m_summaryView;
     QLabel *m_deploymentNotesLabel;
     QHBoxLayout *m_buttonLayout;
     QPushButton *m_goToErrorButton;
+    QPushButton *m_compareButton;
     QPushButton *m_changePasswordButton;
     /// The popover that asks for a new password. It is null until first used.
     PasswordChange *m_passwordChangePopover = nullptr;

@@ -4,7 +4,6 @@
 #include "review/changetree.h"
 #include "review/changetreemodel.h"
 #include "review/diffview.h"
-#include "review/plannedchanges.h"
 #include "widgets/controls.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/fieldhelp.h"
@@ -30,10 +29,7 @@ constexpr qreal kTreeWidthChars = 37;
 
 } // namespace
 
-ChangesView::ChangesView(PlannedChanges &changes)
-    : m_changes(changes),
-      m_model(new ChangeTreeModel(this)),
-      m_tree(new ChangeTree(*m_model))
+ChangesView::ChangesView() : m_model(new ChangeTreeModel(this)), m_tree(new ChangeTree(*m_model))
 {
     setObjectName(u"changesSplitter"_s);
     setAccessibleName(tr("Changes"));
@@ -43,7 +39,6 @@ ChangesView::ChangesView(PlannedChanges &changes)
     addWidget(createDiffPane());
     setStretchFactor(1, 1);
     setSizes({Grid(this).chars(kTreeWidthChars), Grid(this).chars(2 * kTreeWidthChars)});
-    connect(&m_changes, &PlannedChanges::changed, this, &ChangesView::populateChangeTree);
     auto *findShortcut = new QShortcut(QKeySequence::Find, this);
     connect(findShortcut, &QShortcut::activated, this, [this] {
         m_searchEdit->setFocus(Qt::ShortcutFocusReason);
@@ -58,6 +53,12 @@ ChangesView::~ChangesView()
     // would call slots of this object after its members have been destroyed.
     m_tree->selectionModel()->disconnect(this);
     m_diffView->disconnect(this);
+}
+
+void ChangesView::setPreview(const ClusterPreview &preview)
+{
+    m_preview = preview;
+    populateChangeTree();
 }
 
 void ChangesView::goToNextChange(bool forward)
@@ -175,13 +176,12 @@ QWidget *ChangesView::createDiffPane()
 
 void ChangesView::populateChangeTree()
 {
-    const ClusterPreview &preview = m_changes.preview();
     const bool isGroupedByNode = m_groupByComboBox->currentIndex() == 0;
     m_selectedNodeIndex = -1;
     m_selectedFileIndex = -1;
-    m_model->show(preview, isGroupedByNode ? ChangeTreeModel::Grouping::ByNode
-                                           : ChangeTreeModel::Grouping::ByFile);
-    m_changedLineCountLabel->setText(tr("%n lines", nullptr, preview.lineCount()));
+    m_model->show(m_preview, isGroupedByNode ? ChangeTreeModel::Grouping::ByNode
+                                             : ChangeTreeModel::Grouping::ByFile);
+    m_changedLineCountLabel->setText(tr("%n lines", nullptr, m_preview.lineCount()));
     m_tree->goToFirstFile();
     if (!m_tree->currentIndex().isValid())
         showSelectedFileDiff();
@@ -206,7 +206,7 @@ void ChangesView::showDiffForTreeRow(const QModelIndex &index)
 
 void ChangesView::showSelectedFileDiff()
 {
-    const QList<NodePreview> &nodes = m_changes.preview().nodes;
+    const QList<NodePreview> &nodes = m_preview.nodes;
     if (m_selectedNodeIndex < 0 || m_selectedNodeIndex >= nodes.size()) {
         m_fileLabel->setText({});
         m_nodeLabel->clear();
@@ -245,9 +245,8 @@ void ChangesView::copyDiff() const
         return;
     // Copy the diff with masked passwords even if the view shows them, because other programs can
     // read the clipboard.
-    const ClusterPreview &preview = m_changes.preview();
     QGuiApplication::clipboard()->setText(
-        preview.nodes[m_selectedNodeIndex].files[m_selectedFileIndex].maskedDiff.unified);
+        m_preview.nodes[m_selectedNodeIndex].files[m_selectedFileIndex].maskedDiff.unified);
 }
 
 } // namespace das

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "review/changesjob.h"
+
 #include <QModelIndex>
 #include <QSplitter>
 
@@ -14,16 +16,16 @@ class ChangeTree;
 class ChangeTreeModel;
 class DiffView;
 class ElidedLabel;
-class PlannedChanges;
 
 /// Shows the pending changes as a tree of nodes, files and values, beside the diff of one file.
 class ChangesView : public QSplitter {
     Q_OBJECT
 
 public:
-    explicit ChangesView(PlannedChanges &changes);
+    ChangesView();
     ~ChangesView() override;
 
+    void setPreview(const ClusterPreview &preview);
     /// Selects the next or previous change, which may be in another file.
     void goToNextChange(bool forward);
 
@@ -40,7 +42,7 @@ private:
     void updateHunkPositionLabel();
     void copyDiff() const;
 
-    PlannedChanges &m_changes;
+    ClusterPreview m_preview;
     ChangeTreeModel *m_model;
     ChangeTree *m_tree;
     QLineEdit *m_searchEdit = nullptr;

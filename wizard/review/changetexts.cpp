@@ -10,8 +10,6 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kMaxChangeSummaryLines = 3;
-
 QList<Change> settingChangesInAllFiles(const NodePreview &node)
 {
     QList<Change> edits;
@@ -51,8 +49,8 @@ QString valueDifferenceText(const Change &edit)
     return Text::tr("%1 → %2").arg(before.join(QString()), after.join(QString()));
 }
 
-/// Returns a short text for each setting or file that will change on `node`, such as "JDBC URL: db1
-/// → db2".
+/// Returns a short text for each value or file that will change on `node`, such as "carbon.xml: 0 →
+/// 1". It serves for nodes whose changes do not follow from a stored plan.
 QStringList describeChanges(const NodePreview &node)
 {
     QStringList texts;
@@ -63,10 +61,9 @@ QStringList describeChanges(const NodePreview &node)
             continue;
         }
         for (const Change &edit : file.change.changes) {
-            const QString title = changedSettingTitle(edit.editId);
             const QString difference = valueDifferenceText(edit);
-            texts.append(difference.isEmpty() ? Text::tr("%1 in %2").arg(title, fileName)
-                                              : Text::tr("%1: %2").arg(title, difference));
+            texts.append(difference.isEmpty() ? fileName
+                                              : Text::tr("%1: %2").arg(fileName, difference));
         }
     }
     texts.removeDuplicates();
@@ -85,26 +82,35 @@ QStringList describeInstallationFolderMoves(const ClusterPreview &preview)
     QStringList lines;
     for (const auto &[description, nodes] : nodeIdsByFolderMoveText.asKeyValueRange())
         lines.append(nodes.join(u", "_s) + u": "_s + description);
-    if (const qsizetype hiddenCount = lines.size() - kMaxChangeSummaryLines + 1; hiddenCount > 1)
-        return lines.first(kMaxChangeSummaryLines - 1)
-               << Text::tr("%n more changes", nullptr, int(hiddenCount));
     return lines;
 }
 
-} // namespace
-
-QString changedSettingTitle(const QString &editId)
+/// Returns a line for each value in describeChanges(), with the nodes on which it changes.
+QStringList describeChangesWithoutStoredPlan(const ClusterPreview &preview)
 {
-    if (editId.endsWith("Db.url"_L1))
-        return Text::tr("JDBC URL");
-    QString name;
-    for (const QChar c : editId.section(u'.', -1)) {
-        if (c.isUpper() && !name.isEmpty() && name.back().isLower())
-            name += u' ';
-        name += name.isEmpty() ? c.toUpper() : c.toLower();
+    QStringList texts;
+    QHash<QString, QStringList> nodeIdsByText;
+    for (const NodePreview &node : preview.nodes) {
+        if (node.files.isEmpty() || !node.settings.isEmpty())
+            continue;
+        for (const QString &text : isConfiguredForFirstTime(node)
+                                       ? QStringList(Text::tr("Complete cluster configuration"))
+                                       : describeChanges(node)) {
+            if (!nodeIdsByText.contains(text))
+                texts.append(text);
+            nodeIdsByText[text].append(node.nodeId);
+        }
     }
-    return name == "Url"_L1 ? u"URL"_s : name;
+    for (QString &text : texts) {
+        const QStringList nodes = nodeIdsByText.value(text);
+        text = Text::tr("%1 (%2)").arg(
+            text,
+            nodes.size() == 1 ? nodes.first() : Text::tr("%n nodes", nullptr, int(nodes.size())));
+    }
+    return texts;
 }
+
+} // namespace
 
 QString pendingChangesHeadline(const ClusterPreview &preview)
 {
@@ -119,32 +125,14 @@ QString pendingChangesHeadline(const ClusterPreview &preview)
 
 QStringList changedSettingSummaryLines(const ClusterPreview &preview)
 {
-    QStringList texts;
-    QHash<QString, QStringList> nodeIdsByChangeDescription;
-    for (const NodePreview &node : preview.nodes) {
-        if (node.files.isEmpty())
-            continue;
-        for (const QString &text : isConfiguredForFirstTime(node)
-                                       ? QStringList(Text::tr("Complete cluster configuration"))
-                                       : describeChanges(node)) {
-            if (!nodeIdsByChangeDescription.contains(text))
-                texts.append(text);
-            nodeIdsByChangeDescription[text].append(node.nodeId);
-        }
-    }
-    const qsizetype shownDescriptionCount =
-        texts.size() > kMaxChangeSummaryLines ? kMaxChangeSummaryLines - 1 : texts.size();
     QStringList lines = describeInstallationFolderMoves(preview);
-    for (const QString &text : texts.first(shownDescriptionCount)) {
-        const QStringList &nodes = nodeIdsByChangeDescription[text];
-        lines.append(Text::tr("%1 (%2)").arg(
-            text,
-            nodes.size() == 1 ? nodes.first() : Text::tr("%n nodes", nullptr, int(nodes.size()))));
+    for (const NodePreview &node : preview.nodes) {
+        for (const SettingChange &setting :
+             node.files.isEmpty() ? QList<SettingChange>() : node.settings)
+            lines.append(setting.text());
     }
-    if (shownDescriptionCount < texts.size())
-        lines.append(
-            Text::tr("%n more changes", nullptr, int(texts.size() - shownDescriptionCount)));
-    return lines;
+    lines.removeDuplicates();
+    return lines + describeChangesWithoutStoredPlan(preview);
 }
 
 QString restartRequirementText(const ClusterPreview &preview)

@@ -1,7 +1,6 @@
 #include "review/changetreemodel.h"
 
 #include "look/icons.h"
-#include "review/changetexts.h"
 
 #include <QHash>
 
@@ -21,6 +20,21 @@ QString changedLineCountText(const FilePreview &file)
     if (file.maskedDiff.removedLineCount > 0)
         parts.append(u"\u2212%1"_s.arg(file.maskedDiff.removedLineCount));
     return parts.isEmpty() ? ChangeTreeModel::tr("replaced") : parts.join(u' ');
+}
+
+/// Returns a short name for one edit in a file, such as "Auto commit" for "sync.autoCommit". Most
+/// edits belong to no single setting of the plan, and so have no label.
+QString titleOfEdit(const QString &editId)
+{
+    if (editId.endsWith("Db.url"_L1))
+        return ChangeTreeModel::tr("JDBC URL");
+    QString name;
+    for (const QChar c : editId.section(u'.', -1)) {
+        if (c.isUpper() && !name.isEmpty() && name.back().isLower())
+            name += u' ';
+        name += name.isEmpty() ? c.toUpper() : c.toLower();
+    }
+    return name == "Url"_L1 ? u"URL"_s : name;
 }
 
 } // namespace
@@ -228,7 +242,7 @@ QString ChangeTreeModel::titleText(const Row &row) const
     if (row.kind == Kind::File)
         return filePreviewForRow(row).change.path.section(u'/', -1);
     const Change &change = settingChangeForRow(row);
-    const QString name = changedSettingTitle(change.editId);
+    const QString name = titleOfEdit(change.editId);
     const QString value = change.after.contains(u'\n') ? QString() : change.after;
     const bool canShowValue = !value.isEmpty() && !value.startsWith(u'<') && !change.secret;
     return canShowValue ? name + u": "_s + value : name;

@@ -2,7 +2,6 @@
 
 #include "connections/connectionstatus.h"
 #include "plan/databases.h"
-#include "review/plannedchanges.h"
 #include "session/plansession.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
@@ -132,7 +131,7 @@ void PasswordChange::showTestResult()
     if (std::ranges::none_of(reports, isSuccessfulSignIn))
         return showTestStatus(
             tr("This computer could not sign in, so the nodes keep their password."));
-    PlannedChanges::of(m_session).replacePassword(passwordName());
+    m_session.setPasswordIsNew(passwordName(), true);
     closeAndReturnFocus();
 }
 

@@ -16,12 +16,8 @@ PlannedChanges &PlannedChanges::of(PlanSession &session)
 PlannedChanges::PlannedChanges(PlanSession &session) : QObject(&session), m_session(session)
 {
     connect(&session, &PlanSession::planChanged, this, &PlannedChanges::invalidate);
-    connect(&session, &PlanSession::secretsChanged, this, [this] {
-        m_replacementPasswords.removeIf([this](Secrets::iterator entry) {
-            return m_session.secrets().value(entry.key()) != entry.value();
-        });
-        invalidate();
-    });
+    connect(&session, &PlanSession::secretsChanged, this, &PlannedChanges::invalidate);
+    connect(&session, &PlanSession::newPasswordNamesChanged, this, &PlannedChanges::invalidate);
     connect(&session, &PlanSession::fileStateChanged, this, [this] {
         if (m_planFile != m_session.filePath())
             invalidate();
@@ -52,28 +48,8 @@ void PlannedChanges::request()
     if (input.plan.nodes.isEmpty())
         return setPreviewError({tr("Add nodes to the plan")}, u"nodes"_s);
     m_state = State::Running;
-    m_watcher.setFuture(computePreviewAsync(input, replacedPasswords()));
+    m_watcher.setFuture(computePreviewAsync(input));
     emit changed();
-}
-
-void PlannedChanges::replacePassword(const QString &name)
-{
-    m_replacementPasswords.insert(name, m_session.secrets().value(name));
-    invalidate();
-}
-
-void PlannedChanges::cancelPasswordReplacements()
-{
-    m_replacementPasswords.clear();
-    invalidate();
-}
-
-DeploymentInput PlannedChanges::remoteDeploymentInput() const
-{
-    DeploymentInput deploymentInput = deploymentInputFromSession(m_session);
-    if (m_state == State::Ready)
-        deploymentInput.secrets = m_preview.passwordsForNodeBundles.secrets;
-    return deploymentInput;
 }
 
 void PlannedChanges::invalidate()

@@ -5,7 +5,9 @@
 #include "review/changesummary.h"
 #include "review/changesview.h"
 #include "review/changetexts.h"
+#include "review/nodecomparison.h"
 #include "review/plannedchanges.h"
+#include "session/clusterkeys.h"
 #include "widgets/controls.h"
 
 #include <QLabel>
@@ -17,38 +19,45 @@ namespace das {
 ReviewPage::ReviewPage(PlanSession &session)
     : PlanPage(session, u"review"_s, tr("Check what the next deployment will change.")),
       m_changes(PlannedChanges::of(session)),
+      m_comparison(new NodeComparison(session, *this)),
+      m_summary(new ChangeSummary(*this, session, *m_comparison)),
       m_clusterDiagram(new PlanDrawing(session, *this)),
-      m_changesView(new ChangesView(m_changes)),
+      m_changesView(new ChangesView),
       m_toggleDiffButton(newButton({}, u"showChangesButton"_s))
 {
     headerButtonLayout()->addWidget(createMissingDriversRow(), 0, Qt::AlignBottom);
-    auto *summary = new ChangeSummary(*this, session);
-    summary->addButton(m_toggleDiffButton);
-    body()->addWidget(summary);
+    m_summary->addButton(m_toggleDiffButton);
+    body()->addWidget(m_summary);
     body()->addWidget(m_clusterDiagram, 1);
     body()->addWidget(m_changesView, 1);
     setDiffShown(false);
     connect(m_toggleDiffButton, &QPushButton::clicked, this,
             [this] { setDiffShown(m_changesView->isHidden()); });
     connect(&m_changes, &PlannedChanges::changed, this, &ReviewPage::handlePendingChanges);
+    connect(m_comparison, &NodeComparison::changed, this, &ReviewPage::handlePendingChanges);
+    connect(&ClusterKeys::of(session), &ClusterKeys::changed, this,
+            &ReviewPage::handlePendingChanges);
     connect(&session, &PlanSession::planReplaced, this, [this] { setDiffShown(false); });
 }
 
 StepStatus ReviewPage::status() const
 {
-    switch (m_changes.state()) {
-    case PlannedChanges::State::Outdated:
-    case PlannedChanges::State::NotPossible:
+    const NodeComparison::State state = m_comparison->state();
+    if (state == NodeComparison::State::Failed)
+        return {.summary = tr("Nodes not compared"), .state = StepState::Warning};
+    // The offline comparison says nothing about a cluster that was deployed over SSH.
+    if (state == NodeComparison::State::NotAsked && m_comparison->isAutomatic())
         return {.state = StepState::NotVisited};
-    case PlannedChanges::State::Running:
+    const ClusterPreview *preview = shownPreview();
+    if (preview != nullptr && preview->fileCount() > 0)
+        return {.summary = tr("%n files will change", nullptr, preview->fileCount())};
+    if (preview != nullptr)
+        return {.summary = m_comparison->review().hasChanges() ? tr("Pending changes")
+                                                               : pendingChangesHeadline(*preview)};
+    if (state == NodeComparison::State::Running ||
+        m_changes.state() == PlannedChanges::State::Running)
         return {.summary = tr("Comparing"), .state = StepState::Running};
-    case PlannedChanges::State::Ready:
-        break;
-    }
-    const int fileCount = m_changes.preview().fileCount();
-    const QString summary = fileCount == 0 ? pendingChangesHeadline(m_changes.preview())
-                                           : tr("%n files will change", nullptr, fileCount);
-    return {.summary = summary};
+    return {.state = StepState::NotVisited};
 }
 
 bool ReviewPage::goToNextItem(bool forward)
@@ -65,6 +74,10 @@ QString ReviewPage::helpText() const
               "with the mouse or the arrow keys to see its issues. To change its values, press "
               "Enter or double-click. Test all tests the connections to all services and changes "
               "nothing. Export creates an SVG or PNG picture, or an HTML report.") +
+           u"\n\n"_s +
+           tr("If the cluster is deployed, the page signs in to the nodes and compares the plan "
+              "with "
+              "them. Otherwise, click Compare with nodes. The comparison changes nothing.") +
            u"\n\n"_s +
            tr("Show changes lists every line that will change, with the reason. Press F8 for the "
               "next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their "
@@ -83,16 +96,17 @@ void ReviewPage::load(const ClusterPlan & /*plan*/)
     const auto missingJarCount = int(missingJarNames(session()).size());
     m_missingDriversLabel->setText(tr("Drivers: %n files are missing.", nullptr, missingJarCount));
     m_missingDriversLabel->setVisible(missingJarCount > 0);
-    if (isVisible())
-        m_changes.request();
+    handlePendingChanges();
 }
 
 void ReviewPage::showEvent(QShowEvent *event)
 {
     PlanPage::showEvent(event);
-    if (!event->spontaneous())
-        m_changes.invalidate(); // Files may have been edited since the last review.
-    m_changes.request();
+    if (!event->spontaneous()) { // Files may have been edited since the last review.
+        m_comparison->invalidate();
+        m_changes.invalidate();
+    }
+    handlePendingChanges();
 }
 
 QWidget *ReviewPage::createMissingDriversRow()
@@ -106,13 +120,30 @@ QWidget *ReviewPage::createMissingDriversRow()
     return row;
 }
 
+/// Returns the diffs that the page shows, or nullptr if there are none yet.
+const ClusterPreview *ReviewPage::shownPreview() const
+{
+    if (m_comparison->state() == NodeComparison::State::Ready)
+        return &m_comparison->preview();
+    const bool showsOfflineChanges = m_comparison->state() != NodeComparison::State::Running &&
+                                     m_changes.state() == PlannedChanges::State::Ready;
+    return showsOfflineChanges ? &m_changes.preview() : nullptr;
+}
+
 void ReviewPage::handlePendingChanges()
 {
-    using enum PlannedChanges::State;
-    if (isVisible())
+    if (isVisible()) {
+        m_comparison->update();
         m_changes.request();
-    if (m_changes.state() == Ready || m_changes.state() == NotPossible) {
-        const bool hasDiff = m_changes.preview().fileCount() > 0;
+        m_summary->refresh();
+    }
+    const ClusterPreview *preview = shownPreview();
+    if (std::exchange(m_previewInView, preview) != preview)
+        m_changesView->setPreview(preview == nullptr ? ClusterPreview() : *preview);
+    const bool cannotCompare = m_changes.state() == PlannedChanges::State::NotPossible &&
+                               m_comparison->state() != NodeComparison::State::Running;
+    if (preview != nullptr || cannotCompare) {
+        const bool hasDiff = preview != nullptr && preview->fileCount() > 0;
         m_toggleDiffButton->setVisible(hasDiff);
         if (!hasDiff)
             setDiffShown(false);

@@ -7,9 +7,12 @@ class QPushButton;
 
 namespace das {
 
+class ChangeSummary;
 class ChangesView;
+class NodeComparison;
 class PlanDrawing;
 class PlannedChanges;
+struct ClusterPreview;
 
 /// Shows what the next deployment will change: a summary above the drawing of the cluster. On
 /// request, the diff of the pending changes takes the place of the drawing.
@@ -30,13 +33,18 @@ protected:
 
 private:
     QWidget *createMissingDriversRow();
+    const ClusterPreview *shownPreview() const;
     void handlePendingChanges();
     void setDiffShown(bool isShown);
 
     PlannedChanges &m_changes;
+    NodeComparison *m_comparison;
+    ChangeSummary *m_summary;
     PlanDrawing *m_clusterDiagram;
     ChangesView *m_changesView;
     QPushButton *m_toggleDiffButton;
+    /// The preview that m_changesView has. It is only compared, to detect that another one is due.
+    const ClusterPreview *m_previewInView = nullptr;
     QLabel *m_missingDriversLabel = nullptr;
 };
 

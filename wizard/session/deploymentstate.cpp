@@ -1,20 +1,18 @@
 #include "session/deploymentstate.h"
 
 #include "cluster/clusterinspector.h"
-#include "deploy/deploymentrecords.h"
+
+#include <QFileInfo>
+#include <QSettings>
+
+#include <algorithm>
 
 namespace das {
 
 namespace {
 
-QStringList sortedNodeAddressesAndFolders(const ClusterPlan &plan)
-{
-    QStringList addressesAndFolders;
-    for (const NodePlan &node : plan.nodes)
-        addressesAndFolders.append(node.ip + u':' + node.home);
-    addressesAndFolders.sort();
-    return addressesAndFolders;
-}
+/// The QSettings key of a map from the path of a plan file to the addresses of its deployed nodes.
+const QString kDeployedPlansSettingsKey = u"deployedPlans"_s;
 
 } // namespace
 
@@ -26,14 +24,24 @@ DeploymentState &DeploymentState::of(PlanSession &session)
 
 DeploymentState::DeploymentState(PlanSession &session) : QObject(&session), m_session(session)
 {
-    connect(&session, &PlanSession::fileStateChanged, this, &DeploymentState::reload);
-    reload();
+    connect(&session, &PlanSession::planReplaced, this, &DeploymentState::load);
+    connect(&session, &PlanSession::fileStateChanged, this, &DeploymentState::save);
+    load();
 }
 
-bool DeploymentState::isRunning() const
+bool DeploymentState::isKnownAsDeployed() const
 {
-    return !m_runningNodeAddressesAndFolders.isEmpty() &&
-           m_runningNodeAddressesAndFolders == sortedNodeAddressesAndFolders(m_session.plan());
+    return std::ranges::any_of(m_session.plan().nodes, [this](const NodePlan &node) {
+        return m_deployedAddresses.contains(node.ip);
+    });
+}
+
+void DeploymentState::markAsDeployed()
+{
+    m_deployedAddresses.clear();
+    for (const NodePlan &node : m_session.plan().nodes)
+        m_deployedAddresses.append(node.ip);
+    save();
 }
 
 SshAccess DeploymentState::access() const
@@ -44,13 +52,21 @@ SshAccess DeploymentState::access() const
     return access;
 }
 
-void DeploymentState::reload()
+void DeploymentState::load()
 {
-    const QList<DeploymentRecord> pastDeployments = deploymentRecords(m_session.plan());
-    const bool isRunning = !pastDeployments.isEmpty() && pastDeployments.first().isRunning;
-    m_runningNodeAddressesAndFolders =
-        isRunning ? sortedNodeAddressesAndFolders(pastDeployments.first().plan) : QStringList();
-    emit changed();
+    const QVariantMap plans = QSettings().value(kDeployedPlansSettingsKey).toMap();
+    m_deployedAddresses = plans.value(m_session.filePath()).toStringList();
+}
+
+void DeploymentState::save() const
+{
+    if (m_session.filePath().isEmpty() || m_deployedAddresses.isEmpty())
+        return;
+    QSettings settings;
+    QVariantMap plans = settings.value(kDeployedPlansSettingsKey).toMap();
+    plans.removeIf([](auto entry) { return !QFileInfo::exists(entry.key()); });
+    plans.insert(m_session.filePath(), m_deployedAddresses);
+    settings.setValue(kDeployedPlansSettingsKey, plans);
 }
 
 } // namespace das

@@ -7,8 +7,7 @@
 
 namespace das {
 
-/// Records whether the last deployment left the cluster running. If so, the user does not have to
-/// start the servers by hand.
+/// Holds how the window signs in to the nodes of the open plan, and whether it may do so unasked.
 class DeploymentState : public QObject {
     Q_OBJECT
 
@@ -16,26 +15,31 @@ public:
     /// Returns the instance for `session`, creating it on first use. The session owns it.
     static DeploymentState &of(PlanSession &session);
 
-    /// Returns whether the saved record of the last deployment shows a running cluster. Returns
-    /// false if a node's address or installation folder has changed since. No node is contacted.
-    bool isRunning() const;
+    /// Returns true if this computer has deployed the plan over SSH, has imported it, or has seen
+    /// a deployment on its nodes. It returns false for a plan that has none of those hosts any
+    /// more.
+    ///
+    /// The answer only decides on which page the plan opens, and whether pages observe the nodes
+    /// without being asked. What a run does always follows from the nodes themselves.
+    bool isKnownAsDeployed() const;
+    /// Makes isKnownAsDeployed() return true, also when the plan file is opened again.
+    void markAsDeployed();
     /// Returns the SSH settings of the plan together with the password that the user has entered.
     SshAccess access() const;
     /// Sets the password for SSH and sudo. It stays in memory only.
     void setSshPassword(const QString &password) { m_sshPassword = password; }
-    /// Reads the saved results of the plan's earlier deployments again, and emits changed().
-    void reload();
 
 signals:
-    void changed();
+    /// Emitted after a deployment or an undo, which makes earlier observations out of date.
+    void nodesChanged();
 
 private:
     explicit DeploymentState(PlanSession &session);
+    void load();
+    void save() const;
 
     PlanSession &m_session;
-    /// The address and installation folder of each running node, such as
-    /// "192.0.2.1:/opt/wso2das-3.0.0". The list is sorted.
-    QStringList m_runningNodeAddressesAndFolders;
+    QStringList m_deployedAddresses; ///< The addresses of the nodes at markAsDeployed().
     QString m_sshPassword;
 };
 

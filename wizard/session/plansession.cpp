@@ -22,6 +22,7 @@
 #include <QUndoCommand>
 #include <QUuid>
 
+#include <algorithm>
 #include <utility>
 
 namespace das {
@@ -104,6 +105,17 @@ Fix adaptFixAdviceToGui(const Fix &fix)
             [](ClusterPlan &plan) { plan.security.keystore = kNewKeystorePathPlaceholder; }};
 }
 
+/// Turns the error about a keystore that cannot be read into a warning that the file is missing.
+/// An administrator needs no keystore to change nodes that have their key already.
+void describeAsMissingKeystore(Issue &issue)
+{
+    issue.severity = Severity::Warning;
+    issue.message = PlanSession::tr("The keystore is not on this computer");
+    issue.detail = PlanSession::tr("Deployed nodes keep their key. A first deployment and node "
+                                   "bundles need the file.");
+    issue.fix = {PlanSession::tr("Copy the file here, or run `das-setup keys --from-nodes`")};
+}
+
 } // namespace
 
 /// An undo step that stores complete copies of the plan before and after a change. Plans are cheap
@@ -178,8 +190,13 @@ const QList<Issue> &PlanSession::issues() const
         // does not need to act, because the wizard creates the keystore automatically (see
         // ClusterKeys).
         m_issues.removeIf([](const Issue &issue) { return issue.id == "keystore.pending"_L1; });
-        for (Issue &issue : m_issues)
+        for (Issue &issue : m_issues) {
             issue.fix = adaptFixAdviceToGui(issue.fix);
+            if (issue.id == "keystore.unusable"_L1 &&
+                !QFileInfo::exists(resolvePath(m_plan.security.keystore)))
+                describeAsMissingKeystore(issue);
+        }
+        std::ranges::stable_sort(m_issues, std::ranges::greater{}, &Issue::severity);
         const auto missing =
             std::stable_partition(m_issues.begin(), m_issues.end(), [this](const Issue &issue) {
                 return !isMissingValueIssue(issue);
@@ -307,8 +324,29 @@ void PlanSession::setSecrets(const Secrets &secrets)
 {
     if (secrets == m_secrets)
         return;
-    m_secrets = secrets;
+    const Secrets previous = std::exchange(m_secrets, secrets);
+    for (const QString &name : QStringList(m_newPasswordNames)) {
+        if (name != kAdminPasswordName && previous.value(name) != m_secrets.value(name))
+            setPasswordIsNew(name, false);
+    }
     emit secretsChanged();
+}
+
+void PlanSession::setPasswordIsNew(const QString &name, bool isNew)
+{
+    if (m_newPasswordNames.contains(name) == isNew)
+        return;
+    if (isNew)
+        m_newPasswordNames.append(name);
+    else
+        m_newPasswordNames.removeOne(name);
+    emit newPasswordNamesChanged();
+}
+
+void PlanSession::clearNewPasswordNames()
+{
+    if (!std::exchange(m_newPasswordNames, {}).isEmpty())
+        emit newPasswordNamesChanged();
 }
 
 void PlanSession::setSecret(const QString &name, const std::optional<QString> &value)
@@ -379,6 +417,7 @@ void PlanSession::start(const ClusterPlan &plan, bool hasUnsavedChanges, const Q
     m_areAllStepsVisited = !filePath.isEmpty() || hasUnsavedChanges;
     m_shouldRecomputeDefaults =
         !m_areAllStepsVisited || wasCreatedInWizard(filePath, m_savedFileContent);
+    clearNewPasswordNames();
     setSecrets({});
     emit planReplaced();
     setPlan(plan);

@@ -93,6 +93,13 @@ public:
     void setSecrets(const Secrets &secrets);
     /// Sets the password called `name`, or removes it if `value` is std::nullopt.
     void setSecret(const QString &name, const std::optional<QString> &value);
+    /// Returns the names of the passwords that the user wants to change on the nodes. Nodes keep
+    /// all other passwords that they have, even if secrets() has another value.
+    const QStringList &newPasswordNames() const { return m_newPasswordNames; }
+    /// Adds `name` to newPasswordNames(), or removes it. Editing the password of a service removes
+    /// it too, because the edited value has not been tested.
+    void setPasswordIsNew(const QString &name, bool isNew);
+    void clearNewPasswordNames();
 
     /// Returns the path of the plan file, or an empty string if the plan was never saved.
     const QString &filePath() const { return m_filePath; }
@@ -153,6 +160,7 @@ signals:
     /// Emitted when another plan is opened or started. planChanged() is emitted afterwards.
     void planReplaced();
     void secretsChanged();
+    void newPasswordNamesChanged();
     /// Emitted when the plan's file path or modified state changes, and after each save.
     void fileStateChanged();
     void visitedStepsChanged();
@@ -169,6 +177,7 @@ private:
     ClusterPlan m_plan;
     PackInspectionResults m_packInspectionResults;
     Secrets m_secrets;
+    QStringList m_newPasswordNames;
     QUndoStack m_undoStack;
     QString m_filePath;
     QString m_currentPlanId;

@@ -11,6 +11,7 @@ DeploymentInput deploymentInputFromSession(const PlanSession &session)
                                     session.resolvePath(session.plan().source), session.profile(),
                                     session.filePath()};
     deploymentInput.unsavedPlanId = session.currentPlanId();
+    deploymentInput.newPasswordNames = session.newPasswordNames();
     resolvePlanPaths(deploymentInput.plan, session.filePath());
     return deploymentInput;
 }

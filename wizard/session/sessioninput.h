@@ -7,7 +7,7 @@ namespace das {
 class PlanSession;
 
 /// Collects the input for a deployment from `session`: the plan, with its file paths made absolute,
-/// and the passwords that the user has entered.
+/// the passwords that the user has entered, and the names of those that are to change.
 DeploymentInput deploymentInputFromSession(const PlanSession &session);
 
 } // namespace das

@@ -27,6 +27,8 @@ public:
     /// Opens the popover and adds `homes` to the folders that it already lists.
     void openWithFolders(const QStringList &homes, QWidget *anchor);
     void addInstallationFolders(const QStringList &homes);
+    /// Returns true if the user has entered hosts, and not only folders or snapshots.
+    bool importsOverSsh() const { return !addresses().isEmpty(); }
 
 signals:
     void addFolderRequested();

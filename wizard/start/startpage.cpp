@@ -6,6 +6,7 @@
 #include "plan/sampleplan.h"
 #include "product/packchoice.h"
 #include "profile/productprofile.h"
+#include "session/deploymentstate.h"
 #include "session/recentplans.h"
 #include "session/sandboxrun.h"
 #include "session/startplan.h"
@@ -361,12 +362,15 @@ void StartPage::openImportPopover(const QStringList &homes)
 
 void StartPage::openImportedCluster(const ImportedCluster &cluster)
 {
-    emit newPlanRequested(cluster.plan, [this, cluster] {
-        m_importedCluster = cluster;
-        session().setImportIssues(cluster.issues);
-        updateImportPanel();
-        showIssues();
-    });
+    emit newPlanRequested(cluster.plan,
+                          [this, cluster, isOverSsh = m_importPopover->importsOverSsh()] {
+                              if (isOverSsh)
+                                  DeploymentState::of(session()).markAsDeployed();
+                              m_importedCluster = cluster;
+                              session().setImportIssues(cluster.issues);
+                              updateImportPanel();
+                              showIssues();
+                          });
 }
 
 void StartPage::updateImportPanel()

@@ -61,6 +61,7 @@ PasswordField::PasswordField(PlanSession &session, const QString &passwordName,
     connect(m_revealAction, &QAction::triggered, this, [this] { setRevealed(!isRevealed()); });
     connect(this, &QLineEdit::textChanged, this, [this](const QString &text) {
         m_session.setSecret(m_passwordName, text.isEmpty() ? std::nullopt : std::optional(text));
+        emit passwordEdited();
     });
     connect(this, &QLineEdit::editingFinished, this, [this] {
         RememberedPasswords::of(m_session).updateKeyringAfterEdit(m_passwordName);
@@ -102,8 +103,10 @@ void PasswordField::addGeneratePasswordAction()
     action->setShortcut(QKeyCombination(Qt::CTRL, Qt::Key_G));
     action->setShortcutContext(Qt::WidgetShortcut);
     setPlaceholderText(tr("Enter it, or click + to generate one"));
-    connect(action, &QAction::triggered, this,
-            [this] { GeneratedPasswords::of(m_session).generate(m_passwordName); });
+    connect(action, &QAction::triggered, this, [this] {
+        GeneratedPasswords::of(m_session).generate(m_passwordName);
+        emit passwordEdited();
+    });
     const auto updateGenerateActionVisibility = [this, action] {
         action->setVisible(!m_session.secrets().contains(m_passwordName));
     };

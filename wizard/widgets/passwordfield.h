@@ -29,6 +29,10 @@ public:
     bool isRevealed() const { return echoMode() == QLineEdit::Normal; }
     void setRevealed(bool revealed);
 
+signals:
+    /// Emitted when the user has changed or generated the password in this field.
+    void passwordEdited();
+
 protected:
     void hideEvent(QHideEvent *event) override;
 

@@ -119,7 +119,7 @@ void SetupWizard::goToField(const QString &settingPath)
 void SetupWizard::showOpenedPlan()
 {
     const QList<NodePlan> &nodes = m_session.plan().nodes;
-    if (DeploymentState::of(m_session).isRunning())
+    if (DeploymentState::of(m_session).isKnownAsDeployed())
         goToStep(u"cluster"_s);
     else if (!nodes.isEmpty() && std::ranges::none_of(nodes, &QString::isEmpty, &NodePlan::ip))
         goToStep(u"review"_s);

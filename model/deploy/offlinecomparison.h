@@ -1,21 +1,20 @@
 #pragma once
 
 /// \file
-/// Computes the changes that a deployment would make, without contacting any host. The `diff`
-/// command and the Review page both show this list.
+/// Compares a plan with files on this computer, without contacting any host. The `diff` command and
+/// the Review page use it if they do not ask the nodes. deploy/review.h has the observed changes.
 
 #include "change/deploymentinput.h"
-#include "deploy/deploymentrecords.h"
 #include "pack/previoushome.h"
+#include "plan/storedplan.h"
 
 namespace das {
 
 /// The files with which a node's planned configuration is compared.
 enum class DiffBaseline : quint8 {
-    OriginalFiles,  ///< The product pack. Nothing is known about the node.
-    Folder,         ///< The node's installation folder on this computer.
-    Snapshot,       ///< The copy of the node's configuration that an import has saved.
-    LastDeployment, ///< The result of the last deployment over SSH that this computer recorded.
+    OriginalFiles, ///< The product pack. Nothing is known about the node.
+    Folder,        ///< The node's installation folder on this computer.
+    Snapshot,      ///< The copy of the node's configuration that an import has saved.
 };
 
 /// Returns a translated sentence that says with which files the plan is compared.
@@ -23,19 +22,16 @@ QString describeDiffBaseline(DiffBaseline baseline);
 
 /// Computes what a deployment would change, without contacting the hosts. Each node's planned
 /// configuration is compared with the newest version of its files that is known on this computer.
-class ChangeReview {
+class OfflineComparison {
 public:
-    /// Prepares a review of the plan in `work`. `replacedPasswords` names the passwords that the
-    /// user has changed since the last deployment. They cannot be detected automatically, because
-    /// the saved deployment records contain no passwords.
-    explicit ChangeReview(DeploymentInput work, const QStringList &replacedPasswords = {});
+    explicit OfflineComparison(DeploymentInput work);
 
-    /// Limits the review to the node with the ID `nodeId`.
+    /// Limits the comparison to the node with the ID `nodeId`.
     void selectNode(const QString &nodeId);
-    /// Limits the review to the nodes whose actual files are available on this computer, as an
+    /// Limits the comparison to the nodes whose actual files are available on this computer, as an
     /// installation folder or an imported copy. Does nothing if there is no such node.
     void selectNodesWithLocalFiles();
-    /// Returns the reviewed nodes in plan order. Each entry has the path from which the node's
+    /// Returns the compared nodes in plan order. Each entry has the path from which the node's
     /// files are read: the product zip, an installation folder or a downloaded copy of its
     /// configuration.
     const QList<NodeSource> &sources() const { return m_nodeSources; }
@@ -46,19 +42,17 @@ public:
     /// Returns the old and the new installation folder of the node at `index`, or std::nullopt if
     /// the plan does not change that folder.
     std::optional<FolderMove> move(qsizetype index) const;
+    /// Returns the settings that differ from the plan that the node at `index` has stored in its
+    /// folder or snapshot. The list is empty if it has stored none.
+    QList<SettingChange> changedSettingsOfNode(qsizetype index) const;
 
     /// Computes the file changes that each node still needs, and passes them to `task`. Fails if a
     /// file cannot be read or edited, if `task` fails, or if `progress` cancels the run.
     Result<> run(const NodeTask &task, const ProgressCallback &progress = {}) const;
 
 private:
-    const DeploymentRecord *lastDeploymentOf(const NodePlan &node) const;
-    NodeChanges changesNotYetDeployed(const NodeChanges &changes, qsizetype index) const;
-
     DeploymentInput m_work;
-    Secrets m_previousSecrets;
     QList<NodeSource> m_nodeSources;
-    QList<DeploymentRecord> m_deploymentRecords;
 };
 
 } // namespace das

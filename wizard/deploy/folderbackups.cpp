@@ -1,6 +1,5 @@
-#include "deploy/foundbackups.h"
+#include "deploy/folderbackups.h"
 
-#include "deploy/deploymentrecords.h"
 #include "support/text.h"
 
 #include <QFileInfo>
@@ -36,21 +35,9 @@ BackupRow toBackupRow(const NodePlan &node, const QList<FileToRestore> &files)
     return home;
 }
 
-FoundBackups toFoundBackups(const DeploymentRecord &record)
+FolderBackups toFolderBackups(const LocalDeployment &deployment, const ClusterPlan &plan)
 {
-    FoundBackups found;
-    found.timeText = deploymentTimeText(record.time.toLocalTime());
-    found.planDeployedOverSsh = record.plan;
-    for (const NodePlan &node : record.plan.nodes) {
-        if (record.nodes.contains(node.id))
-            found.homes.append({.node = node.id, .home = node.folderOnThisComputer()});
-    }
-    return found;
-}
-
-FoundBackups toFoundBackups(const LocalDeployment &deployment, const ClusterPlan &plan)
-{
-    FoundBackups found;
+    FolderBackups found;
     found.timeText = deploymentTimeText(deployment.time);
     // Match each backup to one node by its folder path. Several nodes can have the same path, so a
     // matched backup is removed from this list to avoid showing it twice.
@@ -72,9 +59,9 @@ FoundBackups toFoundBackups(const LocalDeployment &deployment, const ClusterPlan
 
 } // namespace
 
-FoundBackups findBackups(const ClusterPlan &plan)
+FolderBackups findFolderBackups(const ClusterPlan &plan)
 {
-    FoundBackups found;
+    FolderBackups found;
     QStringList homes;
     for (const NodePlan &node : plan.nodes) {
         if (!node.folderOnThisComputer().isEmpty() &&
@@ -87,14 +74,7 @@ FoundBackups findBackups(const ClusterPlan &plan)
         found.problem = localDeployment.error();
         return found;
     }
-    // Find out whether the newest deployment used SSH or local folders. An SSH deployment leaves a
-    // history record, and a local deployment leaves backups in the folders. An SSH deployment to
-    // this computer leaves both, but writes the record last, so the newer of the two decides.
-    const QList<DeploymentRecord> records = deploymentRecords(plan);
-    if (!records.isEmpty() &&
-        (localDeployment->sets.isEmpty() || records.first().time >= localDeployment->time))
-        return toFoundBackups(records.first());
-    return toFoundBackups(*localDeployment, plan);
+    return toFolderBackups(*localDeployment, plan);
 }
 
 } // namespace das

@@ -1,0 +1,164 @@
+#include "review/interactiverun.h"
+
+#include "connections/connectionstatus.h"
+#include "deploy/clusteridentity.h"
+#include "page/clustertasks.h"
+#include "page/dialogs.h"
+#include "plan/secretsfile.h"
+#include "review/changesjob.h"
+#include "review/reviewdialog.h"
+#include "session/generatedpasswords.h"
+#include "session/plansession.h"
+#include "support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+bool needsConfirmation(const Review &review)
+{
+    return !review.question().isEmpty() || (hasDeployedNodes(review) && review.hasChanges());
+}
+
+QString passwordPrompt(const QString &name, const ClusterPlan &plan)
+{
+    if (name == kAdminPasswordName)
+        return Text::tr("Enter the administrator password that the cluster has");
+    if (name == kKeystorePasswordName)
+        return Text::tr("Enter the keystore password");
+    return Text::tr("Enter the %1 password").arg(serviceTitlesForPasswords(plan, {name}));
+}
+
+} // namespace
+
+InteractiveRun::InteractiveRun(const ClusterTasks &tasks, ClusterTask &task,
+                               QList<Risk> acceptedRisks)
+    : m_tasks(tasks),
+      m_task(task),
+      m_acceptedRisks(std::move(acceptedRisks))
+{
+}
+
+DeploymentResult InteractiveRun::deploy(const DeploymentInput &work, DeploymentOptions options)
+{
+    if (options.kind == DeploymentKind::Deploy)
+        options.confirmSignIn = [this](const QStringList &nodes) { return confirmSignIn(nodes); };
+    options.confirmTakeOver = [this](const QString &holder) { return confirmTakeOver(holder); };
+    options.requestPasswords = [this, &work](const PasswordRequest &request) {
+        return requestPasswords(request, work.plan);
+    };
+    options.reportReview = [this](const Review &review) { m_review = review; };
+    options.acceptRisks = [this](const QList<Risk> &risks) { return acceptRisks(risks); };
+    if (!options.confirmChanges)
+        options.confirmChanges = [this](const Review &review) {
+            return m_isReviewConfirmed || !needsConfirmation(review) || showReview({});
+        };
+    if (!options.stopRequest)
+        options.stopRequest = [this] {
+            return m_task.isCancelled() ? StopRequest::Now : StopRequest::None;
+        };
+    const Result<DeploymentResult> result = das::deploy(work, options);
+    if (result)
+        return *result;
+    return {.status = DeploymentResult::Status::Failed,
+            .outcome = {Outcome::Severity::Error, Text::tr("Failed on this computer"),
+                        result.error().text()}};
+}
+
+bool InteractiveRun::confirmSignIn(const QStringList &nodes) const
+{
+    return m_task.ask<bool>([&tasks = m_tasks, nodes](const auto &answer) {
+        tasks.dialogs().confirm(Text::tr("Sign in to hosts that are not in the plan?"),
+                                formerNodesText(nodes), Text::tr("&Sign in"), Text::tr("Cancel"),
+                                answer);
+    });
+}
+
+bool InteractiveRun::confirmTakeOver(const QString &holder) const
+{
+    return m_task.ask<bool>([&tasks = m_tasks, holder](const auto &answer) {
+        tasks.dialogs().confirm(
+            Text::tr("Another deployment has not finished: %1").arg(holder),
+            Text::tr("Continue only if nobody else is deploying to these nodes now."),
+            Text::tr("&Continue anyway"), Text::tr("Cancel"), answer);
+    });
+}
+
+bool InteractiveRun::acceptRisks(QList<Risk> risks)
+{
+    risks.removeIf([this](Risk risk) { return m_acceptedRisks.contains(risk); });
+    return risks.isEmpty() || showReview(risks);
+}
+
+bool InteractiveRun::showReview(const QList<Risk> &risks)
+{
+    m_isReviewConfirmed =
+        m_task.ask<bool>([&tasks = m_tasks, review = m_review, preview = previewOfReview(m_review),
+                          risks](const std::function<void(bool)> &answer) {
+            auto *dialog = new ReviewDialog(review, preview, risks, tasks.window());
+            QObject::connect(dialog, &QDialog::finished, dialog,
+                             [answer](int result) { answer(result == QDialog::Accepted); });
+            dialog->open();
+        });
+    return m_isReviewConfirmed;
+}
+
+/// Asks for the required passwords. They are used for this run only, so that the next run asks
+/// again for one that was mistyped.
+Result<Secrets> InteractiveRun::requestPasswords(const PasswordRequest &request,
+                                                 const ClusterPlan &plan) const
+{
+    Secrets secrets;
+    for (const QString &name : request.requiredNames) {
+        const Result<QString> password =
+            name == kAdminPasswordName && request.mayGenerateAdminPassword
+                ? generateAdminPassword()
+                : askForPassword(name, plan);
+        if (!password)
+            return tl::unexpected(password.error());
+        secrets.insert(name, *password);
+    }
+    return secrets;
+}
+
+Result<QString> InteractiveRun::askForPassword(const QString &name, const ClusterPlan &plan) const
+{
+    const QString prompt = passwordPrompt(name, plan);
+    const auto password = m_task.ask<QString>([&tasks = m_tasks, prompt](const auto &answer) {
+        tasks.dialogs().askForPassword(prompt, Text::tr("&Continue"), answer);
+    });
+    if (password.isEmpty())
+        return fail(Text::tr("Nothing was changed, because a password was not entered."));
+    return password;
+}
+
+/// Generates the administrator's password. Fails unless it was saved, so that no node gets a
+/// password of which the user has no copy.
+Result<QString> InteractiveRun::generateAdminPassword() const
+{
+    const QString password = generatePassword();
+    const auto saved = m_task.ask<std::optional<Result<>>>(
+        [&session = m_tasks.session(), password](const auto &answer) {
+            session.setSecret(kAdminPasswordName, password);
+            GeneratedPasswords::of(session).saveAsync(answer);
+        });
+    return saved.value_or(fail(Text::tr("Nothing was changed"))).map([&password] {
+        return password;
+    });
+}
+
+QString outcomeText(const Outcome &outcome)
+{
+    QStringList lines = QStringList(outcome.cause) + outcome.details;
+    lines.removeAll(QString());
+    return lines.join(u'\n');
+}
+
+bool hasDeployedNodes(const Review &review)
+{
+    return review.lastDeployment || !std::ranges::all_of(review.filesByNode, &NodeReview::isNew);
+}
+
+} // namespace das

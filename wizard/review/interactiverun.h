@@ -1,0 +1,49 @@
+#pragma once
+
+/// \file
+/// Connects deploy() to the window. Each question of a run is a dialog, and the run waits for the
+/// answer in its worker thread. It then carries out exactly what the user has seen.
+
+#include "deploy/deployment.h"
+
+namespace das {
+
+class ClusterTask;
+class ClusterTasks;
+
+/// A call of deploy() whose questions are dialogs. Use it only in the worker thread of its task.
+class InteractiveRun {
+public:
+    /// `acceptedRisks` are those that the user has accepted before the run, and is not asked about.
+    InteractiveRun(const ClusterTasks &tasks, ClusterTask &task, QList<Risk> acceptedRisks = {});
+
+    /// Calls deploy(), and asks about sign-ins to former nodes, another deployment, passwords and
+    /// risks. It also shows the review, unless `options.confirmChanges` is set. Without
+    /// `options.stopRequest`, the run stops when its task is cancelled.
+    ///
+    /// A problem on this computer is returned as a failed result, so there is always an outcome.
+    DeploymentResult deploy(const DeploymentInput &work, DeploymentOptions options);
+
+private:
+    bool confirmSignIn(const QStringList &nodes) const;
+    bool confirmTakeOver(const QString &holder) const;
+    bool acceptRisks(QList<Risk> risks);
+    bool showReview(const QList<Risk> &risks);
+    Result<Secrets> requestPasswords(const PasswordRequest &request, const ClusterPlan &plan) const;
+    Result<QString> askForPassword(const QString &name, const ClusterPlan &plan) const;
+    Result<QString> generateAdminPassword() const;
+
+    const ClusterTasks &m_tasks;
+    ClusterTask &m_task;
+    QList<Risk> m_acceptedRisks;
+    Review m_review;
+    bool m_isReviewConfirmed = false;
+};
+
+/// Returns the cause and the details of `outcome`, each on a line of its own.
+QString outcomeText(const Outcome &outcome);
+
+/// Returns true if `review` shows that DAS Setup or somebody else has configured a node before.
+bool hasDeployedNodes(const Review &review);
+
+} // namespace das

@@ -1,0 +1,25 @@
+#pragma once
+
+#include <QTextEdit>
+
+namespace das {
+
+/// Shows the lines of Review::summary() as plain text. It is as tall as its text, and scrolls if
+/// that would exceed a given number of lines.
+class ReviewSummaryView : public QTextEdit {
+    Q_OBJECT
+
+public:
+    explicit ReviewSummaryView(int maxVisibleLineCount);
+
+    /// Shows `lines`, and hides the view if there are none.
+    void setLines(const QStringList &lines);
+    void setMaxVisibleLineCount(int count);
+
+private:
+    void fitHeightToText();
+
+    int m_maxVisibleLineCount;
+};
+
+} // namespace das
