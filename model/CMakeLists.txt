@@ -199,7 +199,6 @@ set(sources
     deploy/comparephase.cpp
     deploy/deployment.cpp
     deploy/deploymenthistory.cpp
-    deploy/deploymentrecords.cpp
     deploy/deploymentrun.cpp
     deploy/folderphases.cpp
     deploy/indexowners.cpp

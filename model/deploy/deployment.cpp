@@ -1,6 +1,5 @@
 #include "deploy/deployment.h"
 
-#include "deploy/deploymentrecords.h"
 #include "deploy/phases.h"
 #include "support/text.h"
 
@@ -162,9 +161,6 @@ Result<DeploymentResult> deploy(const DeploymentInput &work, const DeploymentOpt
     // over any lock that remains.
     if (!run.hasReleasedLocks)
         unlockNodes(run, false);
-    if (run.isConfirmed && !options.isLocal &&
-        (options.kind == DeploymentKind::Deploy || run.isUndo()))
-        recordDeployment(work.plan, options.kind, run.result.nodes);
     if (!options.selectedNode.isEmpty()) // The other nodes were only locked and observed.
         run.result.nodes.removeIf([&options](const NodeProgress &node) {
             return node.node != options.selectedNode && !node.hasFailed && node.message.isEmpty();

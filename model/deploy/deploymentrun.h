@@ -42,7 +42,6 @@ struct DeploymentRun {
     std::optional<InputStream> pack; ///< The product pack, if a node needs it.
     QStringList lockedNodes;         ///< The nodes on which this run has tried to take the lock.
     QStringList unreachableNodes;
-    bool isConfirmed = false; ///< True once the review has allowed the run to change the nodes.
     bool hasReleasedLocks = false;
     /// True if the user allows a firewall rule to block a receiver's event ports while it restarts.
     bool closesEventPorts = false;

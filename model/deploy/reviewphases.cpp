@@ -1,7 +1,6 @@
 #include "deploy/phases.h"
 
 #include "deploy/clusteridentity.h"
-#include "deploy/deploymentrecords.h"
 #include "pack/missingdrivers.h"
 #include "support/text.h"
 
@@ -16,30 +15,20 @@ namespace {
 constexpr qint64 kFreeMegabytesForServer = 1024;
 constexpr qint64 kBytesPerMegabyte = qint64(1024) * 1024;
 
-/// Inspects all nodes. If a deployment record or another node's history lists an earlier
-/// installation folder for a node, the node is also searched for in that folder.
+/// Inspects all nodes. If another node's history lists an earlier installation folder for a node,
+/// the node is also searched for in that folder.
 void inspectCurrentAndPreviousFolders(DeploymentRun &run)
 {
-    const auto registerPreviousFolder = [&run](const KnownNode &known) {
-        const NodePlan *node = run.work.plan.node(known.id);
-        const bool hasOtherInstallationFolder =
-            node != nullptr && node->ip == known.address && node->home != known.home;
-        if (hasOtherInstallationFolder)
-            run.inspector.setPreviousInstallationFolder(known.id, known.home);
-        return hasOtherInstallationFolder;
-    };
-    QList<DeploymentRecord> pastDeployments = deploymentRecords(run.work.plan);
-    std::ranges::reverse(pastDeployments);
-    for (const DeploymentRecord &record : std::as_const(pastDeployments)) {
-        for (const NodePlan &node : record.plan.nodes)
-            registerPreviousFolder({node.id, node.ip, node.home});
-    }
     run.inspect(run.nodeIds());
     run.identifyCluster();
     QStringList nodesNotFound;
     for (const KnownNode &known : nodesMissingFromPlan(run.work.plan, run.state)) {
-        if (run.state.find(known.id) != nullptr && registerPreviousFolder(known))
-            nodesNotFound.append(known.id);
+        const NodePlan *node = run.work.plan.node(known.id);
+        if (run.state.find(known.id) == nullptr || node == nullptr || node->ip != known.address ||
+            node->home == known.home)
+            continue;
+        run.inspector.setPreviousInstallationFolder(known.id, known.home);
+        nodesNotFound.append(known.id);
     }
     if (nodesNotFound.isEmpty() || !run.canContinue())
         return;
@@ -329,7 +318,6 @@ Result<> reviewChanges(DeploymentRun &run)
         (!run.schedule.batches.isEmpty() && options.confirmChanges &&
          !options.confirmChanges(review)))
         run.result.status = DeploymentResult::Status::Declined;
-    run.isConfirmed = run.canContinue();
     return {};
 }
 
