@@ -35,7 +35,6 @@ const QString kAxis2Path = u"/repository/conf/axis2/axis2.xml"_s;
 ClusterPlan withoutUnimportableValues(ClusterPlan plan)
 {
     plan.source.clear();
-    plan.hosts.clear();
     return plan;
 }
 
