@@ -130,13 +130,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n more changes</source>
-        <translation>
-            <numerusform>%n more change</numerusform>
-            <numerusform>%n more changes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>All %n databases of the plan exist</source>
         <translation>
             <numerusform>The database of the plan exists</numerusform>
@@ -192,16 +185,51 @@
             <numerusform>gets %n changed files in %1</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n nodes restored</source>
+        <translation>
+            <numerusform>%n node restored</numerusform>
+            <numerusform>%n nodes restored</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes configured</source>
+        <translation>
+            <numerusform>%n node configured</numerusform>
+            <numerusform>%n nodes configured</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The logs do not show whether %n nodes have joined.</source>
+        <translation>
+            <numerusform>The log does not show whether %n node has joined.</numerusform>
+            <numerusform>The logs do not show whether %n nodes have joined.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes are ready</source>
+        <translation>
+            <numerusform>%n node is ready</numerusform>
+            <numerusform>%n nodes are ready</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers were stopped</source>
+        <translation>
+            <numerusform>%n server was stopped</numerusform>
+            <numerusform>%n servers were stopped</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Events older than %n days will be deleted every night.</source>
+        <translation>
+            <numerusform>Events older than %n day will be deleted every night.</numerusform>
+            <numerusform>Events older than %n days will be deleted every night.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::BackupsTarget</name>
-    <message numerus="yes">
-        <source>%n nodes restored to the files before %1</source>
-        <translation>
-            <numerusform>%n node restored to the files before %1</numerusform>
-            <numerusform>%n nodes restored to the files before %1</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>&amp;Restore %n nodes...</source>
         <translation>
@@ -479,13 +507,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Deployed to %n nodes</source>
-        <translation>
-            <numerusform>Deployed to %n node</numerusform>
-            <numerusform>Deployed to %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>The product pack is unpacked into %n folders first.</source>
         <translation>
             <numerusform>The product pack is unpacked into %n folder first.</numerusform>
@@ -497,13 +518,6 @@
         <translation>
             <numerusform>%n node has no folder and is skipped.</numerusform>
             <numerusform>%n nodes have no folder and are skipped.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n files changed. You can undo this deployment on the Backups tab.</source>
-        <translation>
-            <numerusform>%n file changed. You can undo this deployment on the Backups tab.</numerusform>
-            <numerusform>%n files changed. You can undo this deployment on the Backups tab.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -734,45 +748,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>Restore %n node?</numerusform>
-            <numerusform>Restore %n nodes?</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
         <translation>
             <numerusform>&amp;Deploy to %n node</numerusform>
             <numerusform>&amp;Deploy to %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have joined the cluster</source>
-        <translation>
-            <numerusform>%n node has joined the cluster</numerusform>
-            <numerusform>%n nodes have joined the cluster</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes restored</source>
-        <translation>
-            <numerusform>%n node restored</numerusform>
-            <numerusform>%n nodes restored</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Stopped: %n nodes are running</source>
-        <translation>
-            <numerusform>Stopped: %n node is running</numerusform>
-            <numerusform>Stopped: %n nodes are running</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes keep running.</source>
-        <translation>
-            <numerusform>%n node keeps running.</numerusform>
-            <numerusform>%n nodes keep running.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -783,38 +762,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>&amp;Change %n nodes</source>
-        <translation>
-            <numerusform>&amp;Change %n node</numerusform>
-            <numerusform>&amp;Change %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes will change, one after another</source>
-        <translation>
-            <numerusform>%n node will change, one after another</numerusform>
-            <numerusform>%n nodes will change, one after another</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>About %n minutes left.</source>
         <translation>
             <numerusform>About %n minute left.</numerusform>
             <numerusform>About %n minutes left.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Remove %n nodes from the cluster?</source>
-        <translation>
-            <numerusform>Remove %n node from the cluster?</numerusform>
-            <numerusform>Remove %n nodes from the cluster?</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n files that you have not reviewed would change</source>
-        <translation>
-            <numerusform>%n file that you have not reviewed would change</numerusform>
-            <numerusform>%n files that you have not reviewed would change</numerusform>
         </translation>
     </message>
 </context>
