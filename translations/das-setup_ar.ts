@@ -2,13 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ar" sourcelanguage="en">
 <context>
-    <name>Text</name>
-    <message>
-        <source>is not a folder; choose the installation folder of a node</source>
-        <translation>ليس مجلدًا؛ اختر مجلد تثبيت إحدى العقد</translation>
-    </message>
-</context>
-<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -3897,10 +3890,6 @@
         <translation>ينشئ ملف zip لكل عقدة، ومجلدًا للعنقود كله</translation>
     </message>
     <message>
-        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md.</source>
-        <translation>تحتوي ملفات zip على كلمات مرور. لا تشاركها إلا عبر قناة آمنة. تابع بالاطلاع على cluster/RUNBOOK.md.</translation>
-    </message>
-    <message>
         <source>Includes the whole product pack, which must be a zip</source>
         <translation>يضمّن حزمة المنتج كاملة، ويجب أن تكون ملف zip</translation>
     </message>
@@ -4063,10 +4052,6 @@
     <message>
         <source>Checks the product profiles for mistakes</source>
         <translation>يفحص ملفات تعريف المنتجات بحثًا عن أخطاء</translation>
-    </message>
-    <message>
-        <source>Lists the backups only</source>
-        <translation>يكتفي بسرد النسخ الاحتياطية</translation>
     </message>
     <message>
         <source>Also replaces files that were edited since. A backup of them is kept</source>
@@ -5144,10 +5129,6 @@
         </translation>
     </message>
     <message>
-        <source>Restore the files as they were before the last deployment? Servers that it started stop; all others restart.</source>
-        <translation>هل تريد استعادة الملفات كما كانت قبل آخر عملية نشر؟ ستتوقف الخوادم التي شغّلتها تلك العملية، وسيعاد تشغيل البقية.</translation>
-    </message>
-    <message>
         <source>nothing was changed; use --new-keys to trust unknown host keys</source>
         <translation>لم يتغير شيء؛ استخدم --new-keys للوثوق بمفاتيح المضيفات غير المعروفة</translation>
     </message>
@@ -5305,10 +5286,6 @@
     <message>
         <source>Creates what is missing on the server. For Oracle and SQL Server, it prints the SQL instead</source>
         <translation>ينشئ ما هو مفقود على الخادم. أما مع Oracle وSQL Server فيطبع عبارات SQL بدلًا من ذلك</translation>
-    </message>
-    <message>
-        <source>%1 in %2</source>
-        <translation>%1 في %2</translation>
     </message>
     <message>
         <source>If these are copies, enter the installation folders in the plan. Otherwise use a symbolic link</source>
@@ -6534,10 +6511,6 @@
         <translation>يطبع المشكلات بدلًا من الخطة، في مصفوفة JSON من كائنات بهذه المفاتيح: %1</translation>
     </message>
     <message>
-        <source>With --list: prints a JSON array of objects with these keys: %1</source>
-        <translation>مع --list: يطبع مصفوفة JSON من كائنات بهذه المفاتيح: %1</translation>
-    </message>
-    <message>
         <source>The user that owns the installation folders and runs the servers. Requires sudo. Default: the owner of each folder, who must be the SSH user unless that is root</source>
         <translation>المستخدم الذي يملك مجلدات التثبيت ويشغّل الخوادم. يتطلب sudo. الافتراضي: مالك كل مجلد، ويجب أن يكون هو مستخدم SSH ما لم يكن الأخير root</translation>
     </message>
@@ -7012,10 +6985,6 @@
     <message>
         <source>files to change: %1</source>
         <translation>الملفات التي ستتغير: %1</translation>
-    </message>
-    <message>
-        <source>Compares the plan with the snapshots, the installation folders on this computer, the last deployment over SSH from this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation>يقارن الخطة باللقطات، أو بمجلدات التثبيت على هذا الحاسوب، أو بآخر عملية نشر عبر SSH من هذا الحاسوب، أو بالملفات الأصلية. رمز الخروج 1: توجد فروق.</translation>
     </message>
     <message>
         <source>Downloaded %1 of %2</source>
@@ -7992,18 +7961,6 @@
         <translation>بالمقارنة مع مجلدات التثبيت على هذا الحاسوب.</translation>
     </message>
     <message>
-        <source>Compared with the files that were last read from the nodes.</source>
-        <translation>بالمقارنة مع آخر ملفات قُرئت من العقد.</translation>
-    </message>
-    <message>
-        <source>Compared with the last deployment from this computer.</source>
-        <translation>بالمقارنة مع آخر عملية نشر من هذا الحاسوب.</translation>
-    </message>
-    <message>
-        <source>Compared with the original files of the product pack.</source>
-        <translation>بالمقارنة مع الملفات الأصلية لحزمة المنتج.</translation>
-    </message>
-    <message>
         <source>JDBC URL</source>
         <translation>عنوان JDBC URL</translation>
     </message>
@@ -8045,17 +8002,6 @@
     <message>
         <source>%1 (%2)</source>
         <translation>%1 (%2)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more changes</source>
-        <translation>
-            <numerusform>لا تغييرات أخرى</numerusform>
-            <numerusform>تغيير آخر</numerusform>
-            <numerusform>تغييران آخران</numerusform>
-            <numerusform>%n تغييرات أخرى</numerusform>
-            <numerusform>%n تغييرًا آخر</numerusform>
-            <numerusform>%n تغيير آخر</numerusform>
-        </translation>
     </message>
     <message>
         <source>Running servers must restart, and servers with the old and the new values do not form one cluster.</source>
@@ -8264,10 +8210,6 @@
     <message>
         <source>The plan has no keystore to renew. Run `das-setup keys` without --renew, or enter the nodes&apos; keystore as security/keystore</source>
         <translation>ليس في الخطة مخزن مفاتيح لتجديده. شغّل `das-setup keys` دون --renew، أو أدخل مخزن مفاتيح العقد في security/keystore</translation>
-    </message>
-    <message>
-        <source>The plan&apos;s keystore does not exist. Restore it, or remove security/keystore from the plan to create a new key pair</source>
-        <translation>مخزن مفاتيح الخطة غير موجود. استعده، أو أزل security/keystore من الخطة لإنشاء زوج مفاتيح جديد</translation>
     </message>
     <message>
         <source>Created a key pair, and entered its keystore in the plan. Keep the keystore private, and back it up.</source>
@@ -9488,10 +9430,6 @@
         <translation>أُجريت كل التغييرات، لكن العنقود لا يعمل.</translation>
     </message>
     <message>
-        <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
-        <translation>شغّله مرة أخرى للتراجع عن عملية النشر التي قبلها. إذا عُدّلت ملفات منذ ذلك الحين، فلا يغيّر شيئًا. الخيارات --list و --force و --remove-restored مخصصة للمجلدات على هذا الحاسوب. رمز الخروج 1: فشلت إحدى العقد أو لا تعمل بعد ذلك، أو عُدّلت ملفات.</translation>
-    </message>
-    <message>
         <source>Spark&apos;s scripts can fail after a restart; to prevent that, put this line into spark-defaults.conf: %1</source>
         <translation>قد تفشل برامج Spark النصية بعد إعادة التشغيل؛ لمنع ذلك، ضع هذا السطر في spark-defaults.conf: %1</translation>
     </message>
@@ -9696,16 +9634,8 @@
         <translation>يثبّت الملفات فقط في مجلدات على هذا الحاسوب. لا يفحص أي مضيف، ولا يشغّل أي خادم، ولا يغيّر شيئًا خارج المجلدات</translation>
     </message>
     <message>
-        <source>Removes nodes and stops all servers without asking. With --local: deploys even if a server runs</source>
-        <translation>يزيل العقد ويوقف كل الخوادم دون سؤال. مع --local: ينشر حتى لو كان أحد الخوادم قيد التشغيل</translation>
-    </message>
-    <message>
         <source>Checks only Java and the installation folder of each host</source>
         <translation>يفحص فقط Java ومجلد التثبيت على كل مضيف</translation>
-    </message>
-    <message>
-        <source>It checks all nodes first, and configures all of them or none. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation>يفحص كل العقد أولًا، ثم يكوّنها كلها أو لا يكوّن أيًا منها. عبر SSH، تُنشأ قواعد البيانات والجداول المفقودة، ويعاد تشغيل الخوادم العاملة واحدًا تلو الآخر إذا تغيرت ملفاتها. مع --local، لا يحتاج إلى امتيازات root ولا إلى Java ولا إلى شبكة. يوقف Ctrl-C العملية بعد الخطوة الحالية؛ ويستأنفها الأمر نفسه من حيث توقفت. رمز الخروج 1: فشلت إحدى العقد، أو لا يعمل العنقود بعد ذلك.</translation>
     </message>
     <message>
         <source>Stop these servers?</source>
@@ -9898,6 +9828,588 @@
         <source>is a symbolic link; use a product pack without links, or unpack it on the nodes yourself</source>
         <translation>رابط رمزي؛ استخدم حزمة منتج بلا روابط، أو فك ضغطها بنفسك على العقد</translation>
     </message>
+    <message>
+        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key unless --accept key-change is given.</source>
+        <translation>تحتوي ملفات zip على كلمات مرور. لا تشاركها إلا عبر قناة آمنة. تابع وفق cluster/RUNBOOK.md. تحتفظ العقدة التي سبق النشر عليها بكلمة مرور المسؤول ما لم ترد واحدة في --secrets أو في البيئة، وبمفتاحها ما لم يُحدَّد --accept key-change.</translation>
+    </message>
+    <message>
+        <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs</source>
+        <translation>يؤكد المراجعة دون سؤال: قد يُعاد تشغيل خوادم، وقد تُزال عقد. مع --local: ينشر حتى لو كان أحد الخوادم يعمل</translation>
+    </message>
+    <message>
+        <source>It checks all nodes first, shows what will change, and asks before it stops a running server. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. Deployed nodes keep their passwords, unless --secrets or the environment has new ones. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation>يفحص كل العقد أولًا، ويعرض ما سيتغير، ويسأل قبل إيقاف خادم يعمل. عبر SSH، تُنشأ قواعد البيانات والجداول الناقصة، ويُعاد تشغيل الخوادم العاملة واحدًا تلو الآخر إذا تغيرت ملفاتها. تحتفظ العقد المنشورة بكلمات مرورها، ما لم ترد كلمات جديدة في --secrets أو في البيئة. مع --local، لا يحتاج إلى root ولا Java ولا شبكة. يوقفه Ctrl-C بعد الخطوة الحالية؛ ويستأنف الأمر نفسه من هناك. رمز الخروج 1: فشلت إحدى العقد، أو لا يعمل العنقود بعد ذلك.</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes.</source>
+        <translation>تمت المقارنة بالعقد.</translation>
+    </message>
+    <message>
+        <source>The nodes were not compared. To compare the plan with the files on this computer, use --offline.</source>
+        <translation>لم تُقارَن العقد. لمقارنة الخطة بالملفات الموجودة على هذا الحاسوب، استخدم --offline.</translation>
+    </message>
+    <message>
+        <source>It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, it compares the plan with the installation folders on this computer, the snapshots or the product pack. Its first line names the source. Exit code 1: there are differences.</source>
+        <translation>يستعلم العقد إذا كانت في الخطة إعدادات SSH، أو إذا حُدِّد --user. وإلا فيقارن الخطة بمجلدات التثبيت على هذا الحاسوب، أو باللقطات، أو بحزمة المنتج. يذكر سطره الأول المصدر. رمز الخروج 1: توجد اختلافات.</translation>
+    </message>
+    <message>
+        <source>Does not ask the nodes</source>
+        <translation>لا يستعلم العقد</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s keystore does not exist. If the cluster is deployed, fetch it with --from-nodes. Otherwise, remove security/keystore from the plan to create a new key pair</source>
+        <translation>مخزن مفاتيح الخطة غير موجود. إذا كان العنقود منشورًا، فاجلب المخزن باستخدام --from-nodes. وإلا فأزل security/keystore من الخطة لإنشاء زوج مفاتيح جديد</translation>
+    </message>
+    <message>
+        <source>Fetched the keystore from %1. Keep it private, and back it up.</source>
+        <translation>جُلب مخزن المفاتيح من %1. حافظ على سريته، وانسخه احتياطيًا.</translation>
+    </message>
+    <message>
+        <source>Its password could not be read from carbon.xml.</source>
+        <translation>تعذّرت قراءة كلمة مروره من carbon.xml.</translation>
+    </message>
+    <message>
+        <source>Its password was saved in %1.</source>
+        <translation>حُفظت كلمة مروره في %1.</translation>
+    </message>
+    <message>
+        <source>--user, --owner and --new-keys can only be used with --from-nodes</source>
+        <translation>لا يمكن استخدام --user و --owner و --new-keys إلا مع --from-nodes</translation>
+    </message>
+    <message>
+        <source>Fetches the keystore and its password from a node over SSH, and saves both beside the plan</source>
+        <translation>يجلب مخزن المفاتيح وكلمة مروره من إحدى العقد عبر SSH، ويحفظهما بجوار الخطة</translation>
+    </message>
+    <message>
+        <source>Sign in there, to see whether a node must be removed?</source>
+        <translation>هل تريد تسجيل الدخول هناك لمعرفة ما إذا كان يجب إزالة عقدة؟</translation>
+    </message>
+    <message>
+        <source>The options --user and --owner were saved in %1, so later commands do not need them.</source>
+        <translation>حُفظ الخياران --user و --owner في %1، لذا لا تحتاج إليهما الأوامر اللاحقة.</translation>
+    </message>
+    <message>
+        <source>The options --user and --owner were not saved in the plan: %1</source>
+        <translation>لم يُحفظ الخياران --user و --owner في الخطة: %1</translation>
+    </message>
+    <message>
+        <source>No deployment to undo</source>
+        <translation>لا عملية نشر للتراجع عنها</translation>
+    </message>
+    <message>
+        <source>Only lists the deployments that can be undone, or the backups in folders</source>
+        <translation>يكتفي بسرد عمليات النشر التي يمكن التراجع عنها، أو النسخ الاحتياطية في المجلدات</translation>
+    </message>
+    <message>
+        <source>With --list: prints a JSON array of objects with these keys: %1. For folders, the keys are: %2</source>
+        <translation>مع --list: يطبع مصفوفة JSON من كائنات بهذه المفاتيح: %1. أما للمجلدات، فالمفاتيح هي: %2</translation>
+    </message>
+    <message>
+        <source>It shows what will change, and asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
+        <translation>يعرض ما سيتغير، ويسأل أولًا. شغّله مرة أخرى للتراجع عن عملية النشر الأسبق. إذا عُدِّلت ملفات منذ ذلك الحين، فلا يغيّر شيئًا. الخياران --force و --remove-restored للمجلدات الموجودة على هذا الحاسوب. رمز الخروج 1: فشلت إحدى العقد أو لا تعمل بعد ذلك، أو عُدِّلت ملفات.</translation>
+    </message>
+    <message>
+        <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, use --accept key-change</source>
+        <translation>لدى %1 مفتاح خاص بها، وسيحل مخزن مفاتيح الخطة محله. لتأكيد ذلك، استخدم --accept key-change</translation>
+    </message>
+    <message>
+        <source>Several servers run in the installation folder, as the processes %1</source>
+        <translation>تعمل عدة خوادم في مجلد التثبيت، وعملياتها هي %1</translation>
+    </message>
+    <message>
+        <source>Restart the node, which stops all of them and starts one</source>
+        <translation>أعد تشغيل العقدة، فتتوقف كلها ويُشغَّل خادم واحد</translation>
+    </message>
+    <message>
+        <source>The server runs outside its systemd unit %1, so systemd neither stops it nor restarts it after a crash</source>
+        <translation>يعمل الخادم خارج وحدة systemd الخاصة به %1، لذا لا يوقفه systemd ولا يعيد تشغيله بعد انهياره</translation>
+    </message>
+    <message>
+        <source>Restart the node with DAS Setup, which starts it through the unit</source>
+        <translation>أعد تشغيل العقدة باستخدام DAS Setup، فهو يشغّلها عبر الوحدة</translation>
+    </message>
+    <message>
+        <source>No node has a key of its own. To create one, run `das-setup keys` without --from-nodes</source>
+        <translation>ليس لأي عقدة مفتاح خاص بها. لإنشاء مفتاح، شغّل `das-setup keys` دون --from-nodes</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have different keys, so it is unknown which one the cluster should have. Copy the right keystore by hand</source>
+        <translation>لدى %1 و %2 مفتاحان مختلفان، لذا لا يُعرف أيهما ينبغي أن يكون للعنقود. انسخ مخزن المفاتيح الصحيح يدويًا</translation>
+    </message>
+    <message>
+        <source>the passwords and the key that DAS Setup wrote are deleted, also in its backups; its logs, its index and what it had before stay</source>
+        <translation>تُحذف كلمات المرور والمفتاح التي كتبها DAS Setup، حتى من نسخ العقدة الاحتياطية؛ وتبقى سجلاتها وفهرسها وما كان لديها من قبل</translation>
+    </message>
+    <message>
+        <source>it has used several installation folders: delete them all, because they contain copies of the passwords and the key</source>
+        <translation>استخدمت العقدة عدة مجلدات تثبيت: احذفها كلها، لأنها تحتوي على نسخ من كلمات المرور والمفتاح</translation>
+    </message>
+    <message>
+        <source>testing the database password</source>
+        <translation>جارٍ اختبار كلمة مرور قاعدة البيانات</translation>
+    </message>
+    <message>
+        <source>According to one host, the cluster has nodes that are not in the plan: %1.</source>
+        <translation>وفقًا لمضيف واحد، في العنقود عقد ليست في الخطة: %1.</translation>
+    </message>
+    <message>
+        <source>The plan has no keystore, so the nodes keep their key.</source>
+        <translation>ليس في الخطة مخزن مفاتيح، لذا تحتفظ العقد بمفتاحها.</translation>
+    </message>
+    <message>
+        <source>The keystore is not on this computer, so the nodes keep their key.</source>
+        <translation>مخزن المفاتيح ليس على هذا الحاسوب، لذا تحتفظ العقد بمفتاحها.</translation>
+    </message>
+    <message>
+        <source>The nodes keep their certificate, which is newer than the one in the plan&apos;s keystore.</source>
+        <translation>تحتفظ العقد بشهادتها، فهي أحدث من الشهادة الموجودة في مخزن مفاتيح الخطة.</translation>
+    </message>
+    <message>
+        <source>The deployment needs these passwords: %1.</source>
+        <translation>تحتاج عملية النشر إلى كلمات المرور هذه: %1.</translation>
+    </message>
+    <message>
+        <source>The nodes keep their administrator&apos;s password, which is not the one that this computer remembers.</source>
+        <translation>تحتفظ العقد بكلمة مرور المسؤول الخاصة بها، وهي غير التي يتذكرها هذا الحاسوب.</translation>
+    </message>
+    <message>
+        <source>%1 gets the settings, the passwords, the key and the jars of %2.</source>
+        <translation>تحصل %1 على الإعدادات وكلمات المرور والمفتاح وملفات jar من %2.</translation>
+    </message>
+    <message>
+        <source>The values that the plan no longer sets stay in effect, in these files: %1. Only a deployment with the product pack, the keystore and all passwords can restore them, and only if no file was edited.</source>
+        <translation>تبقى القيم التي لم تعد الخطة تعيّنها سارية في هذه الملفات: %1. لا تستعيد أصلها إلا عملية نشر بحزمة المنتج ومخزن المفاتيح وكل كلمات المرور، وبشرط ألا يكون أي ملف قد عُدِّل.</translation>
+    </message>
+    <message>
+        <source>The previous deployment has not stored its plan. Values that only that plan has set stay in effect.</source>
+        <translation>لم تحفظ عملية النشر السابقة خطتها. تبقى القيم التي عيّنتها تلك الخطة وحدها سارية.</translation>
+    </message>
+    <message>
+        <source>%1, from a bundle, by %2</source>
+        <translation>%1، من رزمة، بواسطة %2</translation>
+    </message>
+    <message>
+        <source>%1, by %2</source>
+        <translation>%1، بواسطة %2</translation>
+    </message>
+    <message>
+        <source>Compared with the files that were last read from the nodes. The nodes were not asked.</source>
+        <translation>تمت المقارنة بآخر ملفات قُرئت من العقد. لم تُستعلم العقد.</translation>
+    </message>
+    <message>
+        <source>Compared with the original files of the product pack. The nodes were not asked.</source>
+        <translation>تمت المقارنة بالملفات الأصلية لحزمة المنتج. لم تُستعلم العقد.</translation>
+    </message>
+    <message>
+        <source>Failed on %1</source>
+        <translation>فشل على %1</translation>
+    </message>
+    <message>
+        <source>These nodes have their new files: %1. Deploy again to resume, or undo the deployment.</source>
+        <translation>حصلت هذه العقد على ملفاتها الجديدة: %1. انشر مرة أخرى للاستئناف، أو تراجع عن عملية النشر.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes restored</source>
+        <translation>
+            <numerusform>لم تُستعد أي عقدة</numerusform>
+            <numerusform>استُعيدت عقدة واحدة</numerusform>
+            <numerusform>استُعيدت عقدتان</numerusform>
+            <numerusform>استُعيدت %n عقد</numerusform>
+            <numerusform>استُعيدت %n عقدة</numerusform>
+            <numerusform>استُعيدت %n عقدة</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Servers that ran before are running again.</source>
+        <translation>عادت الخوادم التي كانت تعمل من قبل إلى العمل.</translation>
+    </message>
+    <message>
+        <source>The plan was not changed, so deploying it would repeat the changes.</source>
+        <translation>لم تتغير الخطة، لذا سيؤدي نشرها إلى تكرار التغييرات.</translation>
+    </message>
+    <message>
+        <source>The folders are up to date</source>
+        <translation>المجلدات محدَّثة</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes configured</source>
+        <translation>
+            <numerusform>لم تُكوَّن أي عقدة</numerusform>
+            <numerusform>تم تكوين عقدة واحدة</numerusform>
+            <numerusform>تم تكوين عقدتين</numerusform>
+            <numerusform>تم تكوين %n عقد</numerusform>
+            <numerusform>تم تكوين %n عقدة</numerusform>
+            <numerusform>تم تكوين %n عقدة</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A backup is kept in each folder. No server was started.</source>
+        <translation>تُحفظ نسخة احتياطية في كل مجلد. لم يُشغَّل أي خادم.</translation>
+    </message>
+    <message>
+        <source>The server is running</source>
+        <translation>الخادم يعمل</translation>
+    </message>
+    <message numerus="yes">
+        <source>The logs do not show whether %n nodes have joined.</source>
+        <translation>
+            <numerusform>لا تبيّن السجلات ما إذا كانت أي عقدة قد انضمت.</numerusform>
+            <numerusform>لا تبيّن السجلات ما إذا كانت عقدة واحدة قد انضمت.</numerusform>
+            <numerusform>لا تبيّن السجلات ما إذا كانت عقدتان قد انضمتا.</numerusform>
+            <numerusform>لا تبيّن السجلات ما إذا كانت %n عقد قد انضمت.</numerusform>
+            <numerusform>لا تبيّن السجلات ما إذا كانت %n عقدة قد انضمت.</numerusform>
+            <numerusform>لا تبيّن السجلات ما إذا كانت %n عقدة قد انضمت.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes are ready</source>
+        <translation>
+            <numerusform>لا عقد جاهزة</numerusform>
+            <numerusform>عقدة واحدة جاهزة</numerusform>
+            <numerusform>عقدتان جاهزتان</numerusform>
+            <numerusform>%n عقد جاهزة</numerusform>
+            <numerusform>%n عقدة جاهزة</numerusform>
+            <numerusform>%n عقدة جاهزة</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was changed</source>
+        <translation>لم يتغير شيء</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers were stopped</source>
+        <translation>
+            <numerusform>لم يُوقَف أي خادم</numerusform>
+            <numerusform>أُوقف خادم واحد</numerusform>
+            <numerusform>أُوقف خادمان</numerusform>
+            <numerusform>أُوقفت %n خوادم</numerusform>
+            <numerusform>أُوقف %n خادمًا</numerusform>
+            <numerusform>أُوقف %n خادم</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stopped before the end</source>
+        <translation>تم الإيقاف قبل النهاية</translation>
+    </message>
+    <message>
+        <source>Running servers keep running. To resume, start the same operation again.</source>
+        <translation>تواصل الخوادم العاملة عملها. للاستئناف، ابدأ العملية نفسها مرة أخرى.</translation>
+    </message>
+    <message>
+        <source>%1 is a new node, and needs the product pack, which is missing: %2</source>
+        <translation>%1 عقدة جديدة وتحتاج إلى حزمة المنتج، لكنها مفقودة: %2</translation>
+    </message>
+    <message>
+        <source>It belongs to another cluster</source>
+        <translation>تنتمي إلى عنقود آخر</translation>
+    </message>
+    <message>
+        <source>The administrator&apos;s password changes.</source>
+        <translation>ستتغير كلمة مرور المسؤول.</translation>
+    </message>
+    <message>
+        <source>The keystore password changes.</source>
+        <translation>ستتغير كلمة مرور مخزن المفاتيح.</translation>
+    </message>
+    <message>
+        <source>The Subversion password changes.</source>
+        <translation>ستتغير كلمة مرور Subversion.</translation>
+    </message>
+    <message>
+        <source>The database password changes.</source>
+        <translation>ستتغير كلمة مرور قاعدة البيانات.</translation>
+    </message>
+    <message>
+        <source>This undoes the deployment of %1.</source>
+        <translation>يؤدي هذا إلى التراجع عن عملية النشر التي جرت في %1.</translation>
+    </message>
+    <message>
+        <source>Last deployment: %1.</source>
+        <translation>آخر عملية نشر: %1.</translation>
+    </message>
+    <message>
+        <source>Edited on %1 since the last deployment: %2</source>
+        <translation>ما عُدِّل على %1 منذ آخر عملية نشر: %2</translation>
+    </message>
+    <message>
+        <source>Deploy these changes, and restart the servers one after another?</source>
+        <translation>هل تريد نشر هذه التغييرات، وإعادة تشغيل الخوادم واحدًا تلو الآخر؟</translation>
+    </message>
+    <message>
+        <source>Deploy these changes?</source>
+        <translation>هل تريد نشر هذه التغييرات؟</translation>
+    </message>
+    <message>
+        <source>This plan reverts what a deployment has changed. If that is not intended, get the current plan, or import it from the nodes.</source>
+        <translation>تلغي هذه الخطة ما غيّرته إحدى عمليات النشر. إن لم يكن ذلك مقصودًا، فاحصل على الخطة الحالية، أو استوردها من العقد.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Events older than %n days will be deleted every night.</source>
+        <translation>
+            <numerusform>ستُحذف كل ليلة الأحداث الأقدم من %n يوم.</numerusform>
+            <numerusform>ستُحذف كل ليلة الأحداث الأقدم من يوم واحد.</numerusform>
+            <numerusform>ستُحذف كل ليلة الأحداث الأقدم من يومين.</numerusform>
+            <numerusform>ستُحذف كل ليلة الأحداث الأقدم من %n أيام.</numerusform>
+            <numerusform>ستُحذف كل ليلة الأحداث الأقدم من %n يومًا.</numerusform>
+            <numerusform>ستُحذف كل ليلة الأحداث الأقدم من %n يوم.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Undo this deployment?</source>
+        <translation>هل تريد التراجع عن عملية النشر هذه؟</translation>
+    </message>
+    <message>
+        <source>A node of the plan belongs to another cluster, which would lose that node. To avoid this, remove the node from the plan. If you have only changed the cluster domain, deploy that change without adding or removing nodes.</source>
+        <translation>تنتمي إحدى عقد الخطة إلى عنقود آخر، وسيفقد ذلك العنقود هذه العقدة. لتجنب ذلك، أزل العقدة من الخطة. إذا كنت قد غيّرت نطاق العنقود فقط، فانشر هذا التغيير دون إضافة عقد أو إزالتها.</translation>
+    </message>
+    <message>
+        <source>Take the node away from the other cluster?</source>
+        <translation>هل تريد أخذ العقدة من العنقود الآخر؟</translation>
+    </message>
+    <message>
+        <source>Take nodes away from another cluster</source>
+        <translation>أخذ عقد من عنقود آخر</translation>
+    </message>
+    <message>
+        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect. To save the current key first, run `das-setup keys --from-nodes`.</source>
+        <translation>ستفقد العقد مفتاحها وتحصل على مفتاح آخر. لن يتمكن الناشرون الذين يثقون بالشهادة الحالية وحدها من الاتصال بعد ذلك. لحفظ المفتاح الحالي أولًا، شغّل `das-setup keys --from-nodes`.</translation>
+    </message>
+    <message>
+        <source>Replace the key of the nodes?</source>
+        <translation>هل تريد استبدال مفتاح العقد؟</translation>
+    </message>
+    <message>
+        <source>Replace the key of the nodes</source>
+        <translation>استبدال مفتاح العقد</translation>
+    </message>
+    <message>
+        <source>is not in the plan, and was not contacted, because only one host lists it. If its server still runs, it must be stopped</source>
+        <translation>ليست في الخطة، ولم يُتصل بها لأن مضيفًا واحدًا فقط يذكرها. إذا كان خادمها لا يزال يعمل، فيجب إيقافه</translation>
+    </message>
+    <message>
+        <source>Remove it from the plan</source>
+        <translation>أزلها من الخطة</translation>
+    </message>
+    <message>
+        <source>The cluster was deployed through the jump host %1</source>
+        <translation>نُشر العنقود عبر المضيف الوسيط %1</translation>
+    </message>
+    <message>
+        <source>It is not in the plan, because only the nodes have named it.</source>
+        <translation>ليس في الخطة، لأن العقد وحدها هي التي ذكرته.</translation>
+    </message>
+    <message>
+        <source>If you trust that host, enter it as ssh/jumpHost</source>
+        <translation>إذا كنت تثق بذلك المضيف، فأدخله في ssh/jumpHost</translation>
+    </message>
+    <message>
+        <source>The files of the nodes do not match the plan that they have stored</source>
+        <translation>لا تطابق ملفات العقد الخطة المحفوظة عليها</translation>
+    </message>
+    <message>
+        <source>The imported plan has the values of the files.</source>
+        <translation>تحتوي الخطة المستوردة على قيم الملفات.</translation>
+    </message>
+    <message>
+        <source>Review the differences with `das-setup diff`</source>
+        <translation>راجع الاختلافات باستخدام `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Product</source>
+        <translation>المنتج</translation>
+    </message>
+    <message>
+        <source>Deployment pattern</source>
+        <translation>نمط النشر</translation>
+    </message>
+    <message>
+        <source>Database server</source>
+        <translation>خادم قاعدة البيانات</translation>
+    </message>
+    <message>
+        <source>Database host</source>
+        <translation>مضيف قاعدة البيانات</translation>
+    </message>
+    <message>
+        <source>Database port</source>
+        <translation>منفذ قاعدة البيانات</translation>
+    </message>
+    <message>
+        <source>Database user</source>
+        <translation>مستخدم قاعدة البيانات</translation>
+    </message>
+    <message>
+        <source>URL parameters</source>
+        <translation>معاملات URL</translation>
+    </message>
+    <message>
+        <source>JDBC driver class</source>
+        <translation>فئة برنامج تشغيل JDBC</translation>
+    </message>
+    <message>
+        <source>Oracle service</source>
+        <translation>خدمة Oracle</translation>
+    </message>
+    <message>
+        <source>Oracle SID</source>
+        <translation>معرّف SID في Oracle</translation>
+    </message>
+    <message>
+        <source>SQL Server instance</source>
+        <translation>مثيل SQL Server</translation>
+    </message>
+    <message>
+        <source>Embedded database</source>
+        <translation>قاعدة البيانات المضمَّنة</translation>
+    </message>
+    <message>
+        <source>Schema</source>
+        <translation>المخطط</translation>
+    </message>
+    <message>
+        <source>Path of the config registry</source>
+        <translation>مسار سجل موارد التكوين</translation>
+    </message>
+    <message>
+        <source>Registry mount</source>
+        <translation>تركيب سجل الموارد</translation>
+    </message>
+    <message>
+        <source>ZooKeeper hosts</source>
+        <translation>مضيفات ZooKeeper</translation>
+    </message>
+    <message>
+        <source>ZooKeeper port</source>
+        <translation>منفذ ZooKeeper</translation>
+    </message>
+    <message>
+        <source>ZooKeeper path of HBase</source>
+        <translation>مسار HBase في ZooKeeper</translation>
+    </message>
+    <message>
+        <source>HDFS data folder</source>
+        <translation>مجلد بيانات HDFS</translation>
+    </message>
+    <message>
+        <source>Deployment synchronizer</source>
+        <translation>مُزامِن النشر</translation>
+    </message>
+    <message>
+        <source>Subversion URL</source>
+        <translation>عنوان URL لـ Subversion</translation>
+    </message>
+    <message>
+        <source>Subversion user</source>
+        <translation>مستخدم Subversion</translation>
+    </message>
+    <message>
+        <source>Well-known members</source>
+        <translation>الأعضاء المعروفون</translation>
+    </message>
+    <message>
+        <source>Membership scheme</source>
+        <translation>نظام العضوية</translation>
+    </message>
+    <message>
+        <source>Java folder</source>
+        <translation>مجلد Java</translation>
+    </message>
+    <message>
+        <source>External Spark master</source>
+        <translation>خادم Spark الرئيسي الخارجي</translation>
+    </message>
+    <message>
+        <source>Symbolic link for Spark</source>
+        <translation>الرابط الرمزي لـ Spark</translation>
+    </message>
+    <message>
+        <source>systemd service</source>
+        <translation>خدمة systemd</translation>
+    </message>
+    <message>
+        <source>Names in the hosts file</source>
+        <translation>الأسماء في ملف hosts</translation>
+    </message>
+    <message>
+        <source>on</source>
+        <translation>مفعّل</translation>
+    </message>
+    <message>
+        <source>off</source>
+        <translation>معطّل</translation>
+    </message>
+    <message>
+        <source>Local registry</source>
+        <translation>سجل الموارد المحلي</translation>
+    </message>
+    <message>
+        <source>Node %1</source>
+        <translation>العقدة %1</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>بلا</translation>
+    </message>
+    <message>
+        <source>%1: %2 → %3</source>
+        <translation>%1: من %2 إلى %3</translation>
+    </message>
+    <message>
+        <source>The new database password was not written: %1</source>
+        <translation>لم تُكتب كلمة مرور قاعدة البيانات الجديدة: %1</translation>
+    </message>
+    <message>
+        <source>This computer could not test the new database password.</source>
+        <translation>تعذّر على هذا الحاسوب اختبار كلمة مرور قاعدة البيانات الجديدة.</translation>
+    </message>
+    <message>
+        <source>Enter the administrator password that the cluster has</source>
+        <translation>أدخل كلمة مرور المسؤول الحالية للعنقود</translation>
+    </message>
+    <message>
+        <source>Enter the keystore password</source>
+        <translation>أدخل كلمة مرور مخزن المفاتيح</translation>
+    </message>
+    <message>
+        <source>Enter the %1 password</source>
+        <translation>أدخل كلمة مرور %1</translation>
+    </message>
+    <message>
+        <source>Failed on this computer</source>
+        <translation>فشل على هذا الحاسوب</translation>
+    </message>
+    <message>
+        <source>Sign in to hosts that are not in the plan?</source>
+        <translation>هل تريد تسجيل الدخول إلى مضيفات ليست في الخطة؟</translation>
+    </message>
+    <message>
+        <source>&amp;Sign in</source>
+        <translation>تسجيل الدخول(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>إلغاء</translation>
+    </message>
+    <message>
+        <source>Another deployment has not finished: %1</source>
+        <translation>هناك عملية نشر أخرى لم تنتهِ: %1</translation>
+    </message>
+    <message>
+        <source>Continue only if nobody else is deploying to these nodes now.</source>
+        <translation>لا تتابع إلا إذا لم يكن أحد غيرك ينشر على هذه العقد الآن.</translation>
+    </message>
+    <message>
+        <source>&amp;Continue anyway</source>
+        <translation>متابعة على أي حال(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Continue</source>
+        <translation>متابعة(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because a password was not entered.</source>
+        <translation>لم يتغير شيء، لأن إحدى كلمات المرور لم تُدخَل.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -9908,14 +10420,6 @@
 </context>
 <context>
     <name>das::BackupsModel</name>
-    <message>
-        <source>all deployed files</source>
-        <translation>كل الملفات المنشورة</translation>
-    </message>
-    <message>
-        <source>checked before restoring</source>
-        <translation>يُفحص قبل الاستعادة</translation>
-    </message>
     <message>
         <source>%1, %2</source>
         <translation>%1، %2</translation>
@@ -9976,10 +10480,6 @@
         <translation>ينشئ DAS Setup نسخة احتياطية قبل كل عملية نشر.</translation>
     </message>
     <message>
-        <source>Over SSH, the servers are stopped first. To undo this, deploy again.</source>
-        <translation>عبر SSH، تُوقف الخوادم أولًا. للتراجع عن هذا، انشر مرة أخرى.</translation>
-    </message>
-    <message>
         <source>%1 has edited files: %2. They are restored too; the edited versions are kept in das-setup-backup.</source>
         <translation>في %1 ملفات معدَّلة: %2. ستُستعاد هي أيضًا؛ وتُحفظ النسخ المعدَّلة في das-setup-backup.</translation>
     </message>
@@ -9994,21 +10494,6 @@
     <message>
         <source>Files to restore: %1</source>
         <translation>الملفات المراد استعادتها: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes restored to the files before %1</source>
-        <translation>
-            <numerusform>لم تُستعد أي عقدة إلى ملفات ما قبل %1</numerusform>
-            <numerusform>استُعيدت عقدة واحدة إلى ملفات ما قبل %1</numerusform>
-            <numerusform>استُعيدت عقدتان إلى ملفات ما قبل %1</numerusform>
-            <numerusform>استُعيدت %n عقد إلى ملفات ما قبل %1</numerusform>
-            <numerusform>استُعيدت %n عقدة إلى ملفات ما قبل %1</numerusform>
-            <numerusform>استُعيدت %n عقدة إلى ملفات ما قبل %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes were not restored</source>
-        <translation>لم تُستعد العقد</translation>
     </message>
     <message>
         <source>Last deployment: %1</source>
@@ -10078,10 +10563,6 @@
     <message>
         <source>Cancel</source>
         <translation>إلغاء</translation>
-    </message>
-    <message>
-        <source>To apply the plan again, use the Deploy tab.</source>
-        <translation>لتطبيق الخطة من جديد، استخدم علامة التبويب &quot;النشر&quot;.</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
@@ -10281,6 +10762,18 @@
             <numerusform>تحتاج العقد أيضًا إلى %n ملف jar ليست في الرزم.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Replace the administrator password of deployed nodes</source>
+        <translation>استبدال كلمة مرور المسؤول في العقد المنشورة</translation>
+    </message>
+    <message>
+        <source>Without this, a node that was deployed before keeps its administrator password.</source>
+        <translation>دون هذا الخيار، تحتفظ العقدة التي سبق النشر عليها بكلمة مرور المسؤول.</translation>
+    </message>
+    <message>
+        <source>Replace the key of deployed nodes</source>
+        <translation>استبدال مفتاح العقد المنشورة</translation>
+    </message>
 </context>
 <context>
     <name>das::ChangeSummary</name>
@@ -10338,6 +10831,30 @@
             <numerusform>يطلب النشر %n كلمة مرور.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Comparing with the nodes...</source>
+        <translation>جارٍ المقارنة بالعقد...</translation>
+    </message>
+    <message>
+        <source>Compare with n&amp;odes</source>
+        <translation>مقارنة بالعقد(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Compare &amp;again</source>
+        <translation>إعادة المقارنة(&amp;A)</translation>
+    </message>
+    <message>
+        <source>The plan differs from the nodes</source>
+        <translation>تختلف الخطة عن العقد</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes at %1.</source>
+        <translation>تمت المقارنة بالعقد في %1.</translation>
+    </message>
+    <message>
+        <source>The nodes could not be compared. %1</source>
+        <translation>تعذّرت مقارنة العقد. %1</translation>
+    </message>
 </context>
 <context>
     <name>das::ChangeTree</name>
@@ -10383,6 +10900,10 @@
 before: %2</source>
         <translation>%1
 سابقًا: %2</translation>
+    </message>
+    <message>
+        <source>JDBC URL</source>
+        <translation>عنوان JDBC URL</translation>
     </message>
 </context>
 <context>
@@ -10698,16 +11219,8 @@ before: %2</source>
         <translation>كلمة مرور sudo على %1</translation>
     </message>
     <message>
-        <source>Another deployment has not finished: %1</source>
-        <translation>هناك عملية نشر أخرى لم تنتهِ: %1</translation>
-    </message>
-    <message>
-        <source>Continue only if nobody else is deploying to these nodes now.</source>
-        <translation>لا تتابع إلا إذا لم يكن أحد غيرك ينشر على هذه العقد الآن.</translation>
-    </message>
-    <message>
-        <source>&amp;Continue anyway</source>
-        <translation>متابعة على أي حال(&amp;C)</translation>
+        <source>&amp;Sign in</source>
+        <translation>تسجيل الدخول(&amp;S)</translation>
     </message>
 </context>
 <context>
@@ -11169,8 +11682,8 @@ before: %2</source>
         <translation>كلمة مرور %1</translation>
     </message>
     <message>
-        <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
-        <translation>مع الخيار &quot;عبر SSH&quot;، يكوّن DAS Setup كل العقد أو لا يكوّن أيًا منها، ثم يشغّلها بالترتيب. يسجّل الدخول بمفتاح SSH الخاص بك أو بكلمة مرورك. يمكنك الإيقاف والاستئناف في أي وقت.</translation>
+        <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. Before it changes a running cluster, it shows what it has found on the nodes, and asks. It also asks for any password that it needs. You can stop and resume at any time.</source>
+        <translation>عبر SSH، يكوّن DAS Setup كل العقد أو لا يكوّن أيًا منها، ثم يشغّلها بالترتيب. يسجّل الدخول بمفتاح SSH الخاص بك أو بكلمة مرورك. قبل أن يغيّر عنقودًا يعمل، يعرض ما وجده على العقد ويسأل. ويطلب أيضًا أي كلمة مرور يحتاج إليها. يمكنك الإيقاف والاستئناف في أي وقت.</translation>
     </message>
 </context>
 <context>
@@ -11395,10 +11908,6 @@ before: %2</source>
         <source>User&apos;s guide</source>
         <translation>دليل المستخدم</translation>
     </message>
-    <message>
-        <source>&amp;Sign in</source>
-        <translation>تسجيل الدخول(&amp;S)</translation>
-    </message>
 </context>
 <context>
     <name>das::DiffView</name>
@@ -11557,6 +12066,73 @@ before: %2</source>
     <message>
         <source>No password is saved for this plan. Enter the one that the cluster has, or generate one for a new cluster.</source>
         <translation>لا توجد كلمة مرور محفوظة لهذه الخطة. أدخل كلمة مرور العنقود الحالية، أو ولّد واحدة لعنقود جديد.</translation>
+    </message>
+</context>
+<context>
+    <name>das::HistoryTarget</name>
+    <message>
+        <source>Backups</source>
+        <translation>النسخ الاحتياطية</translation>
+    </message>
+    <message>
+        <source>Deployment</source>
+        <translation>عملية النشر</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>العقد</translation>
+    </message>
+    <message>
+        <source>Changed settings</source>
+        <translation>الإعدادات المتغيرة</translation>
+    </message>
+    <message>
+        <source>Deployments</source>
+        <translation>عمليات النشر</translation>
+    </message>
+    <message>
+        <source>The nodes were not asked yet</source>
+        <translation>لم تُستعلم العقد بعد</translation>
+    </message>
+    <message>
+        <source>Each node keeps a backup of every deployment. Reading the list connects over SSH and changes nothing.</source>
+        <translation>تحتفظ كل عقدة بنسخة احتياطية لكل عملية نشر. تجري قراءة القائمة بالاتصال عبر SSH ولا تغيّر شيئًا.</translation>
+    </message>
+    <message>
+        <source>&amp;Read backups</source>
+        <translation>قراءة النسخ الاحتياطية(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Reading the backups</source>
+        <translation>جارٍ قراءة النسخ الاحتياطية</translation>
+    </message>
+    <message>
+        <source>Re&amp;fresh</source>
+        <translation>تحديث(&amp;F)</translation>
+    </message>
+    <message>
+        <source>No deployment to undo</source>
+        <translation>لا عملية نشر للتراجع عنها</translation>
+    </message>
+    <message>
+        <source>DAS Setup creates a backup before each deployment.</source>
+        <translation>ينشئ DAS Setup نسخة احتياطية قبل كل عملية نشر.</translation>
+    </message>
+    <message>
+        <source>Last deployment: %1</source>
+        <translation>آخر عملية نشر: %1</translation>
+    </message>
+    <message>
+        <source>Before an undo changes anything, it shows what it will do.</source>
+        <translation>قبل أن يغيّر التراجع أي شيء، يعرض ما سيفعله.</translation>
+    </message>
+    <message>
+        <source>&amp;Undo deployment...</source>
+        <translation>التراجع عن النشر(&amp;U)...</translation>
+    </message>
+    <message>
+        <source>&amp;Next</source>
+        <translation>التالي(&amp;N)</translation>
     </message>
 </context>
 <context>
@@ -11882,10 +12458,6 @@ before: %2</source>
 <context>
     <name>das::LiveCluster</name>
     <message>
-        <source>%1 was not started</source>
-        <translation>لم تُشغَّل %1</translation>
-    </message>
-    <message>
         <source>The log of %1 cannot be read</source>
         <translation>تتعذر قراءة سجل %1</translation>
     </message>
@@ -11904,6 +12476,10 @@ before: %2</source>
     <message>
         <source>Cancel</source>
         <translation>إلغاء</translation>
+    </message>
+    <message>
+        <source>&amp;Sign in</source>
+        <translation>تسجيل الدخول(&amp;S)</translation>
     </message>
 </context>
 <context>
@@ -11945,10 +12521,6 @@ before: %2</source>
         <translation>نشر(&amp;D)</translation>
     </message>
     <message>
-        <source>The deployment failed</source>
-        <translation>فشل النشر</translation>
-    </message>
-    <message>
         <source>&amp;Restore...</source>
         <translation>استعادة(&amp;R)...</translation>
     </message>
@@ -11983,17 +12555,6 @@ before: %2</source>
             <numerusform>نشر على %n عقد(&amp;D)</numerusform>
             <numerusform>نشر على %n عقدة(&amp;D)</numerusform>
             <numerusform>نشر على %n عقدة(&amp;D)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes</source>
-        <translation>
-            <numerusform>لم يتم النشر على أي عقدة</numerusform>
-            <numerusform>تم النشر على عقدة واحدة</numerusform>
-            <numerusform>تم النشر على عقدتين</numerusform>
-            <numerusform>تم النشر على %n عقد</numerusform>
-            <numerusform>تم النشر على %n عقدة</numerusform>
-            <numerusform>تم النشر على %n عقدة</numerusform>
         </translation>
     </message>
     <message>
@@ -12094,21 +12655,6 @@ before: %2</source>
         <source>change of the folders</source>
         <translation>تغيير المجلدات</translation>
     </message>
-    <message numerus="yes">
-        <source>%n files changed. You can undo this deployment on the Backups tab.</source>
-        <translation>
-            <numerusform>لم يتغير أي ملف. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
-            <numerusform>تغيّر ملف واحد. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
-            <numerusform>تغيّر ملفان. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
-            <numerusform>تغيّرت %n ملفات. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
-            <numerusform>تغيّر %n ملفًا. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
-            <numerusform>تغيّر %n ملف. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Stopped. No node was configured</source>
-        <translation>تم الإيقاف. لم تُكوَّن أي عقدة</translation>
-    </message>
     <message>
         <source>moves from %1</source>
         <translation>تنتقل من %1</translation>
@@ -12133,8 +12679,8 @@ before: %2</source>
         </translation>
     </message>
     <message>
-        <source>All nodes still have their previous files.</source>
-        <translation>لا تزال كل العقد بملفاتها السابقة.</translation>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
 </context>
 <context>
@@ -13079,6 +13625,18 @@ before: %2</source>
         <source>change to full paths</source>
         <translation>التغيير إلى المسارات الكاملة</translation>
     </message>
+    <message>
+        <source>The keystore is not on this computer</source>
+        <translation>مخزن المفاتيح ليس على هذا الحاسوب</translation>
+    </message>
+    <message>
+        <source>Deployed nodes keep their key. A first deployment and node bundles need the file.</source>
+        <translation>تحتفظ العقد المنشورة بمفتاحها. تحتاج عملية النشر الأولى ورزم العقد إلى الملف.</translation>
+    </message>
+    <message>
+        <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
+        <translation>انسخ الملف إلى هنا، أو شغّل `das-setup keys --from-nodes`</translation>
+    </message>
 </context>
 <context>
     <name>das::PlannedChanges</name>
@@ -13294,6 +13852,41 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::ReviewDialog</name>
+    <message>
+        <source>Undo this deployment?</source>
+        <translation>هل تريد التراجع عن عملية النشر هذه؟</translation>
+    </message>
+    <message>
+        <source>Deploy these changes?</source>
+        <translation>هل تريد نشر هذه التغييرات؟</translation>
+    </message>
+    <message>
+        <source>&amp;Show changes</source>
+        <translation>عرض التغييرات(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Undo deployment</source>
+        <translation>التراجع عن النشر(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Deploy</source>
+        <translation>نشر(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>المراجعة</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>إلغاء</translation>
+    </message>
+    <message>
+        <source>&amp;Hide changes</source>
+        <translation>إخفاء التغييرات(&amp;H)</translation>
+    </message>
+</context>
+<context>
     <name>das::ReviewPage</name>
     <message>
         <source>Check what the next deployment will change.</source>
@@ -13340,6 +13933,29 @@ before: %2</source>
     <message>
         <source>&amp;Show changes</source>
         <translation>عرض التغييرات(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Nodes not compared</source>
+        <translation>لم تُقارَن العقد</translation>
+    </message>
+    <message>
+        <source>Pending changes</source>
+        <translation>تغييرات معلّقة</translation>
+    </message>
+    <message>
+        <source>If the cluster is deployed, the page signs in to the nodes and compares the plan with them. Otherwise, click Compare with nodes. The comparison changes nothing.</source>
+        <translation>إذا كان العنقود منشورًا، تسجّل الصفحة الدخول إلى العقد وتقارن الخطة بها. وإلا فانقر على &quot;مقارنة بالعقد&quot;. لا تغيّر المقارنة شيئًا.</translation>
+    </message>
+</context>
+<context>
+    <name>das::ReviewSummaryView</name>
+    <message>
+        <source>Summary</source>
+        <translation>الملخص</translation>
+    </message>
+    <message>
+        <source>What will change on the nodes, and which servers will restart.</source>
+        <translation>ما سيتغير على العقد، والخوادم التي سيُعاد تشغيلها.</translation>
     </message>
 </context>
 <context>
@@ -13614,10 +14230,6 @@ before: %2</source>
         <translation>أضف عقدًا إلى الخطة</translation>
     </message>
     <message>
-        <source>Choose a product pack</source>
-        <translation>اختر حزمة منتج</translation>
-    </message>
-    <message>
         <source>Not available with Secure Vault</source>
         <translation>غير متاح مع Secure Vault</translation>
     </message>
@@ -13639,21 +14251,6 @@ before: %2</source>
             <numerusform>سيتم تكوين %n عقدة وتشغيلها</numerusform>
             <numerusform>سيتم تكوين %n عقدة وتشغيلها</numerusform>
         </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>هل تريد استعادة العقد؟</numerusform>
-            <numerusform>هل تريد استعادة عقدة واحدة؟</numerusform>
-            <numerusform>هل تريد استعادة عقدتين؟</numerusform>
-            <numerusform>هل تريد استعادة %n عقد؟</numerusform>
-            <numerusform>هل تريد استعادة %n عقدة؟</numerusform>
-            <numerusform>هل تريد استعادة %n عقدة؟</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>استعادة(&amp;R)</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -13679,10 +14276,6 @@ before: %2</source>
         <translation>سيتم التوقف بعد الخطوة الحالية</translation>
     </message>
     <message>
-        <source>Stopping the servers and restoring the files</source>
-        <translation>جارٍ إيقاف الخوادم واستعادة الملفات</translation>
-    </message>
-    <message>
         <source>Starting group %1 of %2</source>
         <translation>جارٍ تشغيل المجموعة %1 من %2</translation>
     </message>
@@ -13701,74 +14294,6 @@ before: %2</source>
     <message>
         <source>Run ser&amp;vers as</source>
         <translation>تشغيل الخوادم بصفة(&amp;V)</translation>
-    </message>
-    <message>
-        <source>Deployment not started</source>
-        <translation>لم يبدأ النشر</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have joined the cluster</source>
-        <translation>
-            <numerusform>لم تنضم أي عقدة إلى العنقود</numerusform>
-            <numerusform>انضمت عقدة واحدة إلى العنقود</numerusform>
-            <numerusform>انضمت عقدتان إلى العنقود</numerusform>
-            <numerusform>انضمت %n عقد إلى العنقود</numerusform>
-            <numerusform>انضمت %n عقدة إلى العنقود</numerusform>
-            <numerusform>انضمت %n عقدة إلى العنقود</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A backup is kept on each node.</source>
-        <translation>تُحفظ نسخة احتياطية على كل عقدة.</translation>
-    </message>
-    <message>
-        <source>Restore all no&amp;des...</source>
-        <translation>استعادة كل العقد(&amp;D)...</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes restored</source>
-        <translation>
-            <numerusform>لم تُستعد أي عقدة</numerusform>
-            <numerusform>استُعيدت عقدة واحدة</numerusform>
-            <numerusform>استُعيدت عقدتان</numerusform>
-            <numerusform>استُعيدت %n عقد</numerusform>
-            <numerusform>استُعيدت %n عقدة</numerusform>
-            <numerusform>استُعيدت %n عقدة</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Their servers are stopped.</source>
-        <translation>خوادمها متوقفة.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Stopped: %n nodes are running</source>
-        <translation>
-            <numerusform>تم الإيقاف: لا تعمل أي عقدة</numerusform>
-            <numerusform>تم الإيقاف: تعمل عقدة واحدة</numerusform>
-            <numerusform>تم الإيقاف: تعمل عقدتان</numerusform>
-            <numerusform>تم الإيقاف: تعمل %n عقد</numerusform>
-            <numerusform>تم الإيقاف: تعمل %n عقدة</numerusform>
-            <numerusform>تم الإيقاف: تعمل %n عقدة</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>They keep running. You can resume the deployment at any time.</source>
-        <translation>ستبقى قيد التشغيل. يمكنك استئناف النشر في أي وقت.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes keep running.</source>
-        <translation>
-            <numerusform>لا تبقى أي عقدة قيد التشغيل.</numerusform>
-            <numerusform>تبقى عقدة واحدة قيد التشغيل.</numerusform>
-            <numerusform>تبقى عقدتان قيد التشغيل.</numerusform>
-            <numerusform>تبقى %n عقد قيد التشغيل.</numerusform>
-            <numerusform>تبقى %n عقدة قيد التشغيل.</numerusform>
-            <numerusform>تبقى %n عقدة قيد التشغيل.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes have issues. Deploy anyway?</source>
@@ -13790,58 +14315,12 @@ before: %2</source>
         <translation>نشر(&amp;D)</translation>
     </message>
     <message>
-        <source>Restores the previous files. Servers that ran before are restarted, the others are stopped. If a file was edited later, nothing changes.</source>
-        <translation>يستعيد الملفات السابقة. يعاد تشغيل الخوادم التي كانت تعمل من قبل، وتُوقف البقية. إذا عُدّل ملف لاحقًا، فلن يتغير شيء.</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Change %n nodes</source>
-        <translation>
-            <numerusform>تغيير العقد(&amp;C)</numerusform>
-            <numerusform>تغيير عقدة واحدة(&amp;C)</numerusform>
-            <numerusform>تغيير عقدتين(&amp;C)</numerusform>
-            <numerusform>تغيير %n عقد(&amp;C)</numerusform>
-            <numerusform>تغيير %n عقدة(&amp;C)</numerusform>
-            <numerusform>تغيير %n عقدة(&amp;C)</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Changing %1: %2 of %3</source>
         <translation>جارٍ تغيير %1: %2 من %3</translation>
     </message>
     <message>
         <source>Creates missing databases and tables before the first start. This computer must reach the database server.</source>
         <translation>ينشئ قواعد البيانات والجداول المفقودة قبل أول تشغيل. يجب أن يصل هذا الحاسوب إلى خادم قاعدة البيانات.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes will change, one after another</source>
-        <translation>
-            <numerusform>لن تتغير أي عقدة</numerusform>
-            <numerusform>ستتغير عقدة واحدة</numerusform>
-            <numerusform>ستتغير عقدتان، واحدة تلو الأخرى</numerusform>
-            <numerusform>ستتغير %n عقد، واحدة تلو الأخرى</numerusform>
-            <numerusform>ستتغير %n عقدة، واحدة تلو الأخرى</numerusform>
-            <numerusform>ستتغير %n عقدة، واحدة تلو الأخرى</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The table shows the order. Each node joins before the next one stops.</source>
-        <translation>يبيّن الجدول الترتيب. تنضم كل عقدة قبل أن تتوقف التالية.</translation>
-    </message>
-    <message>
-        <source>Servers that ran before are running again.</source>
-        <translation>عادت الخوادم التي كانت تعمل من قبل إلى العمل.</translation>
-    </message>
-    <message>
-        <source>The other nodes keep running.</source>
-        <translation>تبقى العقد الأخرى قيد التشغيل.</translation>
-    </message>
-    <message>
-        <source>Another deployment has not finished: %1</source>
-        <translation>هناك عملية نشر أخرى لم تنتهِ: %1</translation>
-    </message>
-    <message>
-        <source>Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment can replace it.</source>
-        <translation>لم يتغير شيء. إذا كان أحد ينشر الآن، فانتظر. وإلا فيمكن أن تحل عملية النشر هذه محلها.</translation>
     </message>
     <message numerus="yes">
         <source>About %n minutes left.</source>
@@ -13861,37 +14340,6 @@ before: %2</source>
     <message>
         <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
         <translation>المستخدم الذي يملك مجلدات التثبيت ويشغّل الخوادم. يبدّل DAS Setup إلى هذا المستخدم باستخدام sudo. اتركه فارغًا إذا كان مستخدم SSH يملك المجلدات أو كان root: عندئذ يعمل كل خادم بصفة مالك مجلده.</translation>
-    </message>
-    <message>
-        <source>Replace the unfinished deployment?</source>
-        <translation>هل تريد استبدال عملية النشر غير المنتهية؟</translation>
-    </message>
-    <message>
-        <source>Continue only if nobody else is deploying to these nodes now.</source>
-        <translation>لا تتابع إلا إذا لم يكن أحد غيرك ينشر على هذه العقد الآن.</translation>
-    </message>
-    <message>
-        <source>&amp;Replace deployment</source>
-        <translation>استبدال عملية النشر(&amp;R)</translation>
-    </message>
-    <message numerus="yes">
-        <source>Remove %n nodes from the cluster?</source>
-        <translation>
-            <numerusform>هل تريد إزالة العقد من العنقود؟</numerusform>
-            <numerusform>هل تريد إزالة عقدة واحدة من العنقود؟</numerusform>
-            <numerusform>هل تريد إزالة عقدتين من العنقود؟</numerusform>
-            <numerusform>هل تريد إزالة %n عقد من العنقود؟</numerusform>
-            <numerusform>هل تريد إزالة %n عقدة من العنقود؟</numerusform>
-            <numerusform>هل تريد إزالة %n عقدة من العنقود؟</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The servers of nodes that are not in the plan are stopped, and their original files are restored.</source>
-        <translation>تُوقف خوادم العقد التي ليست في الخطة، وتُستعاد ملفاتها الأصلية.</translation>
-    </message>
-    <message>
-        <source>&amp;Remove nodes</source>
-        <translation>إزالة العقد(&amp;R)</translation>
     </message>
     <message>
         <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
@@ -13946,47 +14394,12 @@ before: %2</source>
         <translation>تغيير إعدادات SSH</translation>
     </message>
     <message>
-        <source>Some host keys are unknown</source>
-        <translation>بعض مفاتيح المضيفات غير معروفة</translation>
-    </message>
-    <message>
-        <source>Nothing was changed. Check the nodes to trust their keys.</source>
-        <translation>لم يتغير شيء. افحص العقد للوثوق بمفاتيحها.</translation>
-    </message>
-    <message>
         <source>Show lo&amp;g</source>
         <translation>عرض السجل(&amp;G)</translation>
     </message>
     <message>
-        <source>Files that were not in the review</source>
-        <translation>ملفات لم تشملها المراجعة</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n files that you have not reviewed would change</source>
-        <translation>
-            <numerusform>لن تتغير ملفات لم تراجعها</numerusform>
-            <numerusform>سيتغير ملف واحد لم تراجعه</numerusform>
-            <numerusform>سيتغير ملفان لم تراجعهما</numerusform>
-            <numerusform>ستتغير %n ملفات لم تراجعها</numerusform>
-            <numerusform>سيتغير %n ملفًا لم تراجعها</numerusform>
-            <numerusform>سيتغير %n ملف لم تراجعها</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Nothing was changed. The nodes have other files or passwords than this computer expected. If you continue, running servers restart as the table shows.</source>
-        <translation>لم يتغير شيء. على العقد ملفات أو كلمات مرور غير التي توقعها هذا الحاسوب. إذا تابعت، فسيعاد تشغيل الخوادم العاملة كما يبيّن الجدول.</translation>
-    </message>
-    <message>
-        <source>Show f&amp;iles</source>
-        <translation>عرض الملفات(&amp;I)</translation>
-    </message>
-    <message>
         <source>Configures the nodes and starts their servers.</source>
         <translation>يكوّن العقد ويشغّل خوادمها.</translation>
-    </message>
-    <message>
-        <source>Events can be lost while a receiver restarts.</source>
-        <translation>قد تُفقد أحداث أثناء إعادة تشغيل مستقبِل.</translation>
     </message>
     <message>
         <source>Starting the deployment</source>
@@ -13997,20 +14410,8 @@ before: %2</source>
         <translation>جارٍ تشغيل الخوادم</translation>
     </message>
     <message>
-        <source>Check the nodes again. Nothing was changed</source>
-        <translation>افحص العقد مرة أخرى. لم يتغير شيء</translation>
-    </message>
-    <message>
         <source>change of the Java folder</source>
         <translation>تغيير مجلد Java</translation>
-    </message>
-    <message>
-        <source>All servers will stop, and then start again</source>
-        <translation>ستتوقف كل الخوادم، ثم تبدأ من جديد</translation>
-    </message>
-    <message>
-        <source>The cluster is down until they have started. The table shows the reason.</source>
-        <translation>يبقى العنقود متوقفًا حتى تبدأ الخوادم. يعرض الجدول السبب.</translation>
     </message>
     <message>
         <source>Java ho&amp;me</source>
@@ -14031,6 +14432,10 @@ before: %2</source>
     <message>
         <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
         <translation>يقبل المستقبِل الأحداث أثناء إعادة تشغيله ثم يفقدها. تحجب قاعدة جدار حماية مؤقتة العملاء إلى أن يعود إلى تخزين الأحداث. تتطلب امتيازات root، وnft أو iptables على المضيف.</translation>
+    </message>
+    <message>
+        <source>&amp;Undo deployment...</source>
+        <translation>التراجع عن النشر(&amp;U)...</translation>
     </message>
 </context>
 <context>

@@ -2,13 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="de" sourcelanguage="en">
 <context>
-    <name>Text</name>
-    <message>
-        <source>is not a folder; choose the installation folder of a node</source>
-        <translation>ist kein Ordner; wählen Sie den Installationsordner eines Knotens</translation>
-    </message>
-</context>
-<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -3889,10 +3882,6 @@
         <translation>Erstellt eine ZIP-Datei für jeden Knoten und einen Ordner für den gesamten Cluster</translation>
     </message>
     <message>
-        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md.</source>
-        <translation>Die ZIP-Dateien enthalten Passwörter. Geben Sie sie nur über einen sicheren Kanal weiter. Fahren Sie mit cluster/RUNBOOK.md fort.</translation>
-    </message>
-    <message>
         <source>Includes the whole product pack, which must be a zip</source>
         <translation>Nimmt das gesamte Produktpaket auf, das als ZIP-Datei vorliegen muss</translation>
     </message>
@@ -4055,10 +4044,6 @@
     <message>
         <source>Checks the product profiles for mistakes</source>
         <translation>Prüft die Produktprofile auf Fehler</translation>
-    </message>
-    <message>
-        <source>Lists the backups only</source>
-        <translation>Listet nur die Sicherungen auf</translation>
     </message>
     <message>
         <source>Also replaces files that were edited since. A backup of them is kept</source>
@@ -5132,10 +5117,6 @@
         </translation>
     </message>
     <message>
-        <source>Restore the files as they were before the last deployment? Servers that it started stop; all others restart.</source>
-        <translation>Die Dateien auf dem Stand vor der letzten Bereitstellung wiederherstellen? Von ihr gestartete Server werden gestoppt, alle anderen neu gestartet.</translation>
-    </message>
-    <message>
         <source>nothing was changed; use --new-keys to trust unknown host keys</source>
         <translation>es wurde nichts geändert; verwenden Sie --new-keys, um unbekannten Hostschlüsseln zu vertrauen</translation>
     </message>
@@ -5289,10 +5270,6 @@
     <message>
         <source>Creates what is missing on the server. For Oracle and SQL Server, it prints the SQL instead</source>
         <translation>Erstellt, was auf dem Server fehlt. Für Oracle und SQL Server wird stattdessen das SQL ausgegeben</translation>
-    </message>
-    <message>
-        <source>%1 in %2</source>
-        <translation>%1 in %2</translation>
     </message>
     <message>
         <source>If these are copies, enter the installation folders in the plan. Otherwise use a symbolic link</source>
@@ -6494,10 +6471,6 @@
         <translation>Gibt statt des Plans die Probleme aus, als JSON-Array von Objekten mit diesen Schlüsseln: %1</translation>
     </message>
     <message>
-        <source>With --list: prints a JSON array of objects with these keys: %1</source>
-        <translation>Mit --list: gibt ein JSON-Array von Objekten mit diesen Schlüsseln aus: %1</translation>
-    </message>
-    <message>
         <source>The user that owns the installation folders and runs the servers. Requires sudo. Default: the owner of each folder, who must be the SSH user unless that is root</source>
         <translation>Der Benutzer, dem die Installationsordner gehören und der die Server ausführt. Erfordert sudo. Standard: der Eigentümer des jeweiligen Ordners; er muss der SSH-Benutzer sein, sofern dieser nicht root ist</translation>
     </message>
@@ -6972,10 +6945,6 @@
     <message>
         <source>files to change: %1</source>
         <translation>zu ändernde Dateien: %1</translation>
-    </message>
-    <message>
-        <source>Compares the plan with the snapshots, the installation folders on this computer, the last deployment over SSH from this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation>Vergleicht den Plan mit den Snapshots, den Installationsordnern auf diesem Computer, der letzten SSH-Bereitstellung von diesem Computer oder den Originaldateien. Exit-Code 1: Es gibt Unterschiede.</translation>
     </message>
     <message>
         <source>Downloaded %1 of %2</source>
@@ -7928,18 +7897,6 @@
         <translation>Verglichen mit den Installationsordnern auf diesem Computer.</translation>
     </message>
     <message>
-        <source>Compared with the files that were last read from the nodes.</source>
-        <translation>Verglichen mit den zuletzt von den Knoten gelesenen Dateien.</translation>
-    </message>
-    <message>
-        <source>Compared with the last deployment from this computer.</source>
-        <translation>Verglichen mit der letzten Bereitstellung von diesem Computer.</translation>
-    </message>
-    <message>
-        <source>Compared with the original files of the product pack.</source>
-        <translation>Verglichen mit den Originaldateien des Produktpakets.</translation>
-    </message>
-    <message>
         <source>JDBC URL</source>
         <translation>JDBC-URL</translation>
     </message>
@@ -7973,13 +7930,6 @@
     <message>
         <source>%1 (%2)</source>
         <translation>%1 (%2)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more changes</source>
-        <translation>
-            <numerusform>%n weitere Änderung</numerusform>
-            <numerusform>%n weitere Änderungen</numerusform>
-        </translation>
     </message>
     <message>
         <source>Running servers must restart, and servers with the old and the new values do not form one cluster.</source>
@@ -8188,10 +8138,6 @@
     <message>
         <source>The plan has no keystore to renew. Run `das-setup keys` without --renew, or enter the nodes&apos; keystore as security/keystore</source>
         <translation>Der Plan enthält keinen Keystore, der erneuert werden könnte. Führen Sie `das-setup keys` ohne --renew aus oder tragen Sie den Keystore der Knoten als security/keystore ein</translation>
-    </message>
-    <message>
-        <source>The plan&apos;s keystore does not exist. Restore it, or remove security/keystore from the plan to create a new key pair</source>
-        <translation>Der Keystore des Plans existiert nicht. Stellen Sie ihn wieder her oder entfernen Sie security/keystore aus dem Plan, um ein neues Schlüsselpaar zu erstellen</translation>
     </message>
     <message>
         <source>Created a key pair, and entered its keystore in the plan. Keep the keystore private, and back it up.</source>
@@ -9384,10 +9330,6 @@
         <translation>Alle Änderungen wurden vorgenommen, aber der Cluster funktioniert nicht.</translation>
     </message>
     <message>
-        <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
-        <translation>Führen Sie den Befehl erneut aus, um die Bereitstellung davor rückgängig zu machen. Wurden Dateien seitdem bearbeitet, ändert er nichts. Die Optionen --list, --force und --remove-restored gelten für Ordner auf diesem Computer. Exit-Code 1: Auf einem Knoten ist ein Fehler aufgetreten, ein Knoten funktioniert danach nicht, oder Dateien wurden bearbeitet.</translation>
-    </message>
-    <message>
         <source>Spark&apos;s scripts can fail after a restart; to prevent that, put this line into spark-defaults.conf: %1</source>
         <translation>Die Skripte von Spark können nach einem Neustart fehlschlagen; um das zu verhindern, tragen Sie diese Zeile in spark-defaults.conf ein: %1</translation>
     </message>
@@ -9592,16 +9534,8 @@
         <translation>Installiert nur die Dateien in Ordner auf diesem Computer. Prüft keinen Host, startet keinen Server und ändert nichts außerhalb der Ordner</translation>
     </message>
     <message>
-        <source>Removes nodes and stops all servers without asking. With --local: deploys even if a server runs</source>
-        <translation>Entfernt Knoten und stoppt alle Server ohne Rückfrage. Mit --local: stellt auch dann bereit, wenn ein Server läuft</translation>
-    </message>
-    <message>
         <source>Checks only Java and the installation folder of each host</source>
         <translation>Prüft nur Java und den Installationsordner jedes Hosts</translation>
-    </message>
-    <message>
-        <source>It checks all nodes first, and configures all of them or none. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation>Der Befehl prüft zuerst alle Knoten und konfiguriert alle oder keinen. Über SSH werden fehlende Datenbanken und Tabellen erstellt und laufende Server nacheinander neu gestartet, wenn sich ihre Dateien geändert haben. Mit --local benötigt er weder root-Rechte noch Java oder ein Netzwerk. Strg+C hält nach dem aktuellen Schritt an; derselbe Befehl setzt dort fort. Exit-Code 1: Auf einem Knoten ist ein Fehler aufgetreten, oder der Cluster funktioniert danach nicht.</translation>
     </message>
     <message>
         <source>Stop these servers?</source>
@@ -9790,6 +9724,564 @@
         <source>is a symbolic link; use a product pack without links, or unpack it on the nodes yourself</source>
         <translation>ist ein symbolischer Link; verwenden Sie ein Produktpaket ohne Links, oder entpacken Sie es selbst auf den Knoten</translation>
     </message>
+    <message>
+        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key unless --accept key-change is given.</source>
+        <translation>Die ZIP-Dateien enthalten Passwörter. Geben Sie sie nur über einen sicheren Kanal weiter. Fahren Sie mit cluster/RUNBOOK.md fort. Ein bereits bereitgestellter Knoten behält sein Administratorpasswort, sofern --secrets oder die Umgebung keines enthält, und seinen Schlüssel, sofern --accept key-change nicht angegeben ist.</translation>
+    </message>
+    <message>
+        <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs</source>
+        <translation>Bestätigt die Überprüfung ohne Rückfrage: Server können neu gestartet und Knoten entfernt werden. Mit --local: stellt auch bereit, wenn ein Server läuft</translation>
+    </message>
+    <message>
+        <source>It checks all nodes first, shows what will change, and asks before it stops a running server. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. Deployed nodes keep their passwords, unless --secrets or the environment has new ones. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation>Der Befehl prüft zuerst alle Knoten, zeigt, was sich ändern wird, und fragt nach, bevor er einen laufenden Server stoppt. Über SSH werden fehlende Datenbanken und Tabellen erstellt, und laufende Server starten nacheinander neu, wenn sich ihre Dateien geändert haben. Bereitgestellte Knoten behalten ihre Passwörter, sofern --secrets oder die Umgebung keine neuen enthält. Mit --local sind weder root noch Java noch ein Netzwerk nötig. Strg+C hält nach dem aktuellen Schritt an; derselbe Befehl setzt dort fort. Exit-Code 1: Auf einem Knoten ist ein Fehler aufgetreten, oder der Cluster funktioniert danach nicht.</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes.</source>
+        <translation>Mit den Knoten verglichen.</translation>
+    </message>
+    <message>
+        <source>The nodes were not compared. To compare the plan with the files on this computer, use --offline.</source>
+        <translation>Die Knoten wurden nicht verglichen. Um den Plan mit den Dateien auf diesem Computer zu vergleichen, verwenden Sie --offline.</translation>
+    </message>
+    <message>
+        <source>It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, it compares the plan with the installation folders on this computer, the snapshots or the product pack. Its first line names the source. Exit code 1: there are differences.</source>
+        <translation>Der Befehl fragt die Knoten ab, wenn der Plan SSH-Einstellungen enthält oder --user angegeben ist. Andernfalls vergleicht er den Plan mit den Installationsordnern auf diesem Computer, den Snapshots oder dem Produktpaket. Die erste Zeile nennt die Quelle. Exit-Code 1: Es gibt Unterschiede.</translation>
+    </message>
+    <message>
+        <source>Does not ask the nodes</source>
+        <translation>Fragt die Knoten nicht ab</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s keystore does not exist. If the cluster is deployed, fetch it with --from-nodes. Otherwise, remove security/keystore from the plan to create a new key pair</source>
+        <translation>Der Keystore des Plans existiert nicht. Wenn der Cluster bereitgestellt ist, rufen Sie den Keystore mit --from-nodes ab. Entfernen Sie andernfalls security/keystore aus dem Plan, um ein neues Schlüsselpaar zu erstellen</translation>
+    </message>
+    <message>
+        <source>Fetched the keystore from %1. Keep it private, and back it up.</source>
+        <translation>Der Keystore wurde von %1 abgerufen. Halten Sie ihn geheim und sichern Sie ihn.</translation>
+    </message>
+    <message>
+        <source>Its password could not be read from carbon.xml.</source>
+        <translation>Sein Passwort konnte nicht aus carbon.xml gelesen werden.</translation>
+    </message>
+    <message>
+        <source>Its password was saved in %1.</source>
+        <translation>Sein Passwort wurde in %1 gespeichert.</translation>
+    </message>
+    <message>
+        <source>--user, --owner and --new-keys can only be used with --from-nodes</source>
+        <translation>--user, --owner und --new-keys können nur mit --from-nodes verwendet werden</translation>
+    </message>
+    <message>
+        <source>Fetches the keystore and its password from a node over SSH, and saves both beside the plan</source>
+        <translation>Ruft den Keystore und sein Passwort über SSH von einem Knoten ab und speichert beide neben dem Plan</translation>
+    </message>
+    <message>
+        <source>Sign in there, to see whether a node must be removed?</source>
+        <translation>Dort anmelden, um zu prüfen, ob ein Knoten entfernt werden muss?</translation>
+    </message>
+    <message>
+        <source>The options --user and --owner were saved in %1, so later commands do not need them.</source>
+        <translation>Die Optionen --user und --owner wurden in %1 gespeichert, sodass spätere Befehle sie nicht benötigen.</translation>
+    </message>
+    <message>
+        <source>The options --user and --owner were not saved in the plan: %1</source>
+        <translation>Die Optionen --user und --owner wurden nicht im Plan gespeichert: %1</translation>
+    </message>
+    <message>
+        <source>No deployment to undo</source>
+        <translation>Keine Bereitstellung zum Rückgängigmachen</translation>
+    </message>
+    <message>
+        <source>Only lists the deployments that can be undone, or the backups in folders</source>
+        <translation>Listet nur die Bereitstellungen auf, die sich rückgängig machen lassen, oder die Sicherungen in Ordnern</translation>
+    </message>
+    <message>
+        <source>With --list: prints a JSON array of objects with these keys: %1. For folders, the keys are: %2</source>
+        <translation>Mit --list: gibt ein JSON-Array von Objekten mit diesen Schlüsseln aus: %1. Für Ordner lauten die Schlüssel: %2</translation>
+    </message>
+    <message>
+        <source>It shows what will change, and asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
+        <translation>Der Befehl zeigt, was sich ändern wird, und fragt zuerst nach. Führen Sie ihn erneut aus, um die Bereitstellung davor rückgängig zu machen. Wurden seitdem Dateien bearbeitet, ändert er nichts. Die Optionen --force und --remove-restored gelten für Ordner auf diesem Computer. Exit-Code 1: Auf einem Knoten ist ein Fehler aufgetreten, ein Knoten funktioniert danach nicht, oder Dateien wurden bearbeitet.</translation>
+    </message>
+    <message>
+        <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, use --accept key-change</source>
+        <translation>%1 hat einen eigenen Schlüssel, den der Keystore des Plans ersetzen würde. Um das zu bestätigen, verwenden Sie --accept key-change</translation>
+    </message>
+    <message>
+        <source>Several servers run in the installation folder, as the processes %1</source>
+        <translation>Im Installationsordner laufen mehrere Server, als Prozesse %1</translation>
+    </message>
+    <message>
+        <source>Restart the node, which stops all of them and starts one</source>
+        <translation>Starten Sie den Knoten neu; dabei werden alle gestoppt und einer wird gestartet</translation>
+    </message>
+    <message>
+        <source>The server runs outside its systemd unit %1, so systemd neither stops it nor restarts it after a crash</source>
+        <translation>Der Server läuft außerhalb seiner systemd-Unit %1, daher stoppt systemd ihn nicht und startet ihn nach einem Absturz auch nicht neu</translation>
+    </message>
+    <message>
+        <source>Restart the node with DAS Setup, which starts it through the unit</source>
+        <translation>Starten Sie den Knoten mit DAS Setup neu, das ihn über die Unit startet</translation>
+    </message>
+    <message>
+        <source>No node has a key of its own. To create one, run `das-setup keys` without --from-nodes</source>
+        <translation>Kein Knoten hat einen eigenen Schlüssel. Um einen zu erstellen, führen Sie `das-setup keys` ohne --from-nodes aus</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have different keys, so it is unknown which one the cluster should have. Copy the right keystore by hand</source>
+        <translation>%1 und %2 haben unterschiedliche Schlüssel, daher ist unklar, welchen der Cluster haben soll. Kopieren Sie den richtigen Keystore von Hand</translation>
+    </message>
+    <message>
+        <source>the passwords and the key that DAS Setup wrote are deleted, also in its backups; its logs, its index and what it had before stay</source>
+        <translation>die Passwörter und der Schlüssel, die DAS Setup geschrieben hat, werden gelöscht, auch in den Sicherungen des Knotens; seine Logs, sein Index und was er zuvor hatte, bleiben erhalten</translation>
+    </message>
+    <message>
+        <source>it has used several installation folders: delete them all, because they contain copies of the passwords and the key</source>
+        <translation>er hat mehrere Installationsordner verwendet: Löschen Sie alle, denn sie enthalten Kopien der Passwörter und des Schlüssels</translation>
+    </message>
+    <message>
+        <source>testing the database password</source>
+        <translation>Datenbankpasswort wird getestet</translation>
+    </message>
+    <message>
+        <source>According to one host, the cluster has nodes that are not in the plan: %1.</source>
+        <translation>Laut einem Host hat der Cluster Knoten, die nicht im Plan enthalten sind: %1.</translation>
+    </message>
+    <message>
+        <source>The plan has no keystore, so the nodes keep their key.</source>
+        <translation>Der Plan enthält keinen Keystore, daher behalten die Knoten ihren Schlüssel.</translation>
+    </message>
+    <message>
+        <source>The keystore is not on this computer, so the nodes keep their key.</source>
+        <translation>Der Keystore ist nicht auf diesem Computer, daher behalten die Knoten ihren Schlüssel.</translation>
+    </message>
+    <message>
+        <source>The nodes keep their certificate, which is newer than the one in the plan&apos;s keystore.</source>
+        <translation>Die Knoten behalten ihr Zertifikat, das neuer ist als das im Keystore des Plans.</translation>
+    </message>
+    <message>
+        <source>The deployment needs these passwords: %1.</source>
+        <translation>Die Bereitstellung benötigt diese Passwörter: %1.</translation>
+    </message>
+    <message>
+        <source>The nodes keep their administrator&apos;s password, which is not the one that this computer remembers.</source>
+        <translation>Die Knoten behalten ihr Administratorpasswort, das nicht dem auf diesem Computer gespeicherten entspricht.</translation>
+    </message>
+    <message>
+        <source>%1 gets the settings, the passwords, the key and the jars of %2.</source>
+        <translation>%1 erhält die Einstellungen, die Passwörter, den Schlüssel und die JAR-Dateien von %2.</translation>
+    </message>
+    <message>
+        <source>The values that the plan no longer sets stay in effect, in these files: %1. Only a deployment with the product pack, the keystore and all passwords can restore them, and only if no file was edited.</source>
+        <translation>Die Werte, die der Plan nicht mehr festlegt, bleiben in diesen Dateien wirksam: %1. Nur eine Bereitstellung mit dem Produktpaket, dem Keystore und allen Passwörtern kann sie zurücksetzen, und nur, wenn keine Datei bearbeitet wurde.</translation>
+    </message>
+    <message>
+        <source>The previous deployment has not stored its plan. Values that only that plan has set stay in effect.</source>
+        <translation>Die vorherige Bereitstellung hat ihren Plan nicht gespeichert. Werte, die nur jener Plan festgelegt hat, bleiben wirksam.</translation>
+    </message>
+    <message>
+        <source>%1, from a bundle, by %2</source>
+        <translation>%1, aus einem Bundle, durch %2</translation>
+    </message>
+    <message>
+        <source>%1, by %2</source>
+        <translation>%1, durch %2</translation>
+    </message>
+    <message>
+        <source>Compared with the files that were last read from the nodes. The nodes were not asked.</source>
+        <translation>Mit den zuletzt von den Knoten gelesenen Dateien verglichen. Die Knoten wurden nicht abgefragt.</translation>
+    </message>
+    <message>
+        <source>Compared with the original files of the product pack. The nodes were not asked.</source>
+        <translation>Mit den Originaldateien des Produktpakets verglichen. Die Knoten wurden nicht abgefragt.</translation>
+    </message>
+    <message>
+        <source>Failed on %1</source>
+        <translation>Auf %1 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>These nodes have their new files: %1. Deploy again to resume, or undo the deployment.</source>
+        <translation>Diese Knoten haben ihre neuen Dateien: %1. Stellen Sie zum Fortsetzen erneut bereit oder machen Sie die Bereitstellung rückgängig.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes restored</source>
+        <translation>
+            <numerusform>%n Knoten wiederhergestellt</numerusform>
+            <numerusform>%n Knoten wiederhergestellt</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Servers that ran before are running again.</source>
+        <translation>Server, die zuvor liefen, laufen wieder.</translation>
+    </message>
+    <message>
+        <source>The plan was not changed, so deploying it would repeat the changes.</source>
+        <translation>Der Plan wurde nicht geändert, daher würde seine Bereitstellung die Änderungen wiederholen.</translation>
+    </message>
+    <message>
+        <source>The folders are up to date</source>
+        <translation>Die Ordner sind aktuell</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes configured</source>
+        <translation>
+            <numerusform>%n Knoten konfiguriert</numerusform>
+            <numerusform>%n Knoten konfiguriert</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A backup is kept in each folder. No server was started.</source>
+        <translation>In jedem Ordner wird eine Sicherung aufbewahrt. Es wurde kein Server gestartet.</translation>
+    </message>
+    <message>
+        <source>The server is running</source>
+        <translation>Der Server läuft</translation>
+    </message>
+    <message numerus="yes">
+        <source>The logs do not show whether %n nodes have joined.</source>
+        <translation>
+            <numerusform>Die Logs zeigen nicht, ob %n Knoten beigetreten ist.</numerusform>
+            <numerusform>Die Logs zeigen nicht, ob %n Knoten beigetreten sind.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes are ready</source>
+        <translation>
+            <numerusform>%n Knoten ist bereit</numerusform>
+            <numerusform>%n Knoten sind bereit</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was changed</source>
+        <translation>Es wurde nichts geändert</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers were stopped</source>
+        <translation>
+            <numerusform>%n Server wurde gestoppt</numerusform>
+            <numerusform>%n Server wurden gestoppt</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stopped before the end</source>
+        <translation>Vorzeitig angehalten</translation>
+    </message>
+    <message>
+        <source>Running servers keep running. To resume, start the same operation again.</source>
+        <translation>Laufende Server laufen weiter. Starten Sie zum Fortsetzen denselben Vorgang erneut.</translation>
+    </message>
+    <message>
+        <source>%1 is a new node, and needs the product pack, which is missing: %2</source>
+        <translation>%1 ist ein neuer Knoten und benötigt das Produktpaket, das jedoch fehlt: %2</translation>
+    </message>
+    <message>
+        <source>It belongs to another cluster</source>
+        <translation>Er gehört zu einem anderen Cluster</translation>
+    </message>
+    <message>
+        <source>The administrator&apos;s password changes.</source>
+        <translation>Das Administratorpasswort ändert sich.</translation>
+    </message>
+    <message>
+        <source>The keystore password changes.</source>
+        <translation>Das Keystore-Passwort ändert sich.</translation>
+    </message>
+    <message>
+        <source>The Subversion password changes.</source>
+        <translation>Das Subversion-Passwort ändert sich.</translation>
+    </message>
+    <message>
+        <source>The database password changes.</source>
+        <translation>Das Datenbankpasswort ändert sich.</translation>
+    </message>
+    <message>
+        <source>This undoes the deployment of %1.</source>
+        <translation>Dies macht die Bereitstellung vom %1 rückgängig.</translation>
+    </message>
+    <message>
+        <source>Last deployment: %1.</source>
+        <translation>Letzte Bereitstellung: %1.</translation>
+    </message>
+    <message>
+        <source>Edited on %1 since the last deployment: %2</source>
+        <translation>Seit der letzten Bereitstellung auf %1 bearbeitet: %2</translation>
+    </message>
+    <message>
+        <source>Deploy these changes, and restart the servers one after another?</source>
+        <translation>Diese Änderungen bereitstellen und die Server nacheinander neu starten?</translation>
+    </message>
+    <message>
+        <source>Deploy these changes?</source>
+        <translation>Diese Änderungen bereitstellen?</translation>
+    </message>
+    <message>
+        <source>This plan reverts what a deployment has changed. If that is not intended, get the current plan, or import it from the nodes.</source>
+        <translation>Dieser Plan nimmt zurück, was eine Bereitstellung geändert hat. Falls das nicht beabsichtigt ist, besorgen Sie sich den aktuellen Plan oder importieren Sie ihn von den Knoten.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Events older than %n days will be deleted every night.</source>
+        <translation>
+            <numerusform>Ereignisse, die älter als %n Tag sind, werden jede Nacht gelöscht.</numerusform>
+            <numerusform>Ereignisse, die älter als %n Tage sind, werden jede Nacht gelöscht.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Undo this deployment?</source>
+        <translation>Diese Bereitstellung rückgängig machen?</translation>
+    </message>
+    <message>
+        <source>A node of the plan belongs to another cluster, which would lose that node. To avoid this, remove the node from the plan. If you have only changed the cluster domain, deploy that change without adding or removing nodes.</source>
+        <translation>Ein Knoten des Plans gehört zu einem anderen Cluster, der diesen Knoten verlieren würde. Um das zu vermeiden, entfernen Sie den Knoten aus dem Plan. Wenn Sie nur die Cluster-Domäne geändert haben, stellen Sie diese Änderung bereit, ohne Knoten hinzuzufügen oder zu entfernen.</translation>
+    </message>
+    <message>
+        <source>Take the node away from the other cluster?</source>
+        <translation>Den Knoten dem anderen Cluster entziehen?</translation>
+    </message>
+    <message>
+        <source>Take nodes away from another cluster</source>
+        <translation>Knoten einem anderen Cluster entziehen</translation>
+    </message>
+    <message>
+        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect. To save the current key first, run `das-setup keys --from-nodes`.</source>
+        <translation>Die Knoten würden ihren Schlüssel verlieren und einen anderen erhalten. Publisher, die nur dem aktuellen Zertifikat vertrauen, könnten sich nicht mehr verbinden. Um den aktuellen Schlüssel vorher zu sichern, führen Sie `das-setup keys --from-nodes` aus.</translation>
+    </message>
+    <message>
+        <source>Replace the key of the nodes?</source>
+        <translation>Den Schlüssel der Knoten ersetzen?</translation>
+    </message>
+    <message>
+        <source>Replace the key of the nodes</source>
+        <translation>Schlüssel der Knoten ersetzen</translation>
+    </message>
+    <message>
+        <source>is not in the plan, and was not contacted, because only one host lists it. If its server still runs, it must be stopped</source>
+        <translation>ist nicht im Plan enthalten und wurde nicht kontaktiert, weil nur ein Host ihn aufführt. Falls sein Server noch läuft, muss er gestoppt werden</translation>
+    </message>
+    <message>
+        <source>Remove it from the plan</source>
+        <translation>Entfernen Sie ihn aus dem Plan</translation>
+    </message>
+    <message>
+        <source>The cluster was deployed through the jump host %1</source>
+        <translation>Der Cluster wurde über den Jump-Host %1 bereitgestellt</translation>
+    </message>
+    <message>
+        <source>It is not in the plan, because only the nodes have named it.</source>
+        <translation>Er ist nicht im Plan enthalten, weil nur die Knoten ihn genannt haben.</translation>
+    </message>
+    <message>
+        <source>If you trust that host, enter it as ssh/jumpHost</source>
+        <translation>Wenn Sie diesem Host vertrauen, tragen Sie ihn als ssh/jumpHost ein</translation>
+    </message>
+    <message>
+        <source>The files of the nodes do not match the plan that they have stored</source>
+        <translation>Die Dateien der Knoten stimmen nicht mit dem dort gespeicherten Plan überein</translation>
+    </message>
+    <message>
+        <source>The imported plan has the values of the files.</source>
+        <translation>Der importierte Plan enthält die Werte aus den Dateien.</translation>
+    </message>
+    <message>
+        <source>Review the differences with `das-setup diff`</source>
+        <translation>Überprüfen Sie die Unterschiede mit `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Product</source>
+        <translation>Produkt</translation>
+    </message>
+    <message>
+        <source>Deployment pattern</source>
+        <translation>Bereitstellungsmuster</translation>
+    </message>
+    <message>
+        <source>Database server</source>
+        <translation>Datenbankserver</translation>
+    </message>
+    <message>
+        <source>Database host</source>
+        <translation>Datenbankhost</translation>
+    </message>
+    <message>
+        <source>Database port</source>
+        <translation>Datenbankport</translation>
+    </message>
+    <message>
+        <source>Database user</source>
+        <translation>Datenbankbenutzer</translation>
+    </message>
+    <message>
+        <source>URL parameters</source>
+        <translation>URL-Parameter</translation>
+    </message>
+    <message>
+        <source>JDBC driver class</source>
+        <translation>JDBC-Treiberklasse</translation>
+    </message>
+    <message>
+        <source>Oracle service</source>
+        <translation>Oracle-Dienst</translation>
+    </message>
+    <message>
+        <source>Oracle SID</source>
+        <translation>Oracle-SID</translation>
+    </message>
+    <message>
+        <source>SQL Server instance</source>
+        <translation>SQL-Server-Instanz</translation>
+    </message>
+    <message>
+        <source>Embedded database</source>
+        <translation>Eingebettete Datenbank</translation>
+    </message>
+    <message>
+        <source>Schema</source>
+        <translation>Schema</translation>
+    </message>
+    <message>
+        <source>Path of the config registry</source>
+        <translation>Pfad der Konfigurations-Registry</translation>
+    </message>
+    <message>
+        <source>Registry mount</source>
+        <translation>Registry-Mount</translation>
+    </message>
+    <message>
+        <source>ZooKeeper hosts</source>
+        <translation>ZooKeeper-Hosts</translation>
+    </message>
+    <message>
+        <source>ZooKeeper port</source>
+        <translation>ZooKeeper-Port</translation>
+    </message>
+    <message>
+        <source>ZooKeeper path of HBase</source>
+        <translation>ZooKeeper-Pfad von HBase</translation>
+    </message>
+    <message>
+        <source>HDFS data folder</source>
+        <translation>HDFS-Datenordner</translation>
+    </message>
+    <message>
+        <source>Deployment synchronizer</source>
+        <translation>Deployment Synchronizer</translation>
+    </message>
+    <message>
+        <source>Subversion URL</source>
+        <translation>Subversion-URL</translation>
+    </message>
+    <message>
+        <source>Subversion user</source>
+        <translation>Subversion-Benutzer</translation>
+    </message>
+    <message>
+        <source>Well-known members</source>
+        <translation>WKA-Mitglieder</translation>
+    </message>
+    <message>
+        <source>Membership scheme</source>
+        <translation>Mitgliedschaftsschema</translation>
+    </message>
+    <message>
+        <source>Java folder</source>
+        <translation>Java-Ordner</translation>
+    </message>
+    <message>
+        <source>External Spark master</source>
+        <translation>Externer Spark-Master</translation>
+    </message>
+    <message>
+        <source>Symbolic link for Spark</source>
+        <translation>Symbolischer Link für Spark</translation>
+    </message>
+    <message>
+        <source>systemd service</source>
+        <translation>systemd-Dienst</translation>
+    </message>
+    <message>
+        <source>Names in the hosts file</source>
+        <translation>Namen in der hosts-Datei</translation>
+    </message>
+    <message>
+        <source>on</source>
+        <translation>ein</translation>
+    </message>
+    <message>
+        <source>off</source>
+        <translation>aus</translation>
+    </message>
+    <message>
+        <source>Local registry</source>
+        <translation>Lokale Registry</translation>
+    </message>
+    <message>
+        <source>Node %1</source>
+        <translation>Knoten %1</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>kein Wert</translation>
+    </message>
+    <message>
+        <source>%1: %2 → %3</source>
+        <translation>%1: %2 → %3</translation>
+    </message>
+    <message>
+        <source>The new database password was not written: %1</source>
+        <translation>Das neue Datenbankpasswort wurde nicht geschrieben: %1</translation>
+    </message>
+    <message>
+        <source>This computer could not test the new database password.</source>
+        <translation>Dieser Computer konnte das neue Datenbankpasswort nicht testen.</translation>
+    </message>
+    <message>
+        <source>Enter the administrator password that the cluster has</source>
+        <translation>Geben Sie das aktuelle Administratorpasswort des Clusters ein</translation>
+    </message>
+    <message>
+        <source>Enter the keystore password</source>
+        <translation>Geben Sie das Keystore-Passwort ein</translation>
+    </message>
+    <message>
+        <source>Enter the %1 password</source>
+        <translation>Geben Sie das %1-Passwort ein</translation>
+    </message>
+    <message>
+        <source>Failed on this computer</source>
+        <translation>Auf diesem Computer fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Sign in to hosts that are not in the plan?</source>
+        <translation>Bei Hosts anmelden, die nicht im Plan enthalten sind?</translation>
+    </message>
+    <message>
+        <source>&amp;Sign in</source>
+        <translation>&amp;Anmelden</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Another deployment has not finished: %1</source>
+        <translation>Eine andere Bereitstellung ist nicht abgeschlossen: %1</translation>
+    </message>
+    <message>
+        <source>Continue only if nobody else is deploying to these nodes now.</source>
+        <translation>Fahren Sie nur fort, wenn gerade niemand sonst auf diesen Knoten bereitstellt.</translation>
+    </message>
+    <message>
+        <source>&amp;Continue anyway</source>
+        <translation>Trotzd&amp;em fortfahren</translation>
+    </message>
+    <message>
+        <source>&amp;Continue</source>
+        <translation>&amp;Fortfahren</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because a password was not entered.</source>
+        <translation>Es wurde nichts geändert, weil ein Passwort nicht eingegeben wurde.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -9800,14 +10292,6 @@
 </context>
 <context>
     <name>das::BackupsModel</name>
-    <message>
-        <source>all deployed files</source>
-        <translation>alle bereitgestellten Dateien</translation>
-    </message>
-    <message>
-        <source>checked before restoring</source>
-        <translation>wird vorher geprüft</translation>
-    </message>
     <message>
         <source>%1, %2</source>
         <translation>%1, %2</translation>
@@ -9868,10 +10352,6 @@
         <translation>DAS Setup erstellt vor jeder Bereitstellung eine Sicherung.</translation>
     </message>
     <message>
-        <source>Over SSH, the servers are stopped first. To undo this, deploy again.</source>
-        <translation>Über SSH werden zuerst die Server gestoppt. Um dies rückgängig zu machen, stellen Sie erneut bereit.</translation>
-    </message>
-    <message>
         <source>%1 has edited files: %2. They are restored too; the edited versions are kept in das-setup-backup.</source>
         <translation>Auf %1 wurden Dateien bearbeitet: %2. Auch sie werden wiederhergestellt; die bearbeiteten Versionen bleiben in das-setup-backup erhalten.</translation>
     </message>
@@ -9886,17 +10366,6 @@
     <message>
         <source>Files to restore: %1</source>
         <translation>Wiederherzustellende Dateien: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes restored to the files before %1</source>
-        <translation>
-            <numerusform>%n Knoten wiederhergestellt (Stand vor %1)</numerusform>
-            <numerusform>%n Knoten wiederhergestellt (Stand vor %1)</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes were not restored</source>
-        <translation>Die Knoten wurden nicht wiederhergestellt</translation>
     </message>
     <message>
         <source>Last deployment: %1</source>
@@ -9954,10 +10423,6 @@
     <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>To apply the plan again, use the Deploy tab.</source>
-        <translation>Um den Plan wieder anzuwenden, verwenden Sie die Registerkarte „Bereitstellung“.</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
@@ -10137,6 +10602,18 @@
             <numerusform>Die Knoten benötigen außerdem %n JAR-Dateien, die in den Bundles fehlen.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Replace the administrator password of deployed nodes</source>
+        <translation>Administratorpasswort bereitgestellter Knoten ersetzen</translation>
+    </message>
+    <message>
+        <source>Without this, a node that was deployed before keeps its administrator password.</source>
+        <translation>Andernfalls behält ein bereits bereitgestellter Knoten sein Administratorpasswort.</translation>
+    </message>
+    <message>
+        <source>Replace the key of deployed nodes</source>
+        <translation>Schlüssel bereitgestellter Knoten ersetzen</translation>
+    </message>
 </context>
 <context>
     <name>das::ChangeSummary</name>
@@ -10186,6 +10663,30 @@
             <numerusform>Die Bereitstellung fragt %n Passwörter ab.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Comparing with the nodes...</source>
+        <translation>Vergleich mit den Knoten läuft...</translation>
+    </message>
+    <message>
+        <source>Compare with n&amp;odes</source>
+        <translation>Mit Knoten &amp;vergleichen</translation>
+    </message>
+    <message>
+        <source>Compare &amp;again</source>
+        <translation>Erneut &amp;vergleichen</translation>
+    </message>
+    <message>
+        <source>The plan differs from the nodes</source>
+        <translation>Der Plan weicht von den Knoten ab</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes at %1.</source>
+        <translation>Um %1 mit den Knoten verglichen.</translation>
+    </message>
+    <message>
+        <source>The nodes could not be compared. %1</source>
+        <translation>Die Knoten konnten nicht verglichen werden. %1</translation>
+    </message>
 </context>
 <context>
     <name>das::ChangeTree</name>
@@ -10223,6 +10724,10 @@
 before: %2</source>
         <translation>%1
 vorher: %2</translation>
+    </message>
+    <message>
+        <source>JDBC URL</source>
+        <translation>JDBC-URL</translation>
     </message>
 </context>
 <context>
@@ -10530,16 +11035,8 @@ vorher: %2</translation>
         <translation>Passwort für sudo auf %1</translation>
     </message>
     <message>
-        <source>Another deployment has not finished: %1</source>
-        <translation>Eine andere Bereitstellung ist nicht abgeschlossen: %1</translation>
-    </message>
-    <message>
-        <source>Continue only if nobody else is deploying to these nodes now.</source>
-        <translation>Fahren Sie nur fort, wenn gerade niemand sonst auf diesen Knoten bereitstellt.</translation>
-    </message>
-    <message>
-        <source>&amp;Continue anyway</source>
-        <translation>Trotzd&amp;em fortfahren</translation>
+        <source>&amp;Sign in</source>
+        <translation>&amp;Anmelden</translation>
     </message>
 </context>
 <context>
@@ -10973,8 +11470,8 @@ vorher: %2</translation>
         <translation>%1-Passwort</translation>
     </message>
     <message>
-        <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
-        <translation>Bei „Über SSH“ konfiguriert DAS Setup alle Knoten oder keinen und startet sie dann der Reihe nach. Es meldet sich mit Ihrem SSH-Schlüssel oder Passwort an. Sie können jederzeit anhalten und fortsetzen.</translation>
+        <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. Before it changes a running cluster, it shows what it has found on the nodes, and asks. It also asks for any password that it needs. You can stop and resume at any time.</source>
+        <translation>Über SSH konfiguriert DAS Setup alle Knoten oder keinen und startet sie dann der Reihe nach. Es meldet sich mit Ihrem SSH-Schlüssel oder Passwort an. Bevor es einen laufenden Cluster ändert, zeigt es, was es auf den Knoten gefunden hat, und fragt nach. Es fragt auch nach jedem Passwort, das es benötigt. Sie können jederzeit anhalten und fortsetzen.</translation>
     </message>
 </context>
 <context>
@@ -11195,10 +11692,6 @@ vorher: %2</translation>
         <source>User&apos;s guide</source>
         <translation>Benutzerhandbuch</translation>
     </message>
-    <message>
-        <source>&amp;Sign in</source>
-        <translation>&amp;Anmelden</translation>
-    </message>
 </context>
 <context>
     <name>das::DiffView</name>
@@ -11349,6 +11842,73 @@ vorher: %2</translation>
     <message>
         <source>No password is saved for this plan. Enter the one that the cluster has, or generate one for a new cluster.</source>
         <translation>Für diesen Plan ist kein Passwort gespeichert. Geben Sie das bestehende Passwort des Clusters ein oder generieren Sie eines für einen neuen Cluster.</translation>
+    </message>
+</context>
+<context>
+    <name>das::HistoryTarget</name>
+    <message>
+        <source>Backups</source>
+        <translation>Sicherungen</translation>
+    </message>
+    <message>
+        <source>Deployment</source>
+        <translation>Bereitstellung</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Changed settings</source>
+        <translation>Geänderte Einstellungen</translation>
+    </message>
+    <message>
+        <source>Deployments</source>
+        <translation>Bereitstellungen</translation>
+    </message>
+    <message>
+        <source>The nodes were not asked yet</source>
+        <translation>Die Knoten wurden noch nicht abgefragt</translation>
+    </message>
+    <message>
+        <source>Each node keeps a backup of every deployment. Reading the list connects over SSH and changes nothing.</source>
+        <translation>Jeder Knoten bewahrt von jeder Bereitstellung eine Sicherung auf. Das Lesen der Liste stellt eine SSH-Verbindung her und ändert nichts.</translation>
+    </message>
+    <message>
+        <source>&amp;Read backups</source>
+        <translation>Siche&amp;rungen lesen</translation>
+    </message>
+    <message>
+        <source>Reading the backups</source>
+        <translation>Sicherungen werden gelesen</translation>
+    </message>
+    <message>
+        <source>Re&amp;fresh</source>
+        <translation>Aktual&amp;isieren</translation>
+    </message>
+    <message>
+        <source>No deployment to undo</source>
+        <translation>Keine Bereitstellung zum Rückgängigmachen</translation>
+    </message>
+    <message>
+        <source>DAS Setup creates a backup before each deployment.</source>
+        <translation>DAS Setup erstellt vor jeder Bereitstellung eine Sicherung.</translation>
+    </message>
+    <message>
+        <source>Last deployment: %1</source>
+        <translation>Letzte Bereitstellung: %1</translation>
+    </message>
+    <message>
+        <source>Before an undo changes anything, it shows what it will do.</source>
+        <translation>Bevor beim Rückgängigmachen etwas geändert wird, sehen Sie, was geschehen wird.</translation>
+    </message>
+    <message>
+        <source>&amp;Undo deployment...</source>
+        <translation>Bereitstellung &amp;rückgängig machen...</translation>
+    </message>
+    <message>
+        <source>&amp;Next</source>
+        <translation>&amp;Weiter</translation>
     </message>
 </context>
 <context>
@@ -11650,10 +12210,6 @@ vorher: %2</translation>
 <context>
     <name>das::LiveCluster</name>
     <message>
-        <source>%1 was not started</source>
-        <translation>%1 wurde nicht gestartet</translation>
-    </message>
-    <message>
         <source>The log of %1 cannot be read</source>
         <translation>Das Log von %1 kann nicht gelesen werden</translation>
     </message>
@@ -11672,6 +12228,10 @@ vorher: %2</translation>
     <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>&amp;Sign in</source>
+        <translation>&amp;Anmelden</translation>
     </message>
 </context>
 <context>
@@ -11713,10 +12273,6 @@ vorher: %2</translation>
         <translation>Berei&amp;tstellen</translation>
     </message>
     <message>
-        <source>The deployment failed</source>
-        <translation>Die Bereitstellung ist fehlgeschlagen</translation>
-    </message>
-    <message>
         <source>&amp;Restore...</source>
         <translation>Wiede&amp;rherstellen...</translation>
     </message>
@@ -11739,13 +12295,6 @@ vorher: %2</translation>
         <translation>
             <numerusform>Auf %n Kno&amp;ten bereitstellen</numerusform>
             <numerusform>Auf %n Kno&amp;ten bereitstellen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes</source>
-        <translation>
-            <numerusform>Auf %n Knoten bereitgestellt</numerusform>
-            <numerusform>Auf %n Knoten bereitgestellt</numerusform>
         </translation>
     </message>
     <message>
@@ -11838,17 +12387,6 @@ vorher: %2</translation>
         <source>change of the folders</source>
         <translation>Änderung der Ordner</translation>
     </message>
-    <message numerus="yes">
-        <source>%n files changed. You can undo this deployment on the Backups tab.</source>
-        <translation>
-            <numerusform>%n Datei geändert. Sie können diese Bereitstellung auf der Registerkarte „Sicherungen“ rückgängig machen.</numerusform>
-            <numerusform>%n Dateien geändert. Sie können diese Bereitstellung auf der Registerkarte „Sicherungen“ rückgängig machen.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Stopped. No node was configured</source>
-        <translation>Angehalten. Kein Knoten wurde konfiguriert</translation>
-    </message>
     <message>
         <source>moves from %1</source>
         <translation>wird von %1 verschoben</translation>
@@ -11869,8 +12407,8 @@ vorher: %2</translation>
         </translation>
     </message>
     <message>
-        <source>All nodes still have their previous files.</source>
-        <translation>Alle Knoten haben noch ihre vorherigen Dateien.</translation>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
 </context>
 <context>
@@ -12727,6 +13265,18 @@ vorher: %2</translation>
         <source>change to full paths</source>
         <translation>Umstellung auf vollständige Pfade</translation>
     </message>
+    <message>
+        <source>The keystore is not on this computer</source>
+        <translation>Der Keystore ist nicht auf diesem Computer</translation>
+    </message>
+    <message>
+        <source>Deployed nodes keep their key. A first deployment and node bundles need the file.</source>
+        <translation>Bereitgestellte Knoten behalten ihren Schlüssel. Eine erste Bereitstellung und Knoten-Bundles benötigen die Datei.</translation>
+    </message>
+    <message>
+        <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
+        <translation>Kopieren Sie die Datei hierher oder führen Sie `das-setup keys --from-nodes` aus</translation>
+    </message>
 </context>
 <context>
     <name>das::PlannedChanges</name>
@@ -12930,6 +13480,41 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::ReviewDialog</name>
+    <message>
+        <source>Undo this deployment?</source>
+        <translation>Diese Bereitstellung rückgängig machen?</translation>
+    </message>
+    <message>
+        <source>Deploy these changes?</source>
+        <translation>Diese Änderungen bereitstellen?</translation>
+    </message>
+    <message>
+        <source>&amp;Show changes</source>
+        <translation>Ä&amp;nderungen anzeigen</translation>
+    </message>
+    <message>
+        <source>&amp;Undo deployment</source>
+        <translation>Bereitstellung &amp;rückgängig machen</translation>
+    </message>
+    <message>
+        <source>&amp;Deploy</source>
+        <translation>Berei&amp;tstellen</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>Überprüfung</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>&amp;Hide changes</source>
+        <translation>Ä&amp;nderungen ausblenden</translation>
+    </message>
+</context>
+<context>
     <name>das::ReviewPage</name>
     <message>
         <source>Check what the next deployment will change.</source>
@@ -12968,6 +13553,29 @@ vorher: %2</translation>
     <message>
         <source>&amp;Show changes</source>
         <translation>Ä&amp;nderungen anzeigen</translation>
+    </message>
+    <message>
+        <source>Nodes not compared</source>
+        <translation>Knoten nicht verglichen</translation>
+    </message>
+    <message>
+        <source>Pending changes</source>
+        <translation>Offene Änderungen</translation>
+    </message>
+    <message>
+        <source>If the cluster is deployed, the page signs in to the nodes and compares the plan with them. Otherwise, click Compare with nodes. The comparison changes nothing.</source>
+        <translation>Wenn der Cluster bereitgestellt ist, meldet sich die Seite bei den Knoten an und vergleicht den Plan mit ihnen. Klicken Sie andernfalls auf „Mit Knoten vergleichen“. Der Vergleich ändert nichts.</translation>
+    </message>
+</context>
+<context>
+    <name>das::ReviewSummaryView</name>
+    <message>
+        <source>Summary</source>
+        <translation>Zusammenfassung</translation>
+    </message>
+    <message>
+        <source>What will change on the nodes, and which servers will restart.</source>
+        <translation>Was sich auf den Knoten ändern wird und welche Server neu starten werden.</translation>
     </message>
 </context>
 <context>
@@ -13242,10 +13850,6 @@ vorher: %2</translation>
         <translation>Fügen Sie dem Plan Knoten hinzu</translation>
     </message>
     <message>
-        <source>Choose a product pack</source>
-        <translation>Wählen Sie ein Produktpaket</translation>
-    </message>
-    <message>
         <source>Not available with Secure Vault</source>
         <translation>Mit Secure Vault nicht verfügbar</translation>
     </message>
@@ -13263,17 +13867,6 @@ vorher: %2</translation>
             <numerusform>%n Knoten wird konfiguriert und gestartet</numerusform>
             <numerusform>%n Knoten werden konfiguriert und gestartet</numerusform>
         </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>%n Knoten wiederherstellen?</numerusform>
-            <numerusform>%n Knoten wiederherstellen?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>Wiede&amp;rherstellen</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -13295,10 +13888,6 @@ vorher: %2</translation>
         <translation>Wird nach dem aktuellen Schritt angehalten</translation>
     </message>
     <message>
-        <source>Stopping the servers and restoring the files</source>
-        <translation>Server werden gestoppt und Dateien wiederhergestellt</translation>
-    </message>
-    <message>
         <source>Starting group %1 of %2</source>
         <translation>Gruppe %1 von %2 wird gestartet</translation>
     </message>
@@ -13318,58 +13907,6 @@ vorher: %2</translation>
         <source>Run ser&amp;vers as</source>
         <translation>Server ausführen a&amp;ls</translation>
     </message>
-    <message>
-        <source>Deployment not started</source>
-        <translation>Bereitstellung nicht gestartet</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have joined the cluster</source>
-        <translation>
-            <numerusform>%n Knoten ist dem Cluster beigetreten</numerusform>
-            <numerusform>%n Knoten sind dem Cluster beigetreten</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A backup is kept on each node.</source>
-        <translation>Auf jedem Knoten wird eine Sicherung aufbewahrt.</translation>
-    </message>
-    <message>
-        <source>Restore all no&amp;des...</source>
-        <translation>Alle Kno&amp;ten wiederherstellen...</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes restored</source>
-        <translation>
-            <numerusform>%n Knoten wiederhergestellt</numerusform>
-            <numerusform>%n Knoten wiederhergestellt</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Their servers are stopped.</source>
-        <translation>Ihre Server sind gestoppt.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Stopped: %n nodes are running</source>
-        <translation>
-            <numerusform>Angehalten: %n Knoten läuft</numerusform>
-            <numerusform>Angehalten: %n Knoten laufen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>They keep running. You can resume the deployment at any time.</source>
-        <translation>Sie laufen weiter. Die Bereitstellung lässt sich jederzeit fortsetzen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes keep running.</source>
-        <translation>
-            <numerusform>%n Knoten läuft weiter.</numerusform>
-            <numerusform>%n Knoten laufen weiter.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
     <message numerus="yes">
         <source>%n nodes have issues. Deploy anyway?</source>
         <translation>
@@ -13386,50 +13923,12 @@ vorher: %2</translation>
         <translation>Berei&amp;tstellen</translation>
     </message>
     <message>
-        <source>Restores the previous files. Servers that ran before are restarted, the others are stopped. If a file was edited later, nothing changes.</source>
-        <translation>Stellt die vorherigen Dateien wieder her. Server, die zuvor liefen, werden neu gestartet, die anderen gestoppt. Wurde eine Datei später bearbeitet, ändert sich nichts.</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Change %n nodes</source>
-        <translation>
-            <numerusform>%n Knot&amp;en ändern</numerusform>
-            <numerusform>%n Knot&amp;en ändern</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Changing %1: %2 of %3</source>
         <translation>%1 wird geändert: %2 von %3</translation>
     </message>
     <message>
         <source>Creates missing databases and tables before the first start. This computer must reach the database server.</source>
         <translation>Erstellt vor dem ersten Start fehlende Datenbanken und Tabellen. Dieser Computer muss den Datenbankserver erreichen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes will change, one after another</source>
-        <translation>
-            <numerusform>%n Knoten wird geändert</numerusform>
-            <numerusform>%n Knoten werden nacheinander geändert</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The table shows the order. Each node joins before the next one stops.</source>
-        <translation>Die Tabelle zeigt die Reihenfolge. Jeder Knoten tritt bei, bevor der nächste gestoppt wird.</translation>
-    </message>
-    <message>
-        <source>Servers that ran before are running again.</source>
-        <translation>Server, die zuvor liefen, laufen wieder.</translation>
-    </message>
-    <message>
-        <source>The other nodes keep running.</source>
-        <translation>Die anderen Knoten laufen weiter.</translation>
-    </message>
-    <message>
-        <source>Another deployment has not finished: %1</source>
-        <translation>Eine andere Bereitstellung ist nicht abgeschlossen: %1</translation>
-    </message>
-    <message>
-        <source>Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment can replace it.</source>
-        <translation>Es wurde nichts geändert. Falls gerade jemand bereitstellt, warten Sie. Andernfalls kann diese Bereitstellung die andere ersetzen.</translation>
     </message>
     <message numerus="yes">
         <source>About %n minutes left.</source>
@@ -13445,33 +13944,6 @@ vorher: %2</translation>
     <message>
         <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
         <translation>Der Benutzer, dem die Installationsordner gehören und der die Server ausführt. DAS Setup wechselt mit sudo zu diesem Benutzer. Lassen Sie das Feld leer, wenn die Ordner dem SSH-Benutzer gehören oder dieser root ist: Jeder Server läuft dann als Eigentümer seines Ordners.</translation>
-    </message>
-    <message>
-        <source>Replace the unfinished deployment?</source>
-        <translation>Die nicht abgeschlossene Bereitstellung ersetzen?</translation>
-    </message>
-    <message>
-        <source>Continue only if nobody else is deploying to these nodes now.</source>
-        <translation>Fahren Sie nur fort, wenn gerade niemand sonst auf diesen Knoten bereitstellt.</translation>
-    </message>
-    <message>
-        <source>&amp;Replace deployment</source>
-        <translation>Be&amp;reitstellung ersetzen</translation>
-    </message>
-    <message numerus="yes">
-        <source>Remove %n nodes from the cluster?</source>
-        <translation>
-            <numerusform>%n Knoten aus dem Cluster entfernen?</numerusform>
-            <numerusform>%n Knoten aus dem Cluster entfernen?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The servers of nodes that are not in the plan are stopped, and their original files are restored.</source>
-        <translation>Die Server von Knoten, die nicht im Plan enthalten sind, werden gestoppt, und ihre Originaldateien werden wiederhergestellt.</translation>
-    </message>
-    <message>
-        <source>&amp;Remove nodes</source>
-        <translation>Knoten entfe&amp;rnen</translation>
     </message>
     <message>
         <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
@@ -13526,43 +13998,12 @@ vorher: %2</translation>
         <translation>Änderung der SSH-Einstellungen</translation>
     </message>
     <message>
-        <source>Some host keys are unknown</source>
-        <translation>Einige Hostschlüssel sind unbekannt</translation>
-    </message>
-    <message>
-        <source>Nothing was changed. Check the nodes to trust their keys.</source>
-        <translation>Es wurde nichts geändert. Prüfen Sie die Knoten, um ihren Schlüsseln zu vertrauen.</translation>
-    </message>
-    <message>
         <source>Show lo&amp;g</source>
         <translation>Log an&amp;zeigen</translation>
     </message>
     <message>
-        <source>Files that were not in the review</source>
-        <translation>Dateien, die nicht Teil der Überprüfung waren</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n files that you have not reviewed would change</source>
-        <translation>
-            <numerusform>%n Datei, die Sie nicht überprüft haben, würde sich ändern</numerusform>
-            <numerusform>%n Dateien, die Sie nicht überprüft haben, würden sich ändern</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Nothing was changed. The nodes have other files or passwords than this computer expected. If you continue, running servers restart as the table shows.</source>
-        <translation>Es wurde nichts geändert. Die Knoten haben andere Dateien oder Passwörter, als dieser Computer erwartet hat. Wenn Sie fortfahren, werden laufende Server wie in der Tabelle angegeben neu gestartet.</translation>
-    </message>
-    <message>
-        <source>Show f&amp;iles</source>
-        <translation>&amp;Dateien anzeigen</translation>
-    </message>
-    <message>
         <source>Configures the nodes and starts their servers.</source>
         <translation>Konfiguriert die Knoten und startet ihre Server.</translation>
-    </message>
-    <message>
-        <source>Events can be lost while a receiver restarts.</source>
-        <translation>Während ein Receiver neu startet, können Ereignisse verloren gehen.</translation>
     </message>
     <message>
         <source>Starting the deployment</source>
@@ -13573,20 +14014,8 @@ vorher: %2</translation>
         <translation>Server werden gestartet</translation>
     </message>
     <message>
-        <source>Check the nodes again. Nothing was changed</source>
-        <translation>Prüfen Sie die Knoten erneut. Es wurde nichts geändert</translation>
-    </message>
-    <message>
         <source>change of the Java folder</source>
         <translation>Änderung des Java-Ordners</translation>
-    </message>
-    <message>
-        <source>All servers will stop, and then start again</source>
-        <translation>Alle Server werden gestoppt und dann wieder gestartet</translation>
-    </message>
-    <message>
-        <source>The cluster is down until they have started. The table shows the reason.</source>
-        <translation>Der Cluster ist außer Betrieb, bis sie gestartet sind. Die Tabelle zeigt den Grund.</translation>
     </message>
     <message>
         <source>Java ho&amp;me</source>
@@ -13607,6 +14036,10 @@ vorher: %2</translation>
     <message>
         <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
         <translation>Ein neu startender Receiver nimmt Ereignisse an und verliert sie. Eine temporäre Firewall-Regel hält Clients fern, bis er wieder Ereignisse speichert. Sie erfordert root-Rechte sowie nft oder iptables auf dem Host.</translation>
+    </message>
+    <message>
+        <source>&amp;Undo deployment...</source>
+        <translation>Bereitstellung r&amp;ückgängig machen...</translation>
     </message>
 </context>
 <context>

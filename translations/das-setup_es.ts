@@ -2,13 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="es" sourcelanguage="en">
 <context>
-    <name>Text</name>
-    <message>
-        <source>is not a folder; choose the installation folder of a node</source>
-        <translation>no es una carpeta; elija la carpeta de instalación de un nodo</translation>
-    </message>
-</context>
-<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -3889,10 +3882,6 @@
         <translation>Crea un zip para cada nodo y una carpeta para todo el clúster</translation>
     </message>
     <message>
-        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md.</source>
-        <translation>Los archivos zip contienen contraseñas. Compártalos solo por un canal seguro. Continúe con cluster/RUNBOOK.md.</translation>
-    </message>
-    <message>
         <source>Includes the whole product pack, which must be a zip</source>
         <translation>Incluye la distribución completa del producto, que debe ser un zip</translation>
     </message>
@@ -4055,10 +4044,6 @@
     <message>
         <source>Checks the product profiles for mistakes</source>
         <translation>Busca errores en los perfiles de producto</translation>
-    </message>
-    <message>
-        <source>Lists the backups only</source>
-        <translation>Solo enumera las copias de seguridad</translation>
     </message>
     <message>
         <source>Also replaces files that were edited since. A backup of them is kept</source>
@@ -5132,10 +5117,6 @@
         </translation>
     </message>
     <message>
-        <source>Restore the files as they were before the last deployment? Servers that it started stop; all others restart.</source>
-        <translation>¿Restaurar los archivos tal como estaban antes del último despliegue? Los servidores que este inició se detienen; todos los demás se reinician.</translation>
-    </message>
-    <message>
         <source>nothing was changed; use --new-keys to trust unknown host keys</source>
         <translation>no se cambió nada; use --new-keys para confiar en las claves de host desconocidas</translation>
     </message>
@@ -5289,10 +5270,6 @@
     <message>
         <source>Creates what is missing on the server. For Oracle and SQL Server, it prints the SQL instead</source>
         <translation>Crea lo que falta en el servidor. Para Oracle y SQL Server, solo muestra el SQL</translation>
-    </message>
-    <message>
-        <source>%1 in %2</source>
-        <translation>%1 en %2</translation>
     </message>
     <message>
         <source>If these are copies, enter the installation folders in the plan. Otherwise use a symbolic link</source>
@@ -6494,10 +6471,6 @@
         <translation>Muestra los problemas en lugar del plan, como array JSON de objetos con estas claves: %1</translation>
     </message>
     <message>
-        <source>With --list: prints a JSON array of objects with these keys: %1</source>
-        <translation>Con --list: muestra un array JSON de objetos con estas claves: %1</translation>
-    </message>
-    <message>
         <source>The user that owns the installation folders and runs the servers. Requires sudo. Default: the owner of each folder, who must be the SSH user unless that is root</source>
         <translation>El usuario propietario de las carpetas de instalación, que ejecuta los servidores. Requiere sudo. Predeterminado: el propietario de cada carpeta, que debe ser el usuario SSH salvo que este sea root</translation>
     </message>
@@ -6972,10 +6945,6 @@
     <message>
         <source>files to change: %1</source>
         <translation>archivos por cambiar: %1</translation>
-    </message>
-    <message>
-        <source>Compares the plan with the snapshots, the installation folders on this computer, the last deployment over SSH from this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation>Compara el plan con las instantáneas, las carpetas de instalación de este equipo, el último despliegue por SSH desde este equipo o los archivos originales. Código de salida 1: hay diferencias.</translation>
     </message>
     <message>
         <source>Downloaded %1 of %2</source>
@@ -7928,18 +7897,6 @@
         <translation>Comparado con las carpetas de instalación de este equipo.</translation>
     </message>
     <message>
-        <source>Compared with the files that were last read from the nodes.</source>
-        <translation>Comparado con los últimos archivos leídos de los nodos.</translation>
-    </message>
-    <message>
-        <source>Compared with the last deployment from this computer.</source>
-        <translation>Comparado con el último despliegue desde este equipo.</translation>
-    </message>
-    <message>
-        <source>Compared with the original files of the product pack.</source>
-        <translation>Comparado con los archivos originales de la distribución del producto.</translation>
-    </message>
-    <message>
         <source>JDBC URL</source>
         <translation>URL JDBC</translation>
     </message>
@@ -7973,13 +7930,6 @@
     <message>
         <source>%1 (%2)</source>
         <translation>%1 (%2)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more changes</source>
-        <translation>
-            <numerusform>%n cambio más</numerusform>
-            <numerusform>%n cambios más</numerusform>
-        </translation>
     </message>
     <message>
         <source>Running servers must restart, and servers with the old and the new values do not form one cluster.</source>
@@ -8188,10 +8138,6 @@
     <message>
         <source>The plan has no keystore to renew. Run `das-setup keys` without --renew, or enter the nodes&apos; keystore as security/keystore</source>
         <translation>El plan no tiene ningún keystore que renovar. Ejecute `das-setup keys` sin --renew o introduzca el keystore de los nodos en security/keystore</translation>
-    </message>
-    <message>
-        <source>The plan&apos;s keystore does not exist. Restore it, or remove security/keystore from the plan to create a new key pair</source>
-        <translation>El keystore del plan no existe. Restáurelo o quite security/keystore del plan para crear un nuevo par de claves</translation>
     </message>
     <message>
         <source>Created a key pair, and entered its keystore in the plan. Keep the keystore private, and back it up.</source>
@@ -9384,10 +9330,6 @@
         <translation>Se hicieron todos los cambios, pero el clúster no funciona.</translation>
     </message>
     <message>
-        <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
-        <translation>Ejecútelo de nuevo para deshacer el despliegue anterior. Si se editaron archivos desde entonces, no cambia nada. Las opciones --list, --force y --remove-restored son para carpetas de este equipo. Código de salida 1: un nodo falló o no funciona después, o se editaron archivos.</translation>
-    </message>
-    <message>
         <source>Spark&apos;s scripts can fail after a restart; to prevent that, put this line into spark-defaults.conf: %1</source>
         <translation>Los scripts de Spark pueden fallar tras un reinicio; para evitarlo, agregue esta línea a spark-defaults.conf: %1</translation>
     </message>
@@ -9592,16 +9534,8 @@
         <translation>Solo instala los archivos en carpetas de este equipo. No comprueba ningún host, no inicia ningún servidor ni cambia nada fuera de las carpetas</translation>
     </message>
     <message>
-        <source>Removes nodes and stops all servers without asking. With --local: deploys even if a server runs</source>
-        <translation>Quita nodos y detiene todos los servidores sin preguntar. Con --local: despliega aunque haya un servidor en ejecución</translation>
-    </message>
-    <message>
         <source>Checks only Java and the installation folder of each host</source>
         <translation>Comprueba solo Java y la carpeta de instalación de cada host</translation>
-    </message>
-    <message>
-        <source>It checks all nodes first, and configures all of them or none. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation>Primero comprueba todos los nodos y después configura todos o ninguno. Por SSH, se crean las bases de datos y tablas que faltan, y los servidores en ejecución se reinician uno tras otro si sus archivos cambiaron. Con --local, no requiere root, Java ni red. Ctrl-C detiene el proceso tras el paso actual; el mismo comando lo reanuda desde ahí. Código de salida 1: falló un nodo o el clúster no funciona después.</translation>
     </message>
     <message>
         <source>Stop these servers?</source>
@@ -9790,6 +9724,564 @@
         <source>is a symbolic link; use a product pack without links, or unpack it on the nodes yourself</source>
         <translation>es un enlace simbólico; use un paquete del producto sin enlaces o descomprímalo usted mismo en los nodos</translation>
     </message>
+    <message>
+        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key unless --accept key-change is given.</source>
+        <translation>Los zips contienen contraseñas. Compártalos solo por un canal seguro. Continúe con cluster/RUNBOOK.md. Un nodo ya desplegado conserva su contraseña del administrador, salvo que --secrets o el entorno contengan una, y su clave, salvo que se indique --accept key-change.</translation>
+    </message>
+    <message>
+        <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs</source>
+        <translation>Confirma la revisión sin preguntar: pueden reiniciarse servidores y quitarse nodos. Con --local: despliega aunque haya un servidor en ejecución</translation>
+    </message>
+    <message>
+        <source>It checks all nodes first, shows what will change, and asks before it stops a running server. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. Deployed nodes keep their passwords, unless --secrets or the environment has new ones. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation>Primero comprueba todos los nodos, muestra lo que cambiará y pregunta antes de detener un servidor en ejecución. Por SSH, se crean las bases de datos y las tablas que faltan, y los servidores en ejecución se reinician uno tras otro si sus archivos cambiaron. Los nodos desplegados conservan sus contraseñas, salvo que --secrets o el entorno contengan otras nuevas. Con --local, no necesita root, Java ni red. Ctrl-C lo detiene tras el paso actual; el mismo comando reanuda desde ahí. Código de salida 1: falló un nodo o el clúster no funciona después.</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes.</source>
+        <translation>Comparado con los nodos.</translation>
+    </message>
+    <message>
+        <source>The nodes were not compared. To compare the plan with the files on this computer, use --offline.</source>
+        <translation>No se compararon los nodos. Para comparar el plan con los archivos de este equipo, use --offline.</translation>
+    </message>
+    <message>
+        <source>It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, it compares the plan with the installation folders on this computer, the snapshots or the product pack. Its first line names the source. Exit code 1: there are differences.</source>
+        <translation>Consulta los nodos si el plan tiene ajustes de SSH o si se indica --user. De lo contrario, compara el plan con las carpetas de instalación de este equipo, las instantáneas o la distribución del producto. La primera línea indica el origen. Código de salida 1: hay diferencias.</translation>
+    </message>
+    <message>
+        <source>Does not ask the nodes</source>
+        <translation>No consulta los nodos</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s keystore does not exist. If the cluster is deployed, fetch it with --from-nodes. Otherwise, remove security/keystore from the plan to create a new key pair</source>
+        <translation>El keystore del plan no existe. Si el clúster está desplegado, obtenga el keystore con --from-nodes. De lo contrario, quite security/keystore del plan para crear un nuevo par de claves</translation>
+    </message>
+    <message>
+        <source>Fetched the keystore from %1. Keep it private, and back it up.</source>
+        <translation>Se obtuvo el keystore de %1. Manténgalo en privado y haga una copia de seguridad.</translation>
+    </message>
+    <message>
+        <source>Its password could not be read from carbon.xml.</source>
+        <translation>No se pudo leer su contraseña de carbon.xml.</translation>
+    </message>
+    <message>
+        <source>Its password was saved in %1.</source>
+        <translation>Su contraseña se guardó en %1.</translation>
+    </message>
+    <message>
+        <source>--user, --owner and --new-keys can only be used with --from-nodes</source>
+        <translation>--user, --owner y --new-keys solo se pueden usar con --from-nodes</translation>
+    </message>
+    <message>
+        <source>Fetches the keystore and its password from a node over SSH, and saves both beside the plan</source>
+        <translation>Obtiene el keystore y su contraseña de un nodo por SSH y guarda ambos junto al plan</translation>
+    </message>
+    <message>
+        <source>Sign in there, to see whether a node must be removed?</source>
+        <translation>¿Iniciar sesión allí para ver si hay que quitar algún nodo?</translation>
+    </message>
+    <message>
+        <source>The options --user and --owner were saved in %1, so later commands do not need them.</source>
+        <translation>Las opciones --user y --owner se guardaron en %1, por lo que los comandos posteriores no las necesitan.</translation>
+    </message>
+    <message>
+        <source>The options --user and --owner were not saved in the plan: %1</source>
+        <translation>Las opciones --user y --owner no se guardaron en el plan: %1</translation>
+    </message>
+    <message>
+        <source>No deployment to undo</source>
+        <translation>No hay ningún despliegue que deshacer</translation>
+    </message>
+    <message>
+        <source>Only lists the deployments that can be undone, or the backups in folders</source>
+        <translation>Solo enumera los despliegues que se pueden deshacer o las copias de seguridad de las carpetas</translation>
+    </message>
+    <message>
+        <source>With --list: prints a JSON array of objects with these keys: %1. For folders, the keys are: %2</source>
+        <translation>Con --list: muestra un array JSON de objetos con estas claves: %1. Para las carpetas, las claves son: %2</translation>
+    </message>
+    <message>
+        <source>It shows what will change, and asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
+        <translation>Muestra lo que cambiará y pregunta primero. Ejecútelo de nuevo para deshacer el despliegue anterior. Si se editaron archivos desde entonces, no cambia nada. Las opciones --force y --remove-restored son para carpetas de este equipo. Código de salida 1: un nodo falló o no funciona después, o se editaron archivos.</translation>
+    </message>
+    <message>
+        <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, use --accept key-change</source>
+        <translation>%1 tiene una clave propia, que el keystore del plan reemplazaría. Para confirmarlo, use --accept key-change</translation>
+    </message>
+    <message>
+        <source>Several servers run in the installation folder, as the processes %1</source>
+        <translation>Hay varios servidores en ejecución en la carpeta de instalación, como los procesos %1</translation>
+    </message>
+    <message>
+        <source>Restart the node, which stops all of them and starts one</source>
+        <translation>Reinicie el nodo, lo que los detiene todos e inicia uno</translation>
+    </message>
+    <message>
+        <source>The server runs outside its systemd unit %1, so systemd neither stops it nor restarts it after a crash</source>
+        <translation>El servidor se ejecuta fuera de su unidad de systemd %1, por lo que systemd no lo detiene ni lo reinicia tras una caída</translation>
+    </message>
+    <message>
+        <source>Restart the node with DAS Setup, which starts it through the unit</source>
+        <translation>Reinicie el nodo con DAS Setup, que lo inicia mediante la unidad</translation>
+    </message>
+    <message>
+        <source>No node has a key of its own. To create one, run `das-setup keys` without --from-nodes</source>
+        <translation>Ningún nodo tiene una clave propia. Para crear una, ejecute `das-setup keys` sin --from-nodes</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have different keys, so it is unknown which one the cluster should have. Copy the right keystore by hand</source>
+        <translation>%1 y %2 tienen claves distintas, por lo que no se sabe cuál debe tener el clúster. Copie el keystore correcto a mano</translation>
+    </message>
+    <message>
+        <source>the passwords and the key that DAS Setup wrote are deleted, also in its backups; its logs, its index and what it had before stay</source>
+        <translation>se eliminan las contraseñas y la clave que escribió DAS Setup, también en las copias de seguridad del nodo; se conservan sus logs, su índice y lo que tenía antes</translation>
+    </message>
+    <message>
+        <source>it has used several installation folders: delete them all, because they contain copies of the passwords and the key</source>
+        <translation>ha usado varias carpetas de instalación: elimínelas todas, porque contienen copias de las contraseñas y de la clave</translation>
+    </message>
+    <message>
+        <source>testing the database password</source>
+        <translation>probando la contraseña de la base de datos</translation>
+    </message>
+    <message>
+        <source>According to one host, the cluster has nodes that are not in the plan: %1.</source>
+        <translation>Según un host, el clúster tiene nodos que no están en el plan: %1.</translation>
+    </message>
+    <message>
+        <source>The plan has no keystore, so the nodes keep their key.</source>
+        <translation>El plan no tiene keystore, por lo que los nodos conservan su clave.</translation>
+    </message>
+    <message>
+        <source>The keystore is not on this computer, so the nodes keep their key.</source>
+        <translation>El keystore no está en este equipo, por lo que los nodos conservan su clave.</translation>
+    </message>
+    <message>
+        <source>The nodes keep their certificate, which is newer than the one in the plan&apos;s keystore.</source>
+        <translation>Los nodos conservan su certificado, que es más reciente que el del keystore del plan.</translation>
+    </message>
+    <message>
+        <source>The deployment needs these passwords: %1.</source>
+        <translation>El despliegue necesita estas contraseñas: %1.</translation>
+    </message>
+    <message>
+        <source>The nodes keep their administrator&apos;s password, which is not the one that this computer remembers.</source>
+        <translation>Los nodos conservan su contraseña del administrador, que no es la que recuerda este equipo.</translation>
+    </message>
+    <message>
+        <source>%1 gets the settings, the passwords, the key and the jars of %2.</source>
+        <translation>%1 recibe los ajustes, las contraseñas, la clave y los jars de %2.</translation>
+    </message>
+    <message>
+        <source>The values that the plan no longer sets stay in effect, in these files: %1. Only a deployment with the product pack, the keystore and all passwords can restore them, and only if no file was edited.</source>
+        <translation>Los valores que el plan ya no establece siguen vigentes en estos archivos: %1. Solo un despliegue con la distribución del producto, el keystore y todas las contraseñas puede restaurarlos, y solo si no se editó ningún archivo.</translation>
+    </message>
+    <message>
+        <source>The previous deployment has not stored its plan. Values that only that plan has set stay in effect.</source>
+        <translation>El despliegue anterior no guardó su plan. Los valores que solo estableció ese plan siguen vigentes.</translation>
+    </message>
+    <message>
+        <source>%1, from a bundle, by %2</source>
+        <translation>%1, desde un paquete, por %2</translation>
+    </message>
+    <message>
+        <source>%1, by %2</source>
+        <translation>%1, por %2</translation>
+    </message>
+    <message>
+        <source>Compared with the files that were last read from the nodes. The nodes were not asked.</source>
+        <translation>Comparado con los últimos archivos leídos de los nodos. No se consultaron los nodos.</translation>
+    </message>
+    <message>
+        <source>Compared with the original files of the product pack. The nodes were not asked.</source>
+        <translation>Comparado con los archivos originales de la distribución del producto. No se consultaron los nodos.</translation>
+    </message>
+    <message>
+        <source>Failed on %1</source>
+        <translation>Falló en %1</translation>
+    </message>
+    <message>
+        <source>These nodes have their new files: %1. Deploy again to resume, or undo the deployment.</source>
+        <translation>Estos nodos tienen sus archivos nuevos: %1. Vuelva a desplegar para reanudar, o deshaga el despliegue.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes restored</source>
+        <translation>
+            <numerusform>%n nodo restaurado</numerusform>
+            <numerusform>%n nodos restaurados</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Servers that ran before are running again.</source>
+        <translation>Los servidores que antes estaban en ejecución vuelven a estarlo.</translation>
+    </message>
+    <message>
+        <source>The plan was not changed, so deploying it would repeat the changes.</source>
+        <translation>El plan no se cambió, por lo que desplegarlo repetiría los cambios.</translation>
+    </message>
+    <message>
+        <source>The folders are up to date</source>
+        <translation>Las carpetas están actualizadas</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes configured</source>
+        <translation>
+            <numerusform>%n nodo configurado</numerusform>
+            <numerusform>%n nodos configurados</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A backup is kept in each folder. No server was started.</source>
+        <translation>Se guarda una copia de seguridad en cada carpeta. No se inició ningún servidor.</translation>
+    </message>
+    <message>
+        <source>The server is running</source>
+        <translation>El servidor está en ejecución</translation>
+    </message>
+    <message numerus="yes">
+        <source>The logs do not show whether %n nodes have joined.</source>
+        <translation>
+            <numerusform>Los logs no muestran si %n nodo se ha unido.</numerusform>
+            <numerusform>Los logs no muestran si %n nodos se han unido.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes are ready</source>
+        <translation>
+            <numerusform>%n nodo está listo</numerusform>
+            <numerusform>%n nodos están listos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was changed</source>
+        <translation>No se cambió nada</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers were stopped</source>
+        <translation>
+            <numerusform>Se detuvo %n servidor</numerusform>
+            <numerusform>Se detuvieron %n servidores</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stopped before the end</source>
+        <translation>Detenido antes de terminar</translation>
+    </message>
+    <message>
+        <source>Running servers keep running. To resume, start the same operation again.</source>
+        <translation>Los servidores en ejecución siguen funcionando. Para reanudar, vuelva a iniciar la misma operación.</translation>
+    </message>
+    <message>
+        <source>%1 is a new node, and needs the product pack, which is missing: %2</source>
+        <translation>%1 es un nodo nuevo y necesita la distribución del producto, que falta: %2</translation>
+    </message>
+    <message>
+        <source>It belongs to another cluster</source>
+        <translation>Pertenece a otro clúster</translation>
+    </message>
+    <message>
+        <source>The administrator&apos;s password changes.</source>
+        <translation>La contraseña del administrador cambia.</translation>
+    </message>
+    <message>
+        <source>The keystore password changes.</source>
+        <translation>La contraseña del keystore cambia.</translation>
+    </message>
+    <message>
+        <source>The Subversion password changes.</source>
+        <translation>La contraseña de Subversion cambia.</translation>
+    </message>
+    <message>
+        <source>The database password changes.</source>
+        <translation>La contraseña de la base de datos cambia.</translation>
+    </message>
+    <message>
+        <source>This undoes the deployment of %1.</source>
+        <translation>Esto deshace el despliegue del %1.</translation>
+    </message>
+    <message>
+        <source>Last deployment: %1.</source>
+        <translation>Último despliegue: %1.</translation>
+    </message>
+    <message>
+        <source>Edited on %1 since the last deployment: %2</source>
+        <translation>Editado en %1 desde el último despliegue: %2</translation>
+    </message>
+    <message>
+        <source>Deploy these changes, and restart the servers one after another?</source>
+        <translation>¿Desplegar estos cambios y reiniciar los servidores uno tras otro?</translation>
+    </message>
+    <message>
+        <source>Deploy these changes?</source>
+        <translation>¿Desplegar estos cambios?</translation>
+    </message>
+    <message>
+        <source>This plan reverts what a deployment has changed. If that is not intended, get the current plan, or import it from the nodes.</source>
+        <translation>Este plan revierte lo que cambió un despliegue. Si no es lo que desea, obtenga el plan actual o impórtelo desde los nodos.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Events older than %n days will be deleted every night.</source>
+        <translation>
+            <numerusform>Los eventos de más de %n día se eliminarán cada noche.</numerusform>
+            <numerusform>Los eventos de más de %n días se eliminarán cada noche.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Undo this deployment?</source>
+        <translation>¿Deshacer este despliegue?</translation>
+    </message>
+    <message>
+        <source>A node of the plan belongs to another cluster, which would lose that node. To avoid this, remove the node from the plan. If you have only changed the cluster domain, deploy that change without adding or removing nodes.</source>
+        <translation>Un nodo del plan pertenece a otro clúster, que perdería ese nodo. Para evitarlo, quite el nodo del plan. Si solo cambió el dominio del clúster, despliegue ese cambio sin agregar ni quitar nodos.</translation>
+    </message>
+    <message>
+        <source>Take the node away from the other cluster?</source>
+        <translation>¿Quitarle el nodo al otro clúster?</translation>
+    </message>
+    <message>
+        <source>Take nodes away from another cluster</source>
+        <translation>Quitarle nodos a otro clúster</translation>
+    </message>
+    <message>
+        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect. To save the current key first, run `das-setup keys --from-nodes`.</source>
+        <translation>Los nodos perderían su clave y recibirían otra. Los publicadores que solo confían en el certificado actual ya no podrían conectarse. Para guardar antes la clave actual, ejecute `das-setup keys --from-nodes`.</translation>
+    </message>
+    <message>
+        <source>Replace the key of the nodes?</source>
+        <translation>¿Reemplazar la clave de los nodos?</translation>
+    </message>
+    <message>
+        <source>Replace the key of the nodes</source>
+        <translation>Reemplazar la clave de los nodos</translation>
+    </message>
+    <message>
+        <source>is not in the plan, and was not contacted, because only one host lists it. If its server still runs, it must be stopped</source>
+        <translation>no está en el plan y no se contactó, porque solo un host lo menciona. Si su servidor sigue en ejecución, hay que detenerlo</translation>
+    </message>
+    <message>
+        <source>Remove it from the plan</source>
+        <translation>Quítelo del plan</translation>
+    </message>
+    <message>
+        <source>The cluster was deployed through the jump host %1</source>
+        <translation>El clúster se desplegó a través del host de salto %1</translation>
+    </message>
+    <message>
+        <source>It is not in the plan, because only the nodes have named it.</source>
+        <translation>No está en el plan, porque solo los nodos lo han indicado.</translation>
+    </message>
+    <message>
+        <source>If you trust that host, enter it as ssh/jumpHost</source>
+        <translation>Si confía en ese host, introdúzcalo como ssh/jumpHost</translation>
+    </message>
+    <message>
+        <source>The files of the nodes do not match the plan that they have stored</source>
+        <translation>Los archivos de los nodos no coinciden con el plan que tienen guardado</translation>
+    </message>
+    <message>
+        <source>The imported plan has the values of the files.</source>
+        <translation>El plan importado tiene los valores de los archivos.</translation>
+    </message>
+    <message>
+        <source>Review the differences with `das-setup diff`</source>
+        <translation>Revise las diferencias con `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Product</source>
+        <translation>Producto</translation>
+    </message>
+    <message>
+        <source>Deployment pattern</source>
+        <translation>Patrón de despliegue</translation>
+    </message>
+    <message>
+        <source>Database server</source>
+        <translation>Servidor de base de datos</translation>
+    </message>
+    <message>
+        <source>Database host</source>
+        <translation>Host de la base de datos</translation>
+    </message>
+    <message>
+        <source>Database port</source>
+        <translation>Puerto de la base de datos</translation>
+    </message>
+    <message>
+        <source>Database user</source>
+        <translation>Usuario de la base de datos</translation>
+    </message>
+    <message>
+        <source>URL parameters</source>
+        <translation>Parámetros de URL</translation>
+    </message>
+    <message>
+        <source>JDBC driver class</source>
+        <translation>Clase del controlador JDBC</translation>
+    </message>
+    <message>
+        <source>Oracle service</source>
+        <translation>Servicio de Oracle</translation>
+    </message>
+    <message>
+        <source>Oracle SID</source>
+        <translation>SID de Oracle</translation>
+    </message>
+    <message>
+        <source>SQL Server instance</source>
+        <translation>Instancia de SQL Server</translation>
+    </message>
+    <message>
+        <source>Embedded database</source>
+        <translation>Base de datos integrada</translation>
+    </message>
+    <message>
+        <source>Schema</source>
+        <translation>Esquema</translation>
+    </message>
+    <message>
+        <source>Path of the config registry</source>
+        <translation>Ruta del registro de configuración</translation>
+    </message>
+    <message>
+        <source>Registry mount</source>
+        <translation>Montaje del registro</translation>
+    </message>
+    <message>
+        <source>ZooKeeper hosts</source>
+        <translation>Hosts de ZooKeeper</translation>
+    </message>
+    <message>
+        <source>ZooKeeper port</source>
+        <translation>Puerto de ZooKeeper</translation>
+    </message>
+    <message>
+        <source>ZooKeeper path of HBase</source>
+        <translation>Ruta de HBase en ZooKeeper</translation>
+    </message>
+    <message>
+        <source>HDFS data folder</source>
+        <translation>Carpeta de datos de HDFS</translation>
+    </message>
+    <message>
+        <source>Deployment synchronizer</source>
+        <translation>Sincronizador de despliegues</translation>
+    </message>
+    <message>
+        <source>Subversion URL</source>
+        <translation>URL de Subversion</translation>
+    </message>
+    <message>
+        <source>Subversion user</source>
+        <translation>Usuario de Subversion</translation>
+    </message>
+    <message>
+        <source>Well-known members</source>
+        <translation>Miembros conocidos</translation>
+    </message>
+    <message>
+        <source>Membership scheme</source>
+        <translation>Esquema de membresía</translation>
+    </message>
+    <message>
+        <source>Java folder</source>
+        <translation>Carpeta de Java</translation>
+    </message>
+    <message>
+        <source>External Spark master</source>
+        <translation>Maestro externo de Spark</translation>
+    </message>
+    <message>
+        <source>Symbolic link for Spark</source>
+        <translation>Enlace simbólico para Spark</translation>
+    </message>
+    <message>
+        <source>systemd service</source>
+        <translation>Servicio de systemd</translation>
+    </message>
+    <message>
+        <source>Names in the hosts file</source>
+        <translation>Nombres en el archivo hosts</translation>
+    </message>
+    <message>
+        <source>on</source>
+        <translation>activado</translation>
+    </message>
+    <message>
+        <source>off</source>
+        <translation>desactivado</translation>
+    </message>
+    <message>
+        <source>Local registry</source>
+        <translation>Registro local</translation>
+    </message>
+    <message>
+        <source>Node %1</source>
+        <translation>Nodo %1</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>ninguno</translation>
+    </message>
+    <message>
+        <source>%1: %2 → %3</source>
+        <translation>%1: %2 → %3</translation>
+    </message>
+    <message>
+        <source>The new database password was not written: %1</source>
+        <translation>No se escribió la nueva contraseña de la base de datos: %1</translation>
+    </message>
+    <message>
+        <source>This computer could not test the new database password.</source>
+        <translation>Este equipo no pudo probar la nueva contraseña de la base de datos.</translation>
+    </message>
+    <message>
+        <source>Enter the administrator password that the cluster has</source>
+        <translation>Introduzca la contraseña del administrador que tiene el clúster</translation>
+    </message>
+    <message>
+        <source>Enter the keystore password</source>
+        <translation>Introduzca la contraseña del keystore</translation>
+    </message>
+    <message>
+        <source>Enter the %1 password</source>
+        <translation>Introduzca la contraseña de %1</translation>
+    </message>
+    <message>
+        <source>Failed on this computer</source>
+        <translation>Falló en este equipo</translation>
+    </message>
+    <message>
+        <source>Sign in to hosts that are not in the plan?</source>
+        <translation>¿Iniciar sesión en hosts que no están en el plan?</translation>
+    </message>
+    <message>
+        <source>&amp;Sign in</source>
+        <translation>&amp;Iniciar sesión</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>Another deployment has not finished: %1</source>
+        <translation>Hay otro despliegue sin terminar: %1</translation>
+    </message>
+    <message>
+        <source>Continue only if nobody else is deploying to these nodes now.</source>
+        <translation>Continúe solo si nadie más está desplegando ahora en estos nodos.</translation>
+    </message>
+    <message>
+        <source>&amp;Continue anyway</source>
+        <translation>&amp;Continuar de todos modos</translation>
+    </message>
+    <message>
+        <source>&amp;Continue</source>
+        <translation>&amp;Continuar</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because a password was not entered.</source>
+        <translation>No se cambió nada, porque no se introdujo una contraseña.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -9800,14 +10292,6 @@
 </context>
 <context>
     <name>das::BackupsModel</name>
-    <message>
-        <source>all deployed files</source>
-        <translation>todos los archivos desplegados</translation>
-    </message>
-    <message>
-        <source>checked before restoring</source>
-        <translation>se comprueba antes de restaurar</translation>
-    </message>
     <message>
         <source>%1, %2</source>
         <translation>%1, %2</translation>
@@ -9868,10 +10352,6 @@
         <translation>DAS Setup crea una copia de seguridad antes de cada despliegue.</translation>
     </message>
     <message>
-        <source>Over SSH, the servers are stopped first. To undo this, deploy again.</source>
-        <translation>Por SSH, primero se detienen los servidores. Para deshacerlo, vuelva a desplegar.</translation>
-    </message>
-    <message>
         <source>%1 has edited files: %2. They are restored too; the edited versions are kept in das-setup-backup.</source>
         <translation>%1 tiene archivos editados: %2. También se restauran; las versiones editadas se guardan en das-setup-backup.</translation>
     </message>
@@ -9886,17 +10366,6 @@
     <message>
         <source>Files to restore: %1</source>
         <translation>Archivos por restaurar: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes restored to the files before %1</source>
-        <translation>
-            <numerusform>%n nodo restaurado con los archivos previos al despliegue (%1)</numerusform>
-            <numerusform>%n nodos restaurados con los archivos previos al despliegue (%1)</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes were not restored</source>
-        <translation>Los nodos no se restauraron</translation>
     </message>
     <message>
         <source>Last deployment: %1</source>
@@ -9954,10 +10423,6 @@
     <message>
         <source>Cancel</source>
         <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>To apply the plan again, use the Deploy tab.</source>
-        <translation>Para volver a aplicar el plan, use la pestaña Despliegue.</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
@@ -10137,6 +10602,18 @@
             <numerusform>Los nodos también necesitan %n jars que faltan en los paquetes.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Replace the administrator password of deployed nodes</source>
+        <translation>Reemplazar la contraseña del administrador en nodos desplegados</translation>
+    </message>
+    <message>
+        <source>Without this, a node that was deployed before keeps its administrator password.</source>
+        <translation>Sin esta opción, un nodo ya desplegado conserva su contraseña del administrador.</translation>
+    </message>
+    <message>
+        <source>Replace the key of deployed nodes</source>
+        <translation>Reemplazar la clave de los nodos desplegados</translation>
+    </message>
 </context>
 <context>
     <name>das::ChangeSummary</name>
@@ -10186,6 +10663,30 @@
             <numerusform>La página Despliegue pedirá %n contraseñas.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Comparing with the nodes...</source>
+        <translation>Comparando con los nodos...</translation>
+    </message>
+    <message>
+        <source>Compare with n&amp;odes</source>
+        <translation>Comparar con &amp;nodos</translation>
+    </message>
+    <message>
+        <source>Compare &amp;again</source>
+        <translation>Comparar de &amp;nuevo</translation>
+    </message>
+    <message>
+        <source>The plan differs from the nodes</source>
+        <translation>El plan difiere de los nodos</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes at %1.</source>
+        <translation>Comparado con los nodos a las %1.</translation>
+    </message>
+    <message>
+        <source>The nodes could not be compared. %1</source>
+        <translation>No se pudieron comparar los nodos. %1</translation>
+    </message>
 </context>
 <context>
     <name>das::ChangeTree</name>
@@ -10223,6 +10724,10 @@
 before: %2</source>
         <translation>%1
 antes: %2</translation>
+    </message>
+    <message>
+        <source>JDBC URL</source>
+        <translation>URL JDBC</translation>
     </message>
 </context>
 <context>
@@ -10530,16 +11035,8 @@ antes: %2</translation>
         <translation>Contraseña de sudo en %1</translation>
     </message>
     <message>
-        <source>Another deployment has not finished: %1</source>
-        <translation>Hay otro despliegue sin terminar: %1</translation>
-    </message>
-    <message>
-        <source>Continue only if nobody else is deploying to these nodes now.</source>
-        <translation>Continúe solo si nadie más está desplegando ahora en estos nodos.</translation>
-    </message>
-    <message>
-        <source>&amp;Continue anyway</source>
-        <translation>&amp;Continuar de todos modos</translation>
+        <source>&amp;Sign in</source>
+        <translation>&amp;Iniciar sesión</translation>
     </message>
 </context>
 <context>
@@ -10973,8 +11470,8 @@ antes: %2</translation>
         <translation>Contraseña de %1</translation>
     </message>
     <message>
-        <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
-        <translation>Con &quot;Por SSH&quot;, DAS Setup configura todos los nodos o ninguno, y después los inicia en orden. Inicia sesión con su clave o contraseña de SSH. Puede detener y reanudar en cualquier momento.</translation>
+        <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. Before it changes a running cluster, it shows what it has found on the nodes, and asks. It also asks for any password that it needs. You can stop and resume at any time.</source>
+        <translation>Por SSH, DAS Setup configura todos los nodos o ninguno y luego los inicia en orden. Inicia sesión con su clave o contraseña SSH. Antes de cambiar un clúster en ejecución, muestra lo que encontró en los nodos y pregunta. También pide las contraseñas que necesite. Puede detener y reanudar en cualquier momento.</translation>
     </message>
 </context>
 <context>
@@ -11195,10 +11692,6 @@ antes: %2</translation>
         <source>User&apos;s guide</source>
         <translation>Guía del usuario</translation>
     </message>
-    <message>
-        <source>&amp;Sign in</source>
-        <translation>&amp;Iniciar sesión</translation>
-    </message>
 </context>
 <context>
     <name>das::DiffView</name>
@@ -11349,6 +11842,73 @@ antes: %2</translation>
     <message>
         <source>No password is saved for this plan. Enter the one that the cluster has, or generate one for a new cluster.</source>
         <translation>No hay ninguna contraseña guardada para este plan. Introduzca la que tiene el clúster o genere una para un clúster nuevo.</translation>
+    </message>
+</context>
+<context>
+    <name>das::HistoryTarget</name>
+    <message>
+        <source>Backups</source>
+        <translation>Copias de seguridad</translation>
+    </message>
+    <message>
+        <source>Deployment</source>
+        <translation>Despliegue</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nodos</translation>
+    </message>
+    <message>
+        <source>Changed settings</source>
+        <translation>Ajustes cambiados</translation>
+    </message>
+    <message>
+        <source>Deployments</source>
+        <translation>Despliegues</translation>
+    </message>
+    <message>
+        <source>The nodes were not asked yet</source>
+        <translation>Aún no se consultaron los nodos</translation>
+    </message>
+    <message>
+        <source>Each node keeps a backup of every deployment. Reading the list connects over SSH and changes nothing.</source>
+        <translation>Cada nodo guarda una copia de seguridad de cada despliegue. La lista se lee por SSH, sin cambiar nada.</translation>
+    </message>
+    <message>
+        <source>&amp;Read backups</source>
+        <translation>Lee&amp;r copias de seguridad</translation>
+    </message>
+    <message>
+        <source>Reading the backups</source>
+        <translation>Leyendo las copias de seguridad</translation>
+    </message>
+    <message>
+        <source>Re&amp;fresh</source>
+        <translation>Actuali&amp;zar</translation>
+    </message>
+    <message>
+        <source>No deployment to undo</source>
+        <translation>No hay ningún despliegue que deshacer</translation>
+    </message>
+    <message>
+        <source>DAS Setup creates a backup before each deployment.</source>
+        <translation>DAS Setup crea una copia de seguridad antes de cada despliegue.</translation>
+    </message>
+    <message>
+        <source>Last deployment: %1</source>
+        <translation>Último despliegue: %1</translation>
+    </message>
+    <message>
+        <source>Before an undo changes anything, it shows what it will do.</source>
+        <translation>Antes de cambiar nada al deshacer, se muestra lo que se hará.</translation>
+    </message>
+    <message>
+        <source>&amp;Undo deployment...</source>
+        <translation>Deshace&amp;r despliegue...</translation>
+    </message>
+    <message>
+        <source>&amp;Next</source>
+        <translation>Si&amp;guiente</translation>
     </message>
 </context>
 <context>
@@ -11650,10 +12210,6 @@ antes: %2</translation>
 <context>
     <name>das::LiveCluster</name>
     <message>
-        <source>%1 was not started</source>
-        <translation>%1 no se inició</translation>
-    </message>
-    <message>
         <source>The log of %1 cannot be read</source>
         <translation>No se puede leer el log de %1</translation>
     </message>
@@ -11672,6 +12228,10 @@ antes: %2</translation>
     <message>
         <source>Cancel</source>
         <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>&amp;Sign in</source>
+        <translation>&amp;Iniciar sesión</translation>
     </message>
 </context>
 <context>
@@ -11713,10 +12273,6 @@ antes: %2</translation>
         <translation>Desp&amp;legar</translation>
     </message>
     <message>
-        <source>The deployment failed</source>
-        <translation>El despliegue falló</translation>
-    </message>
-    <message>
         <source>&amp;Restore...</source>
         <translation>&amp;Restaurar...</translation>
     </message>
@@ -11739,13 +12295,6 @@ antes: %2</translation>
         <translation>
             <numerusform>Desp&amp;legar en %n nodo</numerusform>
             <numerusform>Desp&amp;legar en %n nodos</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes</source>
-        <translation>
-            <numerusform>Desplegado en %n nodo</numerusform>
-            <numerusform>Desplegado en %n nodos</numerusform>
         </translation>
     </message>
     <message>
@@ -11838,17 +12387,6 @@ antes: %2</translation>
         <source>change of the folders</source>
         <translation>cambio de las carpetas</translation>
     </message>
-    <message numerus="yes">
-        <source>%n files changed. You can undo this deployment on the Backups tab.</source>
-        <translation>
-            <numerusform>Se cambió %n archivo. Puede deshacer este despliegue en la pestaña Copias de seguridad.</numerusform>
-            <numerusform>Se cambiaron %n archivos. Puede deshacer este despliegue en la pestaña Copias de seguridad.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Stopped. No node was configured</source>
-        <translation>Detenido. No se configuró ningún nodo</translation>
-    </message>
     <message>
         <source>moves from %1</source>
         <translation>se mueve desde %1</translation>
@@ -11869,8 +12407,8 @@ antes: %2</translation>
         </translation>
     </message>
     <message>
-        <source>All nodes still have their previous files.</source>
-        <translation>Todos los nodos conservan sus archivos anteriores.</translation>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
 </context>
 <context>
@@ -12727,6 +13265,18 @@ antes: %2</translation>
         <source>change to full paths</source>
         <translation>cambio a rutas completas</translation>
     </message>
+    <message>
+        <source>The keystore is not on this computer</source>
+        <translation>El keystore no está en este equipo</translation>
+    </message>
+    <message>
+        <source>Deployed nodes keep their key. A first deployment and node bundles need the file.</source>
+        <translation>Los nodos desplegados conservan su clave. Un primer despliegue y los paquetes de nodo necesitan el archivo.</translation>
+    </message>
+    <message>
+        <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
+        <translation>Copie el archivo aquí o ejecute `das-setup keys --from-nodes`</translation>
+    </message>
 </context>
 <context>
     <name>das::PlannedChanges</name>
@@ -12930,6 +13480,41 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::ReviewDialog</name>
+    <message>
+        <source>Undo this deployment?</source>
+        <translation>¿Deshacer este despliegue?</translation>
+    </message>
+    <message>
+        <source>Deploy these changes?</source>
+        <translation>¿Desplegar estos cambios?</translation>
+    </message>
+    <message>
+        <source>&amp;Show changes</source>
+        <translation>&amp;Mostrar cambios</translation>
+    </message>
+    <message>
+        <source>&amp;Undo deployment</source>
+        <translation>&amp;Deshacer despliegue</translation>
+    </message>
+    <message>
+        <source>&amp;Deploy</source>
+        <translation>Desp&amp;legar</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>Revisión</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>&amp;Hide changes</source>
+        <translation>&amp;Ocultar cambios</translation>
+    </message>
+</context>
+<context>
     <name>das::ReviewPage</name>
     <message>
         <source>Check what the next deployment will change.</source>
@@ -12968,6 +13553,29 @@ antes: %2</translation>
     <message>
         <source>&amp;Show changes</source>
         <translation>&amp;Mostrar cambios</translation>
+    </message>
+    <message>
+        <source>Nodes not compared</source>
+        <translation>Nodos sin comparar</translation>
+    </message>
+    <message>
+        <source>Pending changes</source>
+        <translation>Cambios pendientes</translation>
+    </message>
+    <message>
+        <source>If the cluster is deployed, the page signs in to the nodes and compares the plan with them. Otherwise, click Compare with nodes. The comparison changes nothing.</source>
+        <translation>Si el clúster está desplegado, la página inicia sesión en los nodos y compara el plan con ellos. De lo contrario, haga clic en Comparar con nodos. La comparación no cambia nada.</translation>
+    </message>
+</context>
+<context>
+    <name>das::ReviewSummaryView</name>
+    <message>
+        <source>Summary</source>
+        <translation>Resumen</translation>
+    </message>
+    <message>
+        <source>What will change on the nodes, and which servers will restart.</source>
+        <translation>Qué cambiará en los nodos y qué servidores se reiniciarán.</translation>
     </message>
 </context>
 <context>
@@ -13242,10 +13850,6 @@ antes: %2</translation>
         <translation>Agregue nodos al plan</translation>
     </message>
     <message>
-        <source>Choose a product pack</source>
-        <translation>Elija una distribución del producto</translation>
-    </message>
-    <message>
         <source>Not available with Secure Vault</source>
         <translation>No disponible con Secure Vault</translation>
     </message>
@@ -13263,17 +13867,6 @@ antes: %2</translation>
             <numerusform>Se configurará e iniciará %n nodo</numerusform>
             <numerusform>Se configurarán e iniciarán %n nodos</numerusform>
         </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>¿Restaurar %n nodo?</numerusform>
-            <numerusform>¿Restaurar %n nodos?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>&amp;Restaurar</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -13295,10 +13888,6 @@ antes: %2</translation>
         <translation>Se detendrá tras el paso actual</translation>
     </message>
     <message>
-        <source>Stopping the servers and restoring the files</source>
-        <translation>Deteniendo los servidores y restaurando los archivos</translation>
-    </message>
-    <message>
         <source>Starting group %1 of %2</source>
         <translation>Iniciando el grupo %1 de %2</translation>
     </message>
@@ -13318,58 +13907,6 @@ antes: %2</translation>
         <source>Run ser&amp;vers as</source>
         <translation>E&amp;jecutar como</translation>
     </message>
-    <message>
-        <source>Deployment not started</source>
-        <translation>Despliegue no iniciado</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have joined the cluster</source>
-        <translation>
-            <numerusform>%n nodo se unió al clúster</numerusform>
-            <numerusform>%n nodos se unieron al clúster</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A backup is kept on each node.</source>
-        <translation>Se guarda una copia de seguridad en cada nodo.</translation>
-    </message>
-    <message>
-        <source>Restore all no&amp;des...</source>
-        <translation>Restaurar todos &amp;los nodos...</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes restored</source>
-        <translation>
-            <numerusform>%n nodo restaurado</numerusform>
-            <numerusform>%n nodos restaurados</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Their servers are stopped.</source>
-        <translation>Sus servidores están detenidos.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Stopped: %n nodes are running</source>
-        <translation>
-            <numerusform>Detenido: hay %n nodo en ejecución</numerusform>
-            <numerusform>Detenido: hay %n nodos en ejecución</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>They keep running. You can resume the deployment at any time.</source>
-        <translation>Siguen en ejecución. Puede reanudar el despliegue en cualquier momento.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes keep running.</source>
-        <translation>
-            <numerusform>%n nodo sigue en ejecución.</numerusform>
-            <numerusform>%n nodos siguen en ejecución.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
     <message numerus="yes">
         <source>%n nodes have issues. Deploy anyway?</source>
         <translation>
@@ -13386,50 +13923,12 @@ antes: %2</translation>
         <translation>Desp&amp;legar</translation>
     </message>
     <message>
-        <source>Restores the previous files. Servers that ran before are restarted, the others are stopped. If a file was edited later, nothing changes.</source>
-        <translation>Restaura los archivos anteriores. Los servidores que antes estaban en ejecución se reinician; los demás se detienen. Si algún archivo se editó después, no cambia nada.</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Change %n nodes</source>
-        <translation>
-            <numerusform>&amp;Cambiar %n nodo</numerusform>
-            <numerusform>&amp;Cambiar %n nodos</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Changing %1: %2 of %3</source>
         <translation>Cambiando %1: %2 de %3</translation>
     </message>
     <message>
         <source>Creates missing databases and tables before the first start. This computer must reach the database server.</source>
         <translation>Crea las bases de datos y tablas que faltan antes del primer inicio. Este equipo debe poder acceder al servidor de base de datos.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes will change, one after another</source>
-        <translation>
-            <numerusform>Cambiará %n nodo</numerusform>
-            <numerusform>Cambiarán %n nodos, uno tras otro</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The table shows the order. Each node joins before the next one stops.</source>
-        <translation>La tabla muestra el orden. Cada nodo se une antes de que se detenga el siguiente.</translation>
-    </message>
-    <message>
-        <source>Servers that ran before are running again.</source>
-        <translation>Los servidores que antes estaban en ejecución vuelven a estarlo.</translation>
-    </message>
-    <message>
-        <source>The other nodes keep running.</source>
-        <translation>Los demás nodos siguen en ejecución.</translation>
-    </message>
-    <message>
-        <source>Another deployment has not finished: %1</source>
-        <translation>Hay otro despliegue sin terminar: %1</translation>
-    </message>
-    <message>
-        <source>Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment can replace it.</source>
-        <translation>No se cambió nada. Si alguien está desplegando ahora, espere. Si no, este despliegue puede reemplazarlo.</translation>
     </message>
     <message numerus="yes">
         <source>About %n minutes left.</source>
@@ -13445,33 +13944,6 @@ antes: %2</translation>
     <message>
         <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
         <translation>El usuario propietario de las carpetas de instalación, que ejecuta los servidores. DAS Setup cambia a este usuario con sudo. Déjelo vacío si el usuario SSH es el propietario de las carpetas o es root: cada servidor se ejecuta entonces como propietario de su carpeta.</translation>
-    </message>
-    <message>
-        <source>Replace the unfinished deployment?</source>
-        <translation>¿Reemplazar el despliegue sin terminar?</translation>
-    </message>
-    <message>
-        <source>Continue only if nobody else is deploying to these nodes now.</source>
-        <translation>Continúe solo si nadie más está desplegando ahora en estos nodos.</translation>
-    </message>
-    <message>
-        <source>&amp;Replace deployment</source>
-        <translation>&amp;Reemplazar despliegue</translation>
-    </message>
-    <message numerus="yes">
-        <source>Remove %n nodes from the cluster?</source>
-        <translation>
-            <numerusform>¿Quitar %n nodo del clúster?</numerusform>
-            <numerusform>¿Quitar %n nodos del clúster?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The servers of nodes that are not in the plan are stopped, and their original files are restored.</source>
-        <translation>Los servidores de los nodos que no están en el plan se detienen y se restauran sus archivos originales.</translation>
-    </message>
-    <message>
-        <source>&amp;Remove nodes</source>
-        <translation>&amp;Quitar nodos</translation>
     </message>
     <message>
         <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
@@ -13526,43 +13998,12 @@ antes: %2</translation>
         <translation>cambio de la configuración de SSH</translation>
     </message>
     <message>
-        <source>Some host keys are unknown</source>
-        <translation>Algunas claves de host son desconocidas</translation>
-    </message>
-    <message>
-        <source>Nothing was changed. Check the nodes to trust their keys.</source>
-        <translation>No se cambió nada. Compruebe los nodos para confiar en sus claves.</translation>
-    </message>
-    <message>
         <source>Show lo&amp;g</source>
         <translation>&amp;Mostrar log</translation>
     </message>
     <message>
-        <source>Files that were not in the review</source>
-        <translation>Archivos que no estaban en la revisión</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n files that you have not reviewed would change</source>
-        <translation>
-            <numerusform>Cambiaría %n archivo que usted no ha revisado</numerusform>
-            <numerusform>Cambiarían %n archivos que usted no ha revisado</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Nothing was changed. The nodes have other files or passwords than this computer expected. If you continue, running servers restart as the table shows.</source>
-        <translation>No se cambió nada. Los nodos tienen archivos o contraseñas distintos de los que esperaba este equipo. Si continúa, los servidores en ejecución se reinician como muestra la tabla.</translation>
-    </message>
-    <message>
-        <source>Show f&amp;iles</source>
-        <translation>Mostrar arc&amp;hivos</translation>
-    </message>
-    <message>
         <source>Configures the nodes and starts their servers.</source>
         <translation>Configura los nodos e inicia sus servidores.</translation>
-    </message>
-    <message>
-        <source>Events can be lost while a receiver restarts.</source>
-        <translation>Pueden perderse eventos mientras un receptor se reinicia.</translation>
     </message>
     <message>
         <source>Starting the deployment</source>
@@ -13573,20 +14014,8 @@ antes: %2</translation>
         <translation>Iniciando los servidores</translation>
     </message>
     <message>
-        <source>Check the nodes again. Nothing was changed</source>
-        <translation>Vuelva a comprobar los nodos. No se cambió nada</translation>
-    </message>
-    <message>
         <source>change of the Java folder</source>
         <translation>cambio de la carpeta de Java</translation>
-    </message>
-    <message>
-        <source>All servers will stop, and then start again</source>
-        <translation>Todos los servidores se detendrán y volverán a iniciarse</translation>
-    </message>
-    <message>
-        <source>The cluster is down until they have started. The table shows the reason.</source>
-        <translation>El clúster queda fuera de servicio hasta que se inicien. La tabla muestra el motivo.</translation>
     </message>
     <message>
         <source>Java ho&amp;me</source>
@@ -13607,6 +14036,10 @@ antes: %2</translation>
     <message>
         <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
         <translation>Un receptor que se reinicia acepta eventos y los pierde. Una regla de firewall temporal bloquea a los clientes hasta que vuelve a almacenar eventos. Requiere root y nft o iptables en el host.</translation>
+    </message>
+    <message>
+        <source>&amp;Undo deployment...</source>
+        <translation>Deshacer últim&amp;o despliegue...</translation>
     </message>
 </context>
 <context>

@@ -2,13 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="pt_BR" sourcelanguage="en">
 <context>
-    <name>Text</name>
-    <message>
-        <source>is not a folder; choose the installation folder of a node</source>
-        <translation>não é uma pasta; escolha a pasta de instalação de um nó</translation>
-    </message>
-</context>
-<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -3889,10 +3882,6 @@
         <translation>Cria um zip para cada nó e uma pasta para todo o cluster</translation>
     </message>
     <message>
-        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md.</source>
-        <translation>Os zips contêm senhas. Compartilhe-os somente por um canal seguro. Continue com cluster/RUNBOOK.md.</translation>
-    </message>
-    <message>
         <source>Includes the whole product pack, which must be a zip</source>
         <translation>Inclui o pacote completo do produto, que deve ser um zip</translation>
     </message>
@@ -4055,10 +4044,6 @@
     <message>
         <source>Checks the product profiles for mistakes</source>
         <translation>Verifica se há erros nos perfis de produto</translation>
-    </message>
-    <message>
-        <source>Lists the backups only</source>
-        <translation>Apenas lista os backups</translation>
     </message>
     <message>
         <source>Also replaces files that were edited since. A backup of them is kept</source>
@@ -5132,10 +5117,6 @@
         </translation>
     </message>
     <message>
-        <source>Restore the files as they were before the last deployment? Servers that it started stop; all others restart.</source>
-        <translation>Restaurar os arquivos como estavam antes da última implantação? Os servidores que ela iniciou serão parados; todos os outros serão reiniciados.</translation>
-    </message>
-    <message>
         <source>nothing was changed; use --new-keys to trust unknown host keys</source>
         <translation>nada foi alterado; use --new-keys para confiar em chaves de host desconhecidas</translation>
     </message>
@@ -5289,10 +5270,6 @@
     <message>
         <source>Creates what is missing on the server. For Oracle and SQL Server, it prints the SQL instead</source>
         <translation>Cria o que falta no servidor. Para Oracle e SQL Server, apenas exibe o SQL</translation>
-    </message>
-    <message>
-        <source>%1 in %2</source>
-        <translation>%1 em %2</translation>
     </message>
     <message>
         <source>If these are copies, enter the installation folders in the plan. Otherwise use a symbolic link</source>
@@ -6494,10 +6471,6 @@
         <translation>Exibe os problemas em vez do plano, como um array JSON de objetos com estas chaves: %1</translation>
     </message>
     <message>
-        <source>With --list: prints a JSON array of objects with these keys: %1</source>
-        <translation>Com --list: exibe um array JSON de objetos com estas chaves: %1</translation>
-    </message>
-    <message>
         <source>The user that owns the installation folders and runs the servers. Requires sudo. Default: the owner of each folder, who must be the SSH user unless that is root</source>
         <translation>O usuário que é proprietário das pastas de instalação e executa os servidores. Requer sudo. Padrão: o proprietário de cada pasta, que deve ser o usuário SSH, a menos que este seja root</translation>
     </message>
@@ -6972,10 +6945,6 @@
     <message>
         <source>files to change: %1</source>
         <translation>arquivos a alterar: %1</translation>
-    </message>
-    <message>
-        <source>Compares the plan with the snapshots, the installation folders on this computer, the last deployment over SSH from this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation>Compara o plano com os snapshots, as pastas de instalação deste computador, a última implantação via SSH feita deste computador ou os arquivos originais. Código de saída 1: há diferenças.</translation>
     </message>
     <message>
         <source>Downloaded %1 of %2</source>
@@ -7928,18 +7897,6 @@
         <translation>Comparado com as pastas de instalação deste computador.</translation>
     </message>
     <message>
-        <source>Compared with the files that were last read from the nodes.</source>
-        <translation>Comparado com os últimos arquivos lidos dos nós.</translation>
-    </message>
-    <message>
-        <source>Compared with the last deployment from this computer.</source>
-        <translation>Comparado com a última implantação feita deste computador.</translation>
-    </message>
-    <message>
-        <source>Compared with the original files of the product pack.</source>
-        <translation>Comparado com os arquivos originais do pacote do produto.</translation>
-    </message>
-    <message>
         <source>JDBC URL</source>
         <translation>URL JDBC</translation>
     </message>
@@ -7973,13 +7930,6 @@
     <message>
         <source>%1 (%2)</source>
         <translation>%1 (%2)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more changes</source>
-        <translation>
-            <numerusform>mais %n alteração</numerusform>
-            <numerusform>mais %n alterações</numerusform>
-        </translation>
     </message>
     <message>
         <source>Running servers must restart, and servers with the old and the new values do not form one cluster.</source>
@@ -8188,10 +8138,6 @@
     <message>
         <source>The plan has no keystore to renew. Run `das-setup keys` without --renew, or enter the nodes&apos; keystore as security/keystore</source>
         <translation>O plano não tem keystore para renovar. Execute `das-setup keys` sem --renew ou informe o keystore dos nós em security/keystore</translation>
-    </message>
-    <message>
-        <source>The plan&apos;s keystore does not exist. Restore it, or remove security/keystore from the plan to create a new key pair</source>
-        <translation>O keystore do plano não existe. Restaure-o ou remova security/keystore do plano para criar um novo par de chaves</translation>
     </message>
     <message>
         <source>Created a key pair, and entered its keystore in the plan. Keep the keystore private, and back it up.</source>
@@ -9384,10 +9330,6 @@
         <translation>Todas as alterações foram feitas, mas o cluster não está funcionando.</translation>
     </message>
     <message>
-        <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
-        <translation>Execute-o novamente para desfazer a implantação anterior. Se arquivos foram editados desde então, nada é alterado. As opções --list, --force e --remove-restored são para pastas deste computador. Código de saída 1: um nó falhou ou não funciona depois, ou arquivos foram editados.</translation>
-    </message>
-    <message>
         <source>Spark&apos;s scripts can fail after a restart; to prevent that, put this line into spark-defaults.conf: %1</source>
         <translation>Os scripts do Spark podem falhar após uma reinicialização; para evitar isso, adicione esta linha a spark-defaults.conf: %1</translation>
     </message>
@@ -9592,16 +9534,8 @@
         <translation>Apenas instala os arquivos em pastas deste computador. Não verifica nenhum host, não inicia nenhum servidor e não altera nada fora das pastas</translation>
     </message>
     <message>
-        <source>Removes nodes and stops all servers without asking. With --local: deploys even if a server runs</source>
-        <translation>Remove nós e para todos os servidores sem perguntar. Com --local: implanta mesmo que um servidor esteja em execução</translation>
-    </message>
-    <message>
         <source>Checks only Java and the installation folder of each host</source>
         <translation>Verifica apenas o Java e a pasta de instalação de cada host</translation>
-    </message>
-    <message>
-        <source>It checks all nodes first, and configures all of them or none. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation>Primeiro verifica todos os nós e depois configura todos ou nenhum. Via SSH, os bancos de dados e as tabelas que faltam são criados, e os servidores em execução são reiniciados um após o outro se seus arquivos mudaram. Com --local, não requer root, Java nem rede. Ctrl-C interrompe após a etapa atual; o mesmo comando retoma desse ponto. Código de saída 1: um nó falhou ou o cluster não funciona depois.</translation>
     </message>
     <message>
         <source>Stop these servers?</source>
@@ -9790,6 +9724,564 @@
         <source>is a symbolic link; use a product pack without links, or unpack it on the nodes yourself</source>
         <translation>é um link simbólico; use um pacote do produto sem links ou descompacte-o você mesmo nos nós</translation>
     </message>
+    <message>
+        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key unless --accept key-change is given.</source>
+        <translation>Os zips contêm senhas. Compartilhe-os somente por um canal seguro. Continue com cluster/RUNBOOK.md. Um nó já implantado mantém a senha do administrador, a menos que --secrets ou o ambiente tenha uma, e mantém a chave, a menos que --accept key-change seja informado.</translation>
+    </message>
+    <message>
+        <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs</source>
+        <translation>Confirma a revisão sem perguntar: servidores podem ser reiniciados e nós podem ser removidos. Com --local: implanta mesmo que um servidor esteja em execução</translation>
+    </message>
+    <message>
+        <source>It checks all nodes first, shows what will change, and asks before it stops a running server. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. Deployed nodes keep their passwords, unless --secrets or the environment has new ones. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation>Primeiro verifica todos os nós, mostra o que será alterado e pergunta antes de parar um servidor em execução. Por SSH, os bancos de dados e as tabelas ausentes são criados, e os servidores em execução reiniciam um após o outro se seus arquivos mudaram. Os nós implantados mantêm suas senhas, a menos que --secrets ou o ambiente tenha novas. Com --local, não precisa de root, Java nem rede. Ctrl-C interrompe após a etapa atual; o mesmo comando retoma desse ponto. Código de saída 1: um nó falhou ou o cluster não funciona depois.</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes.</source>
+        <translation>Comparado com os nós.</translation>
+    </message>
+    <message>
+        <source>The nodes were not compared. To compare the plan with the files on this computer, use --offline.</source>
+        <translation>Os nós não foram comparados. Para comparar o plano com os arquivos neste computador, use --offline.</translation>
+    </message>
+    <message>
+        <source>It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, it compares the plan with the installation folders on this computer, the snapshots or the product pack. Its first line names the source. Exit code 1: there are differences.</source>
+        <translation>Consulta os nós se o plano tiver configurações de SSH ou se --user for informado. Caso contrário, compara o plano com as pastas de instalação neste computador, os snapshots ou o pacote do produto. A primeira linha indica a origem. Código de saída 1: há diferenças.</translation>
+    </message>
+    <message>
+        <source>Does not ask the nodes</source>
+        <translation>Não consulta os nós</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s keystore does not exist. If the cluster is deployed, fetch it with --from-nodes. Otherwise, remove security/keystore from the plan to create a new key pair</source>
+        <translation>O keystore do plano não existe. Se o cluster estiver implantado, obtenha o keystore com --from-nodes. Caso contrário, remova security/keystore do plano para criar um novo par de chaves</translation>
+    </message>
+    <message>
+        <source>Fetched the keystore from %1. Keep it private, and back it up.</source>
+        <translation>O keystore foi obtido de %1. Mantenha-o em sigilo e faça backup dele.</translation>
+    </message>
+    <message>
+        <source>Its password could not be read from carbon.xml.</source>
+        <translation>Não foi possível ler a senha dele em carbon.xml.</translation>
+    </message>
+    <message>
+        <source>Its password was saved in %1.</source>
+        <translation>A senha dele foi salva em %1.</translation>
+    </message>
+    <message>
+        <source>--user, --owner and --new-keys can only be used with --from-nodes</source>
+        <translation>--user, --owner e --new-keys só podem ser usados com --from-nodes</translation>
+    </message>
+    <message>
+        <source>Fetches the keystore and its password from a node over SSH, and saves both beside the plan</source>
+        <translation>Obtém o keystore e sua senha de um nó por SSH e salva ambos ao lado do plano</translation>
+    </message>
+    <message>
+        <source>Sign in there, to see whether a node must be removed?</source>
+        <translation>Fazer login lá para ver se algum nó precisa ser removido?</translation>
+    </message>
+    <message>
+        <source>The options --user and --owner were saved in %1, so later commands do not need them.</source>
+        <translation>As opções --user e --owner foram salvas em %1, por isso os próximos comandos não precisam delas.</translation>
+    </message>
+    <message>
+        <source>The options --user and --owner were not saved in the plan: %1</source>
+        <translation>As opções --user e --owner não foram salvas no plano: %1</translation>
+    </message>
+    <message>
+        <source>No deployment to undo</source>
+        <translation>Nenhuma implantação a desfazer</translation>
+    </message>
+    <message>
+        <source>Only lists the deployments that can be undone, or the backups in folders</source>
+        <translation>Apenas lista as implantações que podem ser desfeitas ou os backups nas pastas</translation>
+    </message>
+    <message>
+        <source>With --list: prints a JSON array of objects with these keys: %1. For folders, the keys are: %2</source>
+        <translation>Com --list: exibe um array JSON de objetos com estas chaves: %1. Para pastas, as chaves são: %2</translation>
+    </message>
+    <message>
+        <source>It shows what will change, and asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
+        <translation>Mostra o que será alterado e pergunta antes. Execute-o de novo para desfazer a implantação anterior. Se arquivos foram editados desde então, não altera nada. As opções --force e --remove-restored são para pastas neste computador. Código de saída 1: um nó falhou ou não funciona depois, ou arquivos foram editados.</translation>
+    </message>
+    <message>
+        <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, use --accept key-change</source>
+        <translation>%1 tem uma chave própria, que seria substituída pelo keystore do plano. Para confirmar isso, use --accept key-change</translation>
+    </message>
+    <message>
+        <source>Several servers run in the installation folder, as the processes %1</source>
+        <translation>Há vários servidores em execução na pasta de instalação, como os processos %1</translation>
+    </message>
+    <message>
+        <source>Restart the node, which stops all of them and starts one</source>
+        <translation>Reinicie o nó, o que para todos eles e inicia um</translation>
+    </message>
+    <message>
+        <source>The server runs outside its systemd unit %1, so systemd neither stops it nor restarts it after a crash</source>
+        <translation>O servidor é executado fora da sua unidade do systemd %1, por isso o systemd não o para nem o reinicia após uma falha</translation>
+    </message>
+    <message>
+        <source>Restart the node with DAS Setup, which starts it through the unit</source>
+        <translation>Reinicie o nó com o DAS Setup, que o inicia por meio da unidade</translation>
+    </message>
+    <message>
+        <source>No node has a key of its own. To create one, run `das-setup keys` without --from-nodes</source>
+        <translation>Nenhum nó tem uma chave própria. Para criar uma, execute `das-setup keys` sem --from-nodes</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have different keys, so it is unknown which one the cluster should have. Copy the right keystore by hand</source>
+        <translation>%1 e %2 têm chaves diferentes, por isso não se sabe qual delas o cluster deve ter. Copie o keystore correto manualmente</translation>
+    </message>
+    <message>
+        <source>the passwords and the key that DAS Setup wrote are deleted, also in its backups; its logs, its index and what it had before stay</source>
+        <translation>as senhas e a chave que o DAS Setup gravou são excluídas, inclusive nos backups do nó; seus logs, seu índice e o que ele tinha antes permanecem</translation>
+    </message>
+    <message>
+        <source>it has used several installation folders: delete them all, because they contain copies of the passwords and the key</source>
+        <translation>ele usou várias pastas de instalação: exclua todas, pois contêm cópias das senhas e da chave</translation>
+    </message>
+    <message>
+        <source>testing the database password</source>
+        <translation>testando a senha do banco de dados</translation>
+    </message>
+    <message>
+        <source>According to one host, the cluster has nodes that are not in the plan: %1.</source>
+        <translation>Segundo um host, o cluster tem nós que não estão no plano: %1.</translation>
+    </message>
+    <message>
+        <source>The plan has no keystore, so the nodes keep their key.</source>
+        <translation>O plano não tem keystore, por isso os nós mantêm sua chave.</translation>
+    </message>
+    <message>
+        <source>The keystore is not on this computer, so the nodes keep their key.</source>
+        <translation>O keystore não está neste computador, por isso os nós mantêm sua chave.</translation>
+    </message>
+    <message>
+        <source>The nodes keep their certificate, which is newer than the one in the plan&apos;s keystore.</source>
+        <translation>Os nós mantêm seu certificado, que é mais recente que o do keystore do plano.</translation>
+    </message>
+    <message>
+        <source>The deployment needs these passwords: %1.</source>
+        <translation>A implantação precisa destas senhas: %1.</translation>
+    </message>
+    <message>
+        <source>The nodes keep their administrator&apos;s password, which is not the one that this computer remembers.</source>
+        <translation>Os nós mantêm a senha do administrador, que não é a que está memorizada neste computador.</translation>
+    </message>
+    <message>
+        <source>%1 gets the settings, the passwords, the key and the jars of %2.</source>
+        <translation>%1 recebe as configurações, as senhas, a chave e os jars de %2.</translation>
+    </message>
+    <message>
+        <source>The values that the plan no longer sets stay in effect, in these files: %1. Only a deployment with the product pack, the keystore and all passwords can restore them, and only if no file was edited.</source>
+        <translation>Os valores que o plano não define mais continuam em vigor nestes arquivos: %1. Somente uma implantação com o pacote do produto, o keystore e todas as senhas pode restaurá-los, e apenas se nenhum arquivo tiver sido editado.</translation>
+    </message>
+    <message>
+        <source>The previous deployment has not stored its plan. Values that only that plan has set stay in effect.</source>
+        <translation>A implantação anterior não armazenou seu plano. Os valores definidos apenas por aquele plano continuam em vigor.</translation>
+    </message>
+    <message>
+        <source>%1, from a bundle, by %2</source>
+        <translation>%1, a partir de um bundle, por %2</translation>
+    </message>
+    <message>
+        <source>%1, by %2</source>
+        <translation>%1, por %2</translation>
+    </message>
+    <message>
+        <source>Compared with the files that were last read from the nodes. The nodes were not asked.</source>
+        <translation>Comparado com os últimos arquivos lidos dos nós. Os nós não foram consultados.</translation>
+    </message>
+    <message>
+        <source>Compared with the original files of the product pack. The nodes were not asked.</source>
+        <translation>Comparado com os arquivos originais do pacote do produto. Os nós não foram consultados.</translation>
+    </message>
+    <message>
+        <source>Failed on %1</source>
+        <translation>Falha em %1</translation>
+    </message>
+    <message>
+        <source>These nodes have their new files: %1. Deploy again to resume, or undo the deployment.</source>
+        <translation>Estes nós estão com os novos arquivos: %1. Implante de novo para retomar ou desfaça a implantação.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes restored</source>
+        <translation>
+            <numerusform>%n nó restaurado</numerusform>
+            <numerusform>%n nós restaurados</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Servers that ran before are running again.</source>
+        <translation>Os servidores que estavam em execução antes voltaram a funcionar.</translation>
+    </message>
+    <message>
+        <source>The plan was not changed, so deploying it would repeat the changes.</source>
+        <translation>O plano não foi alterado, por isso implantá-lo repetiria as alterações.</translation>
+    </message>
+    <message>
+        <source>The folders are up to date</source>
+        <translation>As pastas estão atualizadas</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes configured</source>
+        <translation>
+            <numerusform>%n nó configurado</numerusform>
+            <numerusform>%n nós configurados</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A backup is kept in each folder. No server was started.</source>
+        <translation>Um backup é mantido em cada pasta. Nenhum servidor foi iniciado.</translation>
+    </message>
+    <message>
+        <source>The server is running</source>
+        <translation>O servidor está em execução</translation>
+    </message>
+    <message numerus="yes">
+        <source>The logs do not show whether %n nodes have joined.</source>
+        <translation>
+            <numerusform>Os logs não mostram se %n nó ingressou.</numerusform>
+            <numerusform>Os logs não mostram se %n nós ingressaram.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes are ready</source>
+        <translation>
+            <numerusform>%n nó está pronto</numerusform>
+            <numerusform>%n nós estão prontos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was changed</source>
+        <translation>Nada foi alterado</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers were stopped</source>
+        <translation>
+            <numerusform>%n servidor foi parado</numerusform>
+            <numerusform>%n servidores foram parados</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stopped before the end</source>
+        <translation>Interrompido antes do fim</translation>
+    </message>
+    <message>
+        <source>Running servers keep running. To resume, start the same operation again.</source>
+        <translation>Os servidores em execução continuam funcionando. Para retomar, inicie a mesma operação de novo.</translation>
+    </message>
+    <message>
+        <source>%1 is a new node, and needs the product pack, which is missing: %2</source>
+        <translation>%1 é um nó novo e precisa do pacote do produto, que está ausente: %2</translation>
+    </message>
+    <message>
+        <source>It belongs to another cluster</source>
+        <translation>Ele pertence a outro cluster</translation>
+    </message>
+    <message>
+        <source>The administrator&apos;s password changes.</source>
+        <translation>A senha do administrador será alterada.</translation>
+    </message>
+    <message>
+        <source>The keystore password changes.</source>
+        <translation>A senha do keystore será alterada.</translation>
+    </message>
+    <message>
+        <source>The Subversion password changes.</source>
+        <translation>A senha do Subversion será alterada.</translation>
+    </message>
+    <message>
+        <source>The database password changes.</source>
+        <translation>A senha do banco de dados será alterada.</translation>
+    </message>
+    <message>
+        <source>This undoes the deployment of %1.</source>
+        <translation>Isto desfaz a implantação de %1.</translation>
+    </message>
+    <message>
+        <source>Last deployment: %1.</source>
+        <translation>Última implantação: %1.</translation>
+    </message>
+    <message>
+        <source>Edited on %1 since the last deployment: %2</source>
+        <translation>Editado em %1 desde a última implantação: %2</translation>
+    </message>
+    <message>
+        <source>Deploy these changes, and restart the servers one after another?</source>
+        <translation>Implantar estas alterações e reiniciar os servidores um após o outro?</translation>
+    </message>
+    <message>
+        <source>Deploy these changes?</source>
+        <translation>Implantar estas alterações?</translation>
+    </message>
+    <message>
+        <source>This plan reverts what a deployment has changed. If that is not intended, get the current plan, or import it from the nodes.</source>
+        <translation>Este plano reverte o que uma implantação alterou. Se essa não for a intenção, obtenha o plano atual ou importe-o dos nós.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Events older than %n days will be deleted every night.</source>
+        <translation>
+            <numerusform>Os eventos com mais de %n dia serão excluídos todas as noites.</numerusform>
+            <numerusform>Os eventos com mais de %n dias serão excluídos todas as noites.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Undo this deployment?</source>
+        <translation>Desfazer esta implantação?</translation>
+    </message>
+    <message>
+        <source>A node of the plan belongs to another cluster, which would lose that node. To avoid this, remove the node from the plan. If you have only changed the cluster domain, deploy that change without adding or removing nodes.</source>
+        <translation>Um nó do plano pertence a outro cluster, que perderia esse nó. Para evitar isso, remova o nó do plano. Se você alterou apenas o domínio do cluster, implante essa alteração sem adicionar nem remover nós.</translation>
+    </message>
+    <message>
+        <source>Take the node away from the other cluster?</source>
+        <translation>Retirar o nó do outro cluster?</translation>
+    </message>
+    <message>
+        <source>Take nodes away from another cluster</source>
+        <translation>Retirar nós de outro cluster</translation>
+    </message>
+    <message>
+        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect. To save the current key first, run `das-setup keys --from-nodes`.</source>
+        <translation>Os nós perderiam sua chave e receberiam outra. Os publicadores que confiam apenas no certificado atual não poderiam mais se conectar. Para salvar a chave atual antes, execute `das-setup keys --from-nodes`.</translation>
+    </message>
+    <message>
+        <source>Replace the key of the nodes?</source>
+        <translation>Substituir a chave dos nós?</translation>
+    </message>
+    <message>
+        <source>Replace the key of the nodes</source>
+        <translation>Substituir a chave dos nós</translation>
+    </message>
+    <message>
+        <source>is not in the plan, and was not contacted, because only one host lists it. If its server still runs, it must be stopped</source>
+        <translation>não está no plano e não foi contatado, pois apenas um host o lista. Se o servidor dele ainda estiver em execução, é preciso pará-lo</translation>
+    </message>
+    <message>
+        <source>Remove it from the plan</source>
+        <translation>Remova-o do plano</translation>
+    </message>
+    <message>
+        <source>The cluster was deployed through the jump host %1</source>
+        <translation>O cluster foi implantado por meio do jump host %1</translation>
+    </message>
+    <message>
+        <source>It is not in the plan, because only the nodes have named it.</source>
+        <translation>Ele não está no plano, pois apenas os nós o indicaram.</translation>
+    </message>
+    <message>
+        <source>If you trust that host, enter it as ssh/jumpHost</source>
+        <translation>Se você confia nesse host, informe-o como ssh/jumpHost</translation>
+    </message>
+    <message>
+        <source>The files of the nodes do not match the plan that they have stored</source>
+        <translation>Os arquivos dos nós não correspondem ao plano armazenado neles</translation>
+    </message>
+    <message>
+        <source>The imported plan has the values of the files.</source>
+        <translation>O plano importado tem os valores dos arquivos.</translation>
+    </message>
+    <message>
+        <source>Review the differences with `das-setup diff`</source>
+        <translation>Revise as diferenças com `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Product</source>
+        <translation>Produto</translation>
+    </message>
+    <message>
+        <source>Deployment pattern</source>
+        <translation>Modelo de implantação</translation>
+    </message>
+    <message>
+        <source>Database server</source>
+        <translation>Servidor de banco de dados</translation>
+    </message>
+    <message>
+        <source>Database host</source>
+        <translation>Host do banco de dados</translation>
+    </message>
+    <message>
+        <source>Database port</source>
+        <translation>Porta do banco de dados</translation>
+    </message>
+    <message>
+        <source>Database user</source>
+        <translation>Usuário do banco de dados</translation>
+    </message>
+    <message>
+        <source>URL parameters</source>
+        <translation>Parâmetros da URL</translation>
+    </message>
+    <message>
+        <source>JDBC driver class</source>
+        <translation>Classe do driver JDBC</translation>
+    </message>
+    <message>
+        <source>Oracle service</source>
+        <translation>Serviço do Oracle</translation>
+    </message>
+    <message>
+        <source>Oracle SID</source>
+        <translation>SID do Oracle</translation>
+    </message>
+    <message>
+        <source>SQL Server instance</source>
+        <translation>Instância do SQL Server</translation>
+    </message>
+    <message>
+        <source>Embedded database</source>
+        <translation>Banco de dados embutido</translation>
+    </message>
+    <message>
+        <source>Schema</source>
+        <translation>Esquema</translation>
+    </message>
+    <message>
+        <source>Path of the config registry</source>
+        <translation>Caminho do registro de configuração</translation>
+    </message>
+    <message>
+        <source>Registry mount</source>
+        <translation>Montagem do registro</translation>
+    </message>
+    <message>
+        <source>ZooKeeper hosts</source>
+        <translation>Hosts do ZooKeeper</translation>
+    </message>
+    <message>
+        <source>ZooKeeper port</source>
+        <translation>Porta do ZooKeeper</translation>
+    </message>
+    <message>
+        <source>ZooKeeper path of HBase</source>
+        <translation>Caminho do HBase no ZooKeeper</translation>
+    </message>
+    <message>
+        <source>HDFS data folder</source>
+        <translation>Pasta de dados do HDFS</translation>
+    </message>
+    <message>
+        <source>Deployment synchronizer</source>
+        <translation>Sincronizador de implantação</translation>
+    </message>
+    <message>
+        <source>Subversion URL</source>
+        <translation>URL do Subversion</translation>
+    </message>
+    <message>
+        <source>Subversion user</source>
+        <translation>Usuário do Subversion</translation>
+    </message>
+    <message>
+        <source>Well-known members</source>
+        <translation>Membros conhecidos (WKA)</translation>
+    </message>
+    <message>
+        <source>Membership scheme</source>
+        <translation>Esquema de associação</translation>
+    </message>
+    <message>
+        <source>Java folder</source>
+        <translation>Pasta do Java</translation>
+    </message>
+    <message>
+        <source>External Spark master</source>
+        <translation>Master externo do Spark</translation>
+    </message>
+    <message>
+        <source>Symbolic link for Spark</source>
+        <translation>Link simbólico para o Spark</translation>
+    </message>
+    <message>
+        <source>systemd service</source>
+        <translation>Serviço do systemd</translation>
+    </message>
+    <message>
+        <source>Names in the hosts file</source>
+        <translation>Nomes no arquivo hosts</translation>
+    </message>
+    <message>
+        <source>on</source>
+        <translation>ativado</translation>
+    </message>
+    <message>
+        <source>off</source>
+        <translation>desativado</translation>
+    </message>
+    <message>
+        <source>Local registry</source>
+        <translation>Registro local</translation>
+    </message>
+    <message>
+        <source>Node %1</source>
+        <translation>Nó %1</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>nenhum</translation>
+    </message>
+    <message>
+        <source>%1: %2 → %3</source>
+        <translation>%1: %2 → %3</translation>
+    </message>
+    <message>
+        <source>The new database password was not written: %1</source>
+        <translation>A nova senha do banco de dados não foi gravada: %1</translation>
+    </message>
+    <message>
+        <source>This computer could not test the new database password.</source>
+        <translation>Este computador não conseguiu testar a nova senha do banco de dados.</translation>
+    </message>
+    <message>
+        <source>Enter the administrator password that the cluster has</source>
+        <translation>Informe a senha atual do administrador do cluster</translation>
+    </message>
+    <message>
+        <source>Enter the keystore password</source>
+        <translation>Informe a senha do keystore</translation>
+    </message>
+    <message>
+        <source>Enter the %1 password</source>
+        <translation>Informe a senha do %1</translation>
+    </message>
+    <message>
+        <source>Failed on this computer</source>
+        <translation>Falha neste computador</translation>
+    </message>
+    <message>
+        <source>Sign in to hosts that are not in the plan?</source>
+        <translation>Fazer login em hosts que não estão no plano?</translation>
+    </message>
+    <message>
+        <source>&amp;Sign in</source>
+        <translation>&amp;Entrar</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>Another deployment has not finished: %1</source>
+        <translation>Outra implantação não foi concluída: %1</translation>
+    </message>
+    <message>
+        <source>Continue only if nobody else is deploying to these nodes now.</source>
+        <translation>Continue somente se ninguém mais estiver implantando nestes nós agora.</translation>
+    </message>
+    <message>
+        <source>&amp;Continue anyway</source>
+        <translation>Continuar &amp;mesmo assim</translation>
+    </message>
+    <message>
+        <source>&amp;Continue</source>
+        <translation>&amp;Continuar</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because a password was not entered.</source>
+        <translation>Nada foi alterado, pois uma senha não foi informada.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -9800,14 +10292,6 @@
 </context>
 <context>
     <name>das::BackupsModel</name>
-    <message>
-        <source>all deployed files</source>
-        <translation>todos os arquivos implantados</translation>
-    </message>
-    <message>
-        <source>checked before restoring</source>
-        <translation>verificado antes de restaurar</translation>
-    </message>
     <message>
         <source>%1, %2</source>
         <translation>%1, %2</translation>
@@ -9868,10 +10352,6 @@
         <translation>O DAS Setup cria um backup antes de cada implantação.</translation>
     </message>
     <message>
-        <source>Over SSH, the servers are stopped first. To undo this, deploy again.</source>
-        <translation>Via SSH, os servidores são parados primeiro. Para desfazer isso, implante novamente.</translation>
-    </message>
-    <message>
         <source>%1 has edited files: %2. They are restored too; the edited versions are kept in das-setup-backup.</source>
         <translation>%1 tem arquivos editados: %2. Eles também são restaurados; as versões editadas são mantidas em das-setup-backup.</translation>
     </message>
@@ -9886,17 +10366,6 @@
     <message>
         <source>Files to restore: %1</source>
         <translation>Arquivos a restaurar: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes restored to the files before %1</source>
-        <translation>
-            <numerusform>%n nó restaurado com os arquivos de antes de %1</numerusform>
-            <numerusform>%n nós restaurados com os arquivos de antes de %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes were not restored</source>
-        <translation>Os nós não foram restaurados</translation>
     </message>
     <message>
         <source>Last deployment: %1</source>
@@ -9954,10 +10423,6 @@
     <message>
         <source>Cancel</source>
         <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>To apply the plan again, use the Deploy tab.</source>
-        <translation>Para aplicar o plano novamente, use a aba Implantação.</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
@@ -10137,6 +10602,18 @@
             <numerusform>Os nós também precisam de %n jars que não estão nos bundles.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Replace the administrator password of deployed nodes</source>
+        <translation>Substituir a senha do administrador dos nós implantados</translation>
+    </message>
+    <message>
+        <source>Without this, a node that was deployed before keeps its administrator password.</source>
+        <translation>Sem esta opção, um nó já implantado mantém a senha do administrador.</translation>
+    </message>
+    <message>
+        <source>Replace the key of deployed nodes</source>
+        <translation>Substituir a chave dos nós implantados</translation>
+    </message>
 </context>
 <context>
     <name>das::ChangeSummary</name>
@@ -10186,6 +10663,30 @@
             <numerusform>A página Implantação pedirá %n senhas.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Comparing with the nodes...</source>
+        <translation>Comparando com os nós...</translation>
+    </message>
+    <message>
+        <source>Compare with n&amp;odes</source>
+        <translation>&amp;Comparar com os nós</translation>
+    </message>
+    <message>
+        <source>Compare &amp;again</source>
+        <translation>&amp;Comparar de novo</translation>
+    </message>
+    <message>
+        <source>The plan differs from the nodes</source>
+        <translation>O plano difere dos nós</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes at %1.</source>
+        <translation>Comparado com os nós às %1.</translation>
+    </message>
+    <message>
+        <source>The nodes could not be compared. %1</source>
+        <translation>Não foi possível comparar os nós. %1</translation>
+    </message>
 </context>
 <context>
     <name>das::ChangeTree</name>
@@ -10223,6 +10724,10 @@
 before: %2</source>
         <translation>%1
 antes: %2</translation>
+    </message>
+    <message>
+        <source>JDBC URL</source>
+        <translation>URL JDBC</translation>
     </message>
 </context>
 <context>
@@ -10530,16 +11035,8 @@ antes: %2</translation>
         <translation>Senha do sudo em %1</translation>
     </message>
     <message>
-        <source>Another deployment has not finished: %1</source>
-        <translation>Outra implantação não foi concluída: %1</translation>
-    </message>
-    <message>
-        <source>Continue only if nobody else is deploying to these nodes now.</source>
-        <translation>Continue somente se ninguém mais estiver implantando nestes nós agora.</translation>
-    </message>
-    <message>
-        <source>&amp;Continue anyway</source>
-        <translation>Continuar &amp;mesmo assim</translation>
+        <source>&amp;Sign in</source>
+        <translation>&amp;Entrar</translation>
     </message>
 </context>
 <context>
@@ -10973,8 +11470,8 @@ antes: %2</translation>
         <translation>Senha do %1</translation>
     </message>
     <message>
-        <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
-        <translation>Via SSH, o DAS Setup configura todos os nós ou nenhum e depois os inicia em ordem. Ele faz login com sua chave ou senha SSH. Você pode parar e retomar a qualquer momento.</translation>
+        <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. Before it changes a running cluster, it shows what it has found on the nodes, and asks. It also asks for any password that it needs. You can stop and resume at any time.</source>
+        <translation>Por SSH, o DAS Setup configura todos os nós ou nenhum e depois os inicia em ordem. Ele faz login com sua chave ou senha SSH. Antes de alterar um cluster em execução, mostra o que encontrou nos nós e pergunta. Também pede as senhas de que precisar. Você pode parar e retomar a qualquer momento.</translation>
     </message>
 </context>
 <context>
@@ -11195,10 +11692,6 @@ antes: %2</translation>
         <source>User&apos;s guide</source>
         <translation>Guia do usuário</translation>
     </message>
-    <message>
-        <source>&amp;Sign in</source>
-        <translation>&amp;Entrar</translation>
-    </message>
 </context>
 <context>
     <name>das::DiffView</name>
@@ -11349,6 +11842,73 @@ antes: %2</translation>
     <message>
         <source>No password is saved for this plan. Enter the one that the cluster has, or generate one for a new cluster.</source>
         <translation>Não há senha salva para este plano. Informe a que o cluster usa ou gere uma para um novo cluster.</translation>
+    </message>
+</context>
+<context>
+    <name>das::HistoryTarget</name>
+    <message>
+        <source>Backups</source>
+        <translation>Backups</translation>
+    </message>
+    <message>
+        <source>Deployment</source>
+        <translation>Implantação</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nós</translation>
+    </message>
+    <message>
+        <source>Changed settings</source>
+        <translation>Configurações alteradas</translation>
+    </message>
+    <message>
+        <source>Deployments</source>
+        <translation>Implantações</translation>
+    </message>
+    <message>
+        <source>The nodes were not asked yet</source>
+        <translation>Os nós ainda não foram consultados</translation>
+    </message>
+    <message>
+        <source>Each node keeps a backup of every deployment. Reading the list connects over SSH and changes nothing.</source>
+        <translation>Cada nó mantém um backup de cada implantação. A leitura da lista é feita por SSH e não altera nada.</translation>
+    </message>
+    <message>
+        <source>&amp;Read backups</source>
+        <translation>Le&amp;r backups</translation>
+    </message>
+    <message>
+        <source>Reading the backups</source>
+        <translation>Lendo os backups</translation>
+    </message>
+    <message>
+        <source>Re&amp;fresh</source>
+        <translation>Atuali&amp;zar</translation>
+    </message>
+    <message>
+        <source>No deployment to undo</source>
+        <translation>Nenhuma implantação a desfazer</translation>
+    </message>
+    <message>
+        <source>DAS Setup creates a backup before each deployment.</source>
+        <translation>O DAS Setup cria um backup antes de cada implantação.</translation>
+    </message>
+    <message>
+        <source>Last deployment: %1</source>
+        <translation>Última implantação: %1</translation>
+    </message>
+    <message>
+        <source>Before an undo changes anything, it shows what it will do.</source>
+        <translation>Antes de alterar qualquer coisa, a ação de desfazer mostra o que fará.</translation>
+    </message>
+    <message>
+        <source>&amp;Undo deployment...</source>
+        <translation>Des&amp;fazer implantação...</translation>
+    </message>
+    <message>
+        <source>&amp;Next</source>
+        <translation>&amp;Avançar</translation>
     </message>
 </context>
 <context>
@@ -11650,10 +12210,6 @@ antes: %2</translation>
 <context>
     <name>das::LiveCluster</name>
     <message>
-        <source>%1 was not started</source>
-        <translation>%1 não foi iniciado</translation>
-    </message>
-    <message>
         <source>The log of %1 cannot be read</source>
         <translation>Não é possível ler o log de %1</translation>
     </message>
@@ -11672,6 +12228,10 @@ antes: %2</translation>
     <message>
         <source>Cancel</source>
         <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>&amp;Sign in</source>
+        <translation>&amp;Entrar</translation>
     </message>
 </context>
 <context>
@@ -11713,10 +12273,6 @@ antes: %2</translation>
         <translation>Impla&amp;ntar</translation>
     </message>
     <message>
-        <source>The deployment failed</source>
-        <translation>A implantação falhou</translation>
-    </message>
-    <message>
         <source>&amp;Restore...</source>
         <translation>Resta&amp;urar...</translation>
     </message>
@@ -11739,13 +12295,6 @@ antes: %2</translation>
         <translation>
             <numerusform>Implantar em %n &amp;nó</numerusform>
             <numerusform>Implantar em %n &amp;nós</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes</source>
-        <translation>
-            <numerusform>Implantado em %n nó</numerusform>
-            <numerusform>Implantado em %n nós</numerusform>
         </translation>
     </message>
     <message>
@@ -11838,17 +12387,6 @@ antes: %2</translation>
         <source>change of the folders</source>
         <translation>alteração das pastas</translation>
     </message>
-    <message numerus="yes">
-        <source>%n files changed. You can undo this deployment on the Backups tab.</source>
-        <translation>
-            <numerusform>%n arquivo alterado. Você pode desfazer esta implantação na aba Backups.</numerusform>
-            <numerusform>%n arquivos alterados. Você pode desfazer esta implantação na aba Backups.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Stopped. No node was configured</source>
-        <translation>Interrompido. Nenhum nó foi configurado</translation>
-    </message>
     <message>
         <source>moves from %1</source>
         <translation>será movido de %1</translation>
@@ -11869,8 +12407,8 @@ antes: %2</translation>
         </translation>
     </message>
     <message>
-        <source>All nodes still have their previous files.</source>
-        <translation>Todos os nós ainda têm seus arquivos anteriores.</translation>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
 </context>
 <context>
@@ -12727,6 +13265,18 @@ antes: %2</translation>
         <source>change to full paths</source>
         <translation>mudança para caminhos completos</translation>
     </message>
+    <message>
+        <source>The keystore is not on this computer</source>
+        <translation>O keystore não está neste computador</translation>
+    </message>
+    <message>
+        <source>Deployed nodes keep their key. A first deployment and node bundles need the file.</source>
+        <translation>Os nós implantados mantêm sua chave. Uma primeira implantação e os bundles dos nós precisam do arquivo.</translation>
+    </message>
+    <message>
+        <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
+        <translation>Copie o arquivo para cá ou execute `das-setup keys --from-nodes`</translation>
+    </message>
 </context>
 <context>
     <name>das::PlannedChanges</name>
@@ -12930,6 +13480,41 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::ReviewDialog</name>
+    <message>
+        <source>Undo this deployment?</source>
+        <translation>Desfazer esta implantação?</translation>
+    </message>
+    <message>
+        <source>Deploy these changes?</source>
+        <translation>Implantar estas alterações?</translation>
+    </message>
+    <message>
+        <source>&amp;Show changes</source>
+        <translation>M&amp;ostrar alterações</translation>
+    </message>
+    <message>
+        <source>&amp;Undo deployment</source>
+        <translation>Des&amp;fazer implantação</translation>
+    </message>
+    <message>
+        <source>&amp;Deploy</source>
+        <translation>Impla&amp;ntar</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>Revisão</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>&amp;Hide changes</source>
+        <translation>&amp;Ocultar alterações</translation>
+    </message>
+</context>
+<context>
     <name>das::ReviewPage</name>
     <message>
         <source>Check what the next deployment will change.</source>
@@ -12968,6 +13553,29 @@ antes: %2</translation>
     <message>
         <source>&amp;Show changes</source>
         <translation>M&amp;ostrar alterações</translation>
+    </message>
+    <message>
+        <source>Nodes not compared</source>
+        <translation>Nós não comparados</translation>
+    </message>
+    <message>
+        <source>Pending changes</source>
+        <translation>Alterações pendentes</translation>
+    </message>
+    <message>
+        <source>If the cluster is deployed, the page signs in to the nodes and compares the plan with them. Otherwise, click Compare with nodes. The comparison changes nothing.</source>
+        <translation>Se o cluster estiver implantado, a página faz login nos nós e compara o plano com eles. Caso contrário, clique em Comparar com os nós. A comparação não altera nada.</translation>
+    </message>
+</context>
+<context>
+    <name>das::ReviewSummaryView</name>
+    <message>
+        <source>Summary</source>
+        <translation>Resumo</translation>
+    </message>
+    <message>
+        <source>What will change on the nodes, and which servers will restart.</source>
+        <translation>O que será alterado nos nós e quais servidores serão reiniciados.</translation>
     </message>
 </context>
 <context>
@@ -13242,10 +13850,6 @@ antes: %2</translation>
         <translation>Adicione nós ao plano</translation>
     </message>
     <message>
-        <source>Choose a product pack</source>
-        <translation>Escolha um pacote do produto</translation>
-    </message>
-    <message>
         <source>Not available with Secure Vault</source>
         <translation>Indisponível com o Secure Vault</translation>
     </message>
@@ -13263,17 +13867,6 @@ antes: %2</translation>
             <numerusform>%n nó será configurado e iniciado</numerusform>
             <numerusform>%n nós serão configurados e iniciados</numerusform>
         </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>Restaurar %n nó?</numerusform>
-            <numerusform>Restaurar %n nós?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>Resta&amp;urar</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -13295,10 +13888,6 @@ antes: %2</translation>
         <translation>Parando após a etapa atual</translation>
     </message>
     <message>
-        <source>Stopping the servers and restoring the files</source>
-        <translation>Parando os servidores e restaurando os arquivos</translation>
-    </message>
-    <message>
         <source>Starting group %1 of %2</source>
         <translation>Iniciando o grupo %1 de %2</translation>
     </message>
@@ -13318,58 +13907,6 @@ antes: %2</translation>
         <source>Run ser&amp;vers as</source>
         <translation>E&amp;xecutar como</translation>
     </message>
-    <message>
-        <source>Deployment not started</source>
-        <translation>Implantação não iniciada</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have joined the cluster</source>
-        <translation>
-            <numerusform>%n nó ingressou no cluster</numerusform>
-            <numerusform>%n nós ingressaram no cluster</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A backup is kept on each node.</source>
-        <translation>Um backup é mantido em cada nó.</translation>
-    </message>
-    <message>
-        <source>Restore all no&amp;des...</source>
-        <translation>Restaurar todos os &amp;nós...</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes restored</source>
-        <translation>
-            <numerusform>%n nó restaurado</numerusform>
-            <numerusform>%n nós restaurados</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Their servers are stopped.</source>
-        <translation>Os servidores deles estão parados.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Stopped: %n nodes are running</source>
-        <translation>
-            <numerusform>Interrompido: %n nó está em execução</numerusform>
-            <numerusform>Interrompido: %n nós estão em execução</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>They keep running. You can resume the deployment at any time.</source>
-        <translation>Eles continuam em execução. Você pode retomar a implantação a qualquer momento.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes keep running.</source>
-        <translation>
-            <numerusform>%n nó continua em execução.</numerusform>
-            <numerusform>%n nós continuam em execução.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
     <message numerus="yes">
         <source>%n nodes have issues. Deploy anyway?</source>
         <translation>
@@ -13386,50 +13923,12 @@ antes: %2</translation>
         <translation>Impla&amp;ntar</translation>
     </message>
     <message>
-        <source>Restores the previous files. Servers that ran before are restarted, the others are stopped. If a file was edited later, nothing changes.</source>
-        <translation>Restaura os arquivos anteriores. Os servidores que estavam em execução antes são reiniciados; os outros são parados. Se um arquivo foi editado depois, nada é alterado.</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Change %n nodes</source>
-        <translation>
-            <numerusform>A&amp;lterar %n nó</numerusform>
-            <numerusform>A&amp;lterar %n nós</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Changing %1: %2 of %3</source>
         <translation>Alterando %1: %2 de %3</translation>
     </message>
     <message>
         <source>Creates missing databases and tables before the first start. This computer must reach the database server.</source>
         <translation>Cria os bancos de dados e as tabelas que faltam antes da primeira inicialização. Este computador deve ter acesso ao servidor de banco de dados.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes will change, one after another</source>
-        <translation>
-            <numerusform>%n nó será alterado</numerusform>
-            <numerusform>%n nós serão alterados, um após o outro</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The table shows the order. Each node joins before the next one stops.</source>
-        <translation>A tabela mostra a ordem. Cada nó ingressa antes que o próximo pare.</translation>
-    </message>
-    <message>
-        <source>Servers that ran before are running again.</source>
-        <translation>Os servidores que estavam em execução antes voltaram a funcionar.</translation>
-    </message>
-    <message>
-        <source>The other nodes keep running.</source>
-        <translation>Os outros nós continuam em execução.</translation>
-    </message>
-    <message>
-        <source>Another deployment has not finished: %1</source>
-        <translation>Outra implantação não foi concluída: %1</translation>
-    </message>
-    <message>
-        <source>Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment can replace it.</source>
-        <translation>Nada foi alterado. Se alguém estiver implantando agora, aguarde. Caso contrário, esta implantação pode substituí-la.</translation>
     </message>
     <message numerus="yes">
         <source>About %n minutes left.</source>
@@ -13445,33 +13944,6 @@ antes: %2</translation>
     <message>
         <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
         <translation>O usuário que é proprietário das pastas de instalação e executa os servidores. O DAS Setup alterna para este usuário com o sudo. Deixe em branco se o usuário SSH for o proprietário das pastas ou for root: nesse caso, cada servidor é executado como o proprietário da sua pasta.</translation>
-    </message>
-    <message>
-        <source>Replace the unfinished deployment?</source>
-        <translation>Substituir a implantação não concluída?</translation>
-    </message>
-    <message>
-        <source>Continue only if nobody else is deploying to these nodes now.</source>
-        <translation>Continue somente se ninguém mais estiver implantando nestes nós agora.</translation>
-    </message>
-    <message>
-        <source>&amp;Replace deployment</source>
-        <translation>S&amp;ubstituir implantação</translation>
-    </message>
-    <message numerus="yes">
-        <source>Remove %n nodes from the cluster?</source>
-        <translation>
-            <numerusform>Remover %n nó do cluster?</numerusform>
-            <numerusform>Remover %n nós do cluster?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The servers of nodes that are not in the plan are stopped, and their original files are restored.</source>
-        <translation>Os servidores dos nós que não estão no plano são parados, e seus arquivos originais são restaurados.</translation>
-    </message>
-    <message>
-        <source>&amp;Remove nodes</source>
-        <translation>R&amp;emover nós</translation>
     </message>
     <message>
         <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
@@ -13526,43 +13998,12 @@ antes: %2</translation>
         <translation>alteração das configurações SSH</translation>
     </message>
     <message>
-        <source>Some host keys are unknown</source>
-        <translation>Algumas chaves de host são desconhecidas</translation>
-    </message>
-    <message>
-        <source>Nothing was changed. Check the nodes to trust their keys.</source>
-        <translation>Nada foi alterado. Verifique os nós para confiar nas chaves deles.</translation>
-    </message>
-    <message>
         <source>Show lo&amp;g</source>
         <translation>Mostrar lo&amp;g</translation>
     </message>
     <message>
-        <source>Files that were not in the review</source>
-        <translation>Arquivos que não estavam na revisão</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n files that you have not reviewed would change</source>
-        <translation>
-            <numerusform>%n arquivo que você não revisou seria alterado</numerusform>
-            <numerusform>%n arquivos que você não revisou seriam alterados</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Nothing was changed. The nodes have other files or passwords than this computer expected. If you continue, running servers restart as the table shows.</source>
-        <translation>Nada foi alterado. Os nós têm arquivos ou senhas diferentes do que este computador esperava. Se você continuar, os servidores em execução serão reiniciados como mostra a tabela.</translation>
-    </message>
-    <message>
-        <source>Show f&amp;iles</source>
-        <translation>Mostrar ar&amp;quivos</translation>
-    </message>
-    <message>
         <source>Configures the nodes and starts their servers.</source>
         <translation>Configura os nós e inicia seus servidores.</translation>
-    </message>
-    <message>
-        <source>Events can be lost while a receiver restarts.</source>
-        <translation>Pode haver perda de eventos enquanto um receptor reinicia.</translation>
     </message>
     <message>
         <source>Starting the deployment</source>
@@ -13573,20 +14014,8 @@ antes: %2</translation>
         <translation>Iniciando os servidores</translation>
     </message>
     <message>
-        <source>Check the nodes again. Nothing was changed</source>
-        <translation>Verifique os nós novamente. Nada foi alterado</translation>
-    </message>
-    <message>
         <source>change of the Java folder</source>
         <translation>alteração da pasta do Java</translation>
-    </message>
-    <message>
-        <source>All servers will stop, and then start again</source>
-        <translation>Todos os servidores serão parados e depois iniciados novamente</translation>
-    </message>
-    <message>
-        <source>The cluster is down until they have started. The table shows the reason.</source>
-        <translation>O cluster fica fora do ar até que eles iniciem. A tabela mostra o motivo.</translation>
     </message>
     <message>
         <source>Java ho&amp;me</source>
@@ -13607,6 +14036,10 @@ antes: %2</translation>
     <message>
         <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
         <translation>Um receptor em reinicialização aceita eventos e os perde. Uma regra de firewall temporária bloqueia os clientes até que ele volte a armazenar eventos. Requer root e nft ou iptables no host.</translation>
+    </message>
+    <message>
+        <source>&amp;Undo deployment...</source>
+        <translation>Des&amp;fazer implantação...</translation>
     </message>
 </context>
 <context>

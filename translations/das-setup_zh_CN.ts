@@ -2,13 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
-    <name>Text</name>
-    <message>
-        <source>is not a folder; choose the installation folder of a node</source>
-        <translation>不是目录；请选择节点的安装目录</translation>
-    </message>
-</context>
-<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -3887,10 +3880,6 @@
         <translation>为每个节点创建一个 zip，并为整个集群创建一个目录</translation>
     </message>
     <message>
-        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md.</source>
-        <translation>这些 zip 包含密码，请仅通过安全渠道传递。接下来请按 cluster/RUNBOOK.md 操作。</translation>
-    </message>
-    <message>
         <source>Includes the whole product pack, which must be a zip</source>
         <translation>包含完整的产品包（必须是 zip）</translation>
     </message>
@@ -4053,10 +4042,6 @@
     <message>
         <source>Checks the product profiles for mistakes</source>
         <translation>检查产品描述文件是否有误</translation>
-    </message>
-    <message>
-        <source>Lists the backups only</source>
-        <translation>仅列出备份</translation>
     </message>
     <message>
         <source>Also replaces files that were edited since. A backup of them is kept</source>
@@ -5129,10 +5114,6 @@
         </translation>
     </message>
     <message>
-        <source>Restore the files as they were before the last deployment? Servers that it started stop; all others restart.</source>
-        <translation>是否将文件还原到上次部署之前的状态？该次部署启动的服务器将停止，其余服务器将重启。</translation>
-    </message>
-    <message>
         <source>nothing was changed; use --new-keys to trust unknown host keys</source>
         <translation>未做任何更改；请使用 --new-keys 信任未知的主机密钥</translation>
     </message>
@@ -5285,10 +5266,6 @@
     <message>
         <source>Creates what is missing on the server. For Oracle and SQL Server, it prints the SQL instead</source>
         <translation>在服务器上创建缺少的内容。对于 Oracle 和 SQL Server，改为输出 SQL</translation>
-    </message>
-    <message>
-        <source>%1 in %2</source>
-        <translation>%1，位于 %2</translation>
     </message>
     <message>
         <source>If these are copies, enter the installation folders in the plan. Otherwise use a symbolic link</source>
@@ -6484,10 +6461,6 @@
         <translation>不输出方案，而以 JSON 对象数组输出问题，对象包含以下键：%1</translation>
     </message>
     <message>
-        <source>With --list: prints a JSON array of objects with these keys: %1</source>
-        <translation>与 --list 一起使用：输出 JSON 对象数组，对象包含以下键：%1</translation>
-    </message>
-    <message>
         <source>The user that owns the installation folders and runs the servers. Requires sudo. Default: the owner of each folder, who must be the SSH user unless that is root</source>
         <translation>拥有安装目录并运行服务器的用户。需要 sudo。默认：各目录的所有者；除非 SSH 用户是 root，否则所有者必须是 SSH 用户</translation>
     </message>
@@ -6962,10 +6935,6 @@
     <message>
         <source>files to change: %1</source>
         <translation>待更改的文件：%1</translation>
-    </message>
-    <message>
-        <source>Compares the plan with the snapshots, the installation folders on this computer, the last deployment over SSH from this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation>将方案与快照、本机上的安装目录、上次从本机通过 SSH 执行的部署或原始文件进行比较。退出码 1：存在差异。</translation>
     </message>
     <message>
         <source>Downloaded %1 of %2</source>
@@ -7912,18 +7881,6 @@
         <translation>与本机上的安装目录比较。</translation>
     </message>
     <message>
-        <source>Compared with the files that were last read from the nodes.</source>
-        <translation>与上次从节点读取的文件比较。</translation>
-    </message>
-    <message>
-        <source>Compared with the last deployment from this computer.</source>
-        <translation>与上次从本机执行的部署比较。</translation>
-    </message>
-    <message>
-        <source>Compared with the original files of the product pack.</source>
-        <translation>与产品包的原始文件比较。</translation>
-    </message>
-    <message>
         <source>JDBC URL</source>
         <translation>JDBC URL</translation>
     </message>
@@ -7955,12 +7912,6 @@
     <message>
         <source>%1 (%2)</source>
         <translation>%1（%2）</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more changes</source>
-        <translation>
-            <numerusform>另有 %n 处更改</numerusform>
-        </translation>
     </message>
     <message>
         <source>Running servers must restart, and servers with the old and the new values do not form one cluster.</source>
@@ -8169,10 +8120,6 @@
     <message>
         <source>The plan has no keystore to renew. Run `das-setup keys` without --renew, or enter the nodes&apos; keystore as security/keystore</source>
         <translation>方案中没有可续期的密钥库。请运行不带 --renew 的 `das-setup keys`，或将节点的密钥库填入 security/keystore</translation>
-    </message>
-    <message>
-        <source>The plan&apos;s keystore does not exist. Restore it, or remove security/keystore from the plan to create a new key pair</source>
-        <translation>方案的密钥库不存在。请还原它，或从方案中移除 security/keystore 以创建新的密钥对</translation>
     </message>
     <message>
         <source>Created a key pair, and entered its keystore in the plan. Keep the keystore private, and back it up.</source>
@@ -9358,10 +9305,6 @@
         <translation>所有更改均已完成，但集群未正常工作。</translation>
     </message>
     <message>
-        <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
-        <translation>再次运行可撤销更早的一次部署。如果文件此后被编辑过，则不做任何更改。选项 --list、--force 和 --remove-restored 用于本机上的目录。退出码 1：有节点失败或在此之后未正常工作，或文件被编辑过。</translation>
-    </message>
-    <message>
         <source>Spark&apos;s scripts can fail after a restart; to prevent that, put this line into spark-defaults.conf: %1</source>
         <translation>Spark 的脚本在重启后可能失败；为避免此问题，请将此行加入 spark-defaults.conf：%1</translation>
     </message>
@@ -9566,16 +9509,8 @@
         <translation>仅将文件安装到本机的目录中。不检查主机，不启动服务器，也不更改这些目录之外的任何内容</translation>
     </message>
     <message>
-        <source>Removes nodes and stops all servers without asking. With --local: deploys even if a server runs</source>
-        <translation>不经询问即移除节点并停止所有服务器。与 --local 一起使用：即使有服务器正在运行也进行部署</translation>
-    </message>
-    <message>
         <source>Checks only Java and the installation folder of each host</source>
         <translation>仅检查每台主机的 Java 和安装目录</translation>
-    </message>
-    <message>
-        <source>It checks all nodes first, and configures all of them or none. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation>先检查所有节点，然后要么全部配置，要么全不配置。通过 SSH 部署时，会创建缺少的数据库和表，正在运行的服务器如果文件有更改，则逐个重启。使用 --local 时，不需要 root 权限、Java 或网络。按 Ctrl-C 可在当前步骤完成后停止；再次运行同一命令即可从该处继续。退出码 1：有节点失败，或集群在此之后未正常工作。</translation>
     </message>
     <message>
         <source>Stop these servers?</source>
@@ -9763,6 +9698,558 @@
         <source>is a symbolic link; use a product pack without links, or unpack it on the nodes yourself</source>
         <translation>是符号链接；请使用不含链接的产品包，或自行在节点上解压</translation>
     </message>
+    <message>
+        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key unless --accept key-change is given.</source>
+        <translation>这些 zip 包含密码，请仅通过安全渠道传递。请按 cluster/RUNBOOK.md 继续操作。之前部署过的节点会保留其管理员密码，除非 --secrets 或环境变量提供了该密码；也会保留其密钥，除非指定了 --accept key-change。</translation>
+    </message>
+    <message>
+        <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs</source>
+        <translation>不经询问直接确认审阅：服务器可能重启，节点可能被移除。与 --local 一起使用时：即使有服务器在运行也进行部署</translation>
+    </message>
+    <message>
+        <source>It checks all nodes first, shows what will change, and asks before it stops a running server. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. Deployed nodes keep their passwords, unless --secrets or the environment has new ones. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation>先检查所有节点，显示将要更改的内容，并在停止运行中的服务器之前询问。通过 SSH 部署时，会创建缺少的数据库和表；运行中的服务器若文件有更改，则逐个重启。已部署的节点会保留其密码，除非 --secrets 或环境变量提供了新密码。使用 --local 时，不需要 root、Java 或网络。按 Ctrl-C 会在当前步骤完成后停止；再次运行同一命令即可从该处继续。退出码 1：有节点失败，或集群在此之后未正常工作。</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes.</source>
+        <translation>已与节点比较。</translation>
+    </message>
+    <message>
+        <source>The nodes were not compared. To compare the plan with the files on this computer, use --offline.</source>
+        <translation>未与节点比较。要将方案与本机上的文件比较，请使用 --offline。</translation>
+    </message>
+    <message>
+        <source>It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, it compares the plan with the installation folders on this computer, the snapshots or the product pack. Its first line names the source. Exit code 1: there are differences.</source>
+        <translation>如果方案中有 SSH 设置或指定了 --user，则查询节点。否则，将方案与本机上的安装目录、快照或产品包比较。输出的第一行会指明来源。退出码 1：存在差异。</translation>
+    </message>
+    <message>
+        <source>Does not ask the nodes</source>
+        <translation>不查询节点</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s keystore does not exist. If the cluster is deployed, fetch it with --from-nodes. Otherwise, remove security/keystore from the plan to create a new key pair</source>
+        <translation>方案的密钥库不存在。如果集群已部署，请用 --from-nodes 获取密钥库。否则，请从方案中移除 security/keystore，以创建新的密钥对</translation>
+    </message>
+    <message>
+        <source>Fetched the keystore from %1. Keep it private, and back it up.</source>
+        <translation>已从 %1 获取密钥库。请妥善保密并备份。</translation>
+    </message>
+    <message>
+        <source>Its password could not be read from carbon.xml.</source>
+        <translation>无法从 carbon.xml 读取其密码。</translation>
+    </message>
+    <message>
+        <source>Its password was saved in %1.</source>
+        <translation>其密码已保存到 %1。</translation>
+    </message>
+    <message>
+        <source>--user, --owner and --new-keys can only be used with --from-nodes</source>
+        <translation>--user、--owner 和 --new-keys 只能与 --from-nodes 一起使用</translation>
+    </message>
+    <message>
+        <source>Fetches the keystore and its password from a node over SSH, and saves both beside the plan</source>
+        <translation>通过 SSH 从节点获取密钥库及其密码，并将两者保存在方案旁边</translation>
+    </message>
+    <message>
+        <source>Sign in there, to see whether a node must be removed?</source>
+        <translation>是否登录这些主机，以查看是否有节点需要移除？</translation>
+    </message>
+    <message>
+        <source>The options --user and --owner were saved in %1, so later commands do not need them.</source>
+        <translation>选项 --user 和 --owner 已保存到 %1，之后的命令无需再指定。</translation>
+    </message>
+    <message>
+        <source>The options --user and --owner were not saved in the plan: %1</source>
+        <translation>选项 --user 和 --owner 未保存到方案中：%1</translation>
+    </message>
+    <message>
+        <source>No deployment to undo</source>
+        <translation>没有可撤销的部署</translation>
+    </message>
+    <message>
+        <source>Only lists the deployments that can be undone, or the backups in folders</source>
+        <translation>仅列出可撤销的部署，或目录中的备份</translation>
+    </message>
+    <message>
+        <source>With --list: prints a JSON array of objects with these keys: %1. For folders, the keys are: %2</source>
+        <translation>与 --list 一起使用时：输出 JSON 对象数组，包含以下键：%1。对于目录，键为：%2</translation>
+    </message>
+    <message>
+        <source>It shows what will change, and asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
+        <translation>显示将要更改的内容，并先询问。再次运行可撤销更早的一次部署。如果此后有文件被编辑过，则不做任何更改。选项 --force 和 --remove-restored 用于本机上的目录。退出码 1：有节点失败或在此之后未正常工作，或有文件被编辑过。</translation>
+    </message>
+    <message>
+        <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, use --accept key-change</source>
+        <translation>%1 有自己的密钥，方案的密钥库会将其替换。要确认此操作，请使用 --accept key-change</translation>
+    </message>
+    <message>
+        <source>Several servers run in the installation folder, as the processes %1</source>
+        <translation>安装目录中有多个服务器在运行，进程为 %1</translation>
+    </message>
+    <message>
+        <source>Restart the node, which stops all of them and starts one</source>
+        <translation>请重启该节点，这会停止所有这些服务器并启动一个</translation>
+    </message>
+    <message>
+        <source>The server runs outside its systemd unit %1, so systemd neither stops it nor restarts it after a crash</source>
+        <translation>服务器在其 systemd 单元 %1 之外运行，因此 systemd 既不会停止它，也不会在崩溃后重启它</translation>
+    </message>
+    <message>
+        <source>Restart the node with DAS Setup, which starts it through the unit</source>
+        <translation>请用 DAS Setup 重启该节点，它会通过该单元启动节点</translation>
+    </message>
+    <message>
+        <source>No node has a key of its own. To create one, run `das-setup keys` without --from-nodes</source>
+        <translation>没有节点拥有自己的密钥。要创建密钥，请运行不带 --from-nodes 的 `das-setup keys`</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have different keys, so it is unknown which one the cluster should have. Copy the right keystore by hand</source>
+        <translation>%1 和 %2 的密钥不同，因此无法确定集群应使用哪一个。请手动复制正确的密钥库</translation>
+    </message>
+    <message>
+        <source>the passwords and the key that DAS Setup wrote are deleted, also in its backups; its logs, its index and what it had before stay</source>
+        <translation>DAS Setup 写入的密码和密钥会被删除，该节点备份中的也不例外；其日志、索引和原有内容会保留</translation>
+    </message>
+    <message>
+        <source>it has used several installation folders: delete them all, because they contain copies of the passwords and the key</source>
+        <translation>它使用过多个安装目录：请全部删除，因为其中包含密码和密钥的副本</translation>
+    </message>
+    <message>
+        <source>testing the database password</source>
+        <translation>正在测试数据库密码</translation>
+    </message>
+    <message>
+        <source>According to one host, the cluster has nodes that are not in the plan: %1.</source>
+        <translation>据一台主机的记录，集群中有不在方案中的节点：%1。</translation>
+    </message>
+    <message>
+        <source>The plan has no keystore, so the nodes keep their key.</source>
+        <translation>方案中没有密钥库，因此节点会保留其密钥。</translation>
+    </message>
+    <message>
+        <source>The keystore is not on this computer, so the nodes keep their key.</source>
+        <translation>密钥库不在本机上，因此节点会保留其密钥。</translation>
+    </message>
+    <message>
+        <source>The nodes keep their certificate, which is newer than the one in the plan&apos;s keystore.</source>
+        <translation>节点会保留其证书，该证书比方案密钥库中的更新。</translation>
+    </message>
+    <message>
+        <source>The deployment needs these passwords: %1.</source>
+        <translation>部署需要以下密码：%1。</translation>
+    </message>
+    <message>
+        <source>The nodes keep their administrator&apos;s password, which is not the one that this computer remembers.</source>
+        <translation>节点会保留其管理员密码，该密码与本机记住的不同。</translation>
+    </message>
+    <message>
+        <source>%1 gets the settings, the passwords, the key and the jars of %2.</source>
+        <translation>%1 将获得 %2 的设置、密码、密钥和 jar。</translation>
+    </message>
+    <message>
+        <source>The values that the plan no longer sets stay in effect, in these files: %1. Only a deployment with the product pack, the keystore and all passwords can restore them, and only if no file was edited.</source>
+        <translation>方案不再设置的值在以下文件中仍然有效：%1。只有提供产品包、密钥库和所有密码的部署才能将其还原，且前提是没有文件被编辑过。</translation>
+    </message>
+    <message>
+        <source>The previous deployment has not stored its plan. Values that only that plan has set stay in effect.</source>
+        <translation>上一次部署未保存其方案。仅由该方案设置的值仍然有效。</translation>
+    </message>
+    <message>
+        <source>%1, from a bundle, by %2</source>
+        <translation>%1，由 %2 通过节点包执行</translation>
+    </message>
+    <message>
+        <source>%1, by %2</source>
+        <translation>%1，由 %2 执行</translation>
+    </message>
+    <message>
+        <source>Compared with the files that were last read from the nodes. The nodes were not asked.</source>
+        <translation>已与上次从节点读取的文件比较。未查询节点。</translation>
+    </message>
+    <message>
+        <source>Compared with the original files of the product pack. The nodes were not asked.</source>
+        <translation>已与产品包的原始文件比较。未查询节点。</translation>
+    </message>
+    <message>
+        <source>Failed on %1</source>
+        <translation>在 %1 上失败</translation>
+    </message>
+    <message>
+        <source>These nodes have their new files: %1. Deploy again to resume, or undo the deployment.</source>
+        <translation>以下节点已获得新文件：%1。请再次部署以继续，或撤销此次部署。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes restored</source>
+        <translation>
+            <numerusform>已还原 %n 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Servers that ran before are running again.</source>
+        <translation>之前在运行的服务器已恢复运行。</translation>
+    </message>
+    <message>
+        <source>The plan was not changed, so deploying it would repeat the changes.</source>
+        <translation>方案未更改，因此部署该方案会再次应用这些更改。</translation>
+    </message>
+    <message>
+        <source>The folders are up to date</source>
+        <translation>目录已是最新</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes configured</source>
+        <translation>
+            <numerusform>已配置 %n 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A backup is kept in each folder. No server was started.</source>
+        <translation>每个目录中都保留了备份。未启动任何服务器。</translation>
+    </message>
+    <message>
+        <source>The server is running</source>
+        <translation>服务器正在运行</translation>
+    </message>
+    <message numerus="yes">
+        <source>The logs do not show whether %n nodes have joined.</source>
+        <translation>
+            <numerusform>日志未显示 %n 个节点是否已加入。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes are ready</source>
+        <translation>
+            <numerusform>%n 个节点已就绪</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was changed</source>
+        <translation>未做任何更改</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers were stopped</source>
+        <translation>
+            <numerusform>已停止 %n 个服务器</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stopped before the end</source>
+        <translation>已在完成前停止</translation>
+    </message>
+    <message>
+        <source>Running servers keep running. To resume, start the same operation again.</source>
+        <translation>运行中的服务器会保持运行。要继续，请再次启动同一操作。</translation>
+    </message>
+    <message>
+        <source>%1 is a new node, and needs the product pack, which is missing: %2</source>
+        <translation>%1 是新节点，需要产品包，但产品包缺失：%2</translation>
+    </message>
+    <message>
+        <source>It belongs to another cluster</source>
+        <translation>它属于另一个集群</translation>
+    </message>
+    <message>
+        <source>The administrator&apos;s password changes.</source>
+        <translation>管理员密码将更改。</translation>
+    </message>
+    <message>
+        <source>The keystore password changes.</source>
+        <translation>密钥库密码将更改。</translation>
+    </message>
+    <message>
+        <source>The Subversion password changes.</source>
+        <translation>Subversion 密码将更改。</translation>
+    </message>
+    <message>
+        <source>The database password changes.</source>
+        <translation>数据库密码将更改。</translation>
+    </message>
+    <message>
+        <source>This undoes the deployment of %1.</source>
+        <translation>将撤销以下部署：%1。</translation>
+    </message>
+    <message>
+        <source>Last deployment: %1.</source>
+        <translation>上次部署：%1.</translation>
+    </message>
+    <message>
+        <source>Edited on %1 since the last deployment: %2</source>
+        <translation>自上次部署以来在 %1 上编辑过：%2</translation>
+    </message>
+    <message>
+        <source>Deploy these changes, and restart the servers one after another?</source>
+        <translation>要部署这些更改并逐个重启服务器吗？</translation>
+    </message>
+    <message>
+        <source>Deploy these changes?</source>
+        <translation>要部署这些更改吗？</translation>
+    </message>
+    <message>
+        <source>This plan reverts what a deployment has changed. If that is not intended, get the current plan, or import it from the nodes.</source>
+        <translation>此方案会撤回某次部署所做的更改。如果这不是您的本意，请获取最新的方案，或从节点导入。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Events older than %n days will be deleted every night.</source>
+        <translation>
+            <numerusform>每晚将删除超过 %n 天的事件。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Undo this deployment?</source>
+        <translation>要撤销此次部署吗？</translation>
+    </message>
+    <message>
+        <source>A node of the plan belongs to another cluster, which would lose that node. To avoid this, remove the node from the plan. If you have only changed the cluster domain, deploy that change without adding or removing nodes.</source>
+        <translation>方案中的某个节点属于另一个集群，那个集群将失去该节点。要避免这种情况，请从方案中移除该节点。如果您只是更改了集群域，请在不添加或移除节点的情况下部署该更改。</translation>
+    </message>
+    <message>
+        <source>Take the node away from the other cluster?</source>
+        <translation>要从另一个集群接管该节点吗？</translation>
+    </message>
+    <message>
+        <source>Take nodes away from another cluster</source>
+        <translation>从另一个集群接管节点</translation>
+    </message>
+    <message>
+        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect. To save the current key first, run `das-setup keys --from-nodes`.</source>
+        <translation>节点将失去现有密钥并获得另一个密钥。仅信任当前证书的发布端将无法再连接。要先保存当前密钥，请运行 `das-setup keys --from-nodes`。</translation>
+    </message>
+    <message>
+        <source>Replace the key of the nodes?</source>
+        <translation>要替换节点的密钥吗？</translation>
+    </message>
+    <message>
+        <source>Replace the key of the nodes</source>
+        <translation>替换节点的密钥</translation>
+    </message>
+    <message>
+        <source>is not in the plan, and was not contacted, because only one host lists it. If its server still runs, it must be stopped</source>
+        <translation>不在方案中，且因只有一台主机列出它而未与其联系。如果其服务器仍在运行，必须将其停止</translation>
+    </message>
+    <message>
+        <source>Remove it from the plan</source>
+        <translation>请将其从方案中移除</translation>
+    </message>
+    <message>
+        <source>The cluster was deployed through the jump host %1</source>
+        <translation>该集群是通过跳板机 %1 部署的</translation>
+    </message>
+    <message>
+        <source>It is not in the plan, because only the nodes have named it.</source>
+        <translation>它不在方案中，因为只有节点提到了它。</translation>
+    </message>
+    <message>
+        <source>If you trust that host, enter it as ssh/jumpHost</source>
+        <translation>如果您信任该主机，请将其填入 ssh/jumpHost</translation>
+    </message>
+    <message>
+        <source>The files of the nodes do not match the plan that they have stored</source>
+        <translation>节点的文件与节点上保存的方案不一致</translation>
+    </message>
+    <message>
+        <source>The imported plan has the values of the files.</source>
+        <translation>导入的方案采用文件中的值。</translation>
+    </message>
+    <message>
+        <source>Review the differences with `das-setup diff`</source>
+        <translation>请用 `das-setup diff` 审阅差异</translation>
+    </message>
+    <message>
+        <source>Product</source>
+        <translation>产品</translation>
+    </message>
+    <message>
+        <source>Deployment pattern</source>
+        <translation>部署模式</translation>
+    </message>
+    <message>
+        <source>Database server</source>
+        <translation>数据库服务器</translation>
+    </message>
+    <message>
+        <source>Database host</source>
+        <translation>数据库主机</translation>
+    </message>
+    <message>
+        <source>Database port</source>
+        <translation>数据库端口</translation>
+    </message>
+    <message>
+        <source>Database user</source>
+        <translation>数据库用户</translation>
+    </message>
+    <message>
+        <source>URL parameters</source>
+        <translation>URL 参数</translation>
+    </message>
+    <message>
+        <source>JDBC driver class</source>
+        <translation>JDBC 驱动类</translation>
+    </message>
+    <message>
+        <source>Oracle service</source>
+        <translation>Oracle 服务</translation>
+    </message>
+    <message>
+        <source>Oracle SID</source>
+        <translation>Oracle SID</translation>
+    </message>
+    <message>
+        <source>SQL Server instance</source>
+        <translation>SQL Server 实例</translation>
+    </message>
+    <message>
+        <source>Embedded database</source>
+        <translation>内置数据库</translation>
+    </message>
+    <message>
+        <source>Schema</source>
+        <translation>Schema</translation>
+    </message>
+    <message>
+        <source>Path of the config registry</source>
+        <translation>配置注册表的路径</translation>
+    </message>
+    <message>
+        <source>Registry mount</source>
+        <translation>注册表挂载</translation>
+    </message>
+    <message>
+        <source>ZooKeeper hosts</source>
+        <translation>ZooKeeper 主机</translation>
+    </message>
+    <message>
+        <source>ZooKeeper port</source>
+        <translation>ZooKeeper 端口</translation>
+    </message>
+    <message>
+        <source>ZooKeeper path of HBase</source>
+        <translation>HBase 的 ZooKeeper 路径</translation>
+    </message>
+    <message>
+        <source>HDFS data folder</source>
+        <translation>HDFS 数据目录</translation>
+    </message>
+    <message>
+        <source>Deployment synchronizer</source>
+        <translation>部署同步器</translation>
+    </message>
+    <message>
+        <source>Subversion URL</source>
+        <translation>Subversion URL</translation>
+    </message>
+    <message>
+        <source>Subversion user</source>
+        <translation>Subversion 用户</translation>
+    </message>
+    <message>
+        <source>Well-known members</source>
+        <translation>已知成员</translation>
+    </message>
+    <message>
+        <source>Membership scheme</source>
+        <translation>成员发现方式</translation>
+    </message>
+    <message>
+        <source>Java folder</source>
+        <translation>Java 目录</translation>
+    </message>
+    <message>
+        <source>External Spark master</source>
+        <translation>外部 Spark Master</translation>
+    </message>
+    <message>
+        <source>Symbolic link for Spark</source>
+        <translation>Spark 的符号链接</translation>
+    </message>
+    <message>
+        <source>systemd service</source>
+        <translation>systemd 服务</translation>
+    </message>
+    <message>
+        <source>Names in the hosts file</source>
+        <translation>hosts 文件中的名称</translation>
+    </message>
+    <message>
+        <source>on</source>
+        <translation>开启</translation>
+    </message>
+    <message>
+        <source>off</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Local registry</source>
+        <translation>本地注册表</translation>
+    </message>
+    <message>
+        <source>Node %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>%1: %2 → %3</source>
+        <translation>%1：%2 → %3</translation>
+    </message>
+    <message>
+        <source>The new database password was not written: %1</source>
+        <translation>未写入新的数据库密码：%1</translation>
+    </message>
+    <message>
+        <source>This computer could not test the new database password.</source>
+        <translation>本机无法测试新的数据库密码。</translation>
+    </message>
+    <message>
+        <source>Enter the administrator password that the cluster has</source>
+        <translation>请输入集群当前的管理员密码</translation>
+    </message>
+    <message>
+        <source>Enter the keystore password</source>
+        <translation>请输入密钥库密码</translation>
+    </message>
+    <message>
+        <source>Enter the %1 password</source>
+        <translation>请输入 %1 密码</translation>
+    </message>
+    <message>
+        <source>Failed on this computer</source>
+        <translation>在本机上失败</translation>
+    </message>
+    <message>
+        <source>Sign in to hosts that are not in the plan?</source>
+        <translation>是否登录不在方案中的主机？</translation>
+    </message>
+    <message>
+        <source>&amp;Sign in</source>
+        <translation>登录(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Another deployment has not finished: %1</source>
+        <translation>另一次部署尚未完成：%1</translation>
+    </message>
+    <message>
+        <source>Continue only if nobody else is deploying to these nodes now.</source>
+        <translation>仅当现在没有其他人向这些节点部署时才可继续。</translation>
+    </message>
+    <message>
+        <source>&amp;Continue anyway</source>
+        <translation>仍然继续(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Continue</source>
+        <translation>继续(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because a password was not entered.</source>
+        <translation>由于有密码未输入，未做任何更改。</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -9773,14 +10260,6 @@
 </context>
 <context>
     <name>das::BackupsModel</name>
-    <message>
-        <source>all deployed files</source>
-        <translation>所有已部署的文件</translation>
-    </message>
-    <message>
-        <source>checked before restoring</source>
-        <translation>还原前检查</translation>
-    </message>
     <message>
         <source>%1, %2</source>
         <translation>%1，%2</translation>
@@ -9841,10 +10320,6 @@
         <translation>DAS Setup 会在每次部署前创建备份。</translation>
     </message>
     <message>
-        <source>Over SSH, the servers are stopped first. To undo this, deploy again.</source>
-        <translation>通过 SSH 操作时，会先停止服务器。若要撤销此操作，请重新部署。</translation>
-    </message>
-    <message>
         <source>%1 has edited files: %2. They are restored too; the edited versions are kept in das-setup-backup.</source>
         <translation>%1 有被编辑过的文件：%2。它们也会被还原；编辑后的版本保留在 das-setup-backup 中。</translation>
     </message>
@@ -9859,16 +10334,6 @@
     <message>
         <source>Files to restore: %1</source>
         <translation>要还原的文件：%1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes restored to the files before %1</source>
-        <translation>
-            <numerusform>已将 %n 个节点还原为 %1 之前的文件</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes were not restored</source>
-        <translation>节点未还原</translation>
     </message>
     <message>
         <source>Last deployment: %1</source>
@@ -9923,10 +10388,6 @@
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
-    </message>
-    <message>
-        <source>To apply the plan again, use the Deploy tab.</source>
-        <translation>若要再次应用方案，请使用“部署”选项卡。</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
@@ -10101,6 +10562,18 @@
             <numerusform>节点还需要 %n 个节点包中没有的 jar。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Replace the administrator password of deployed nodes</source>
+        <translation>替换已部署节点的管理员密码</translation>
+    </message>
+    <message>
+        <source>Without this, a node that was deployed before keeps its administrator password.</source>
+        <translation>如不选择此项，之前部署过的节点会保留其管理员密码。</translation>
+    </message>
+    <message>
+        <source>Replace the key of deployed nodes</source>
+        <translation>替换已部署节点的密钥</translation>
+    </message>
 </context>
 <context>
     <name>das::ChangeSummary</name>
@@ -10148,6 +10621,30 @@
             <numerusform>部署时需要输入 %n 个密码。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Comparing with the nodes...</source>
+        <translation>正在与节点比较...</translation>
+    </message>
+    <message>
+        <source>Compare with n&amp;odes</source>
+        <translation>与节点比较(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Compare &amp;again</source>
+        <translation>重新比较(&amp;A)</translation>
+    </message>
+    <message>
+        <source>The plan differs from the nodes</source>
+        <translation>方案与节点不一致</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes at %1.</source>
+        <translation>已于 %1 与节点比较。</translation>
+    </message>
+    <message>
+        <source>The nodes could not be compared. %1</source>
+        <translation>无法与节点比较。%1</translation>
+    </message>
 </context>
 <context>
     <name>das::ChangeTree</name>
@@ -10183,6 +10680,10 @@
 before: %2</source>
         <translation>%1
 更改前：%2</translation>
+    </message>
+    <message>
+        <source>JDBC URL</source>
+        <translation>JDBC URL</translation>
     </message>
 </context>
 <context>
@@ -10488,16 +10989,8 @@ before: %2</source>
         <translation>%1 的 sudo 密码</translation>
     </message>
     <message>
-        <source>Another deployment has not finished: %1</source>
-        <translation>另一次部署尚未完成：%1</translation>
-    </message>
-    <message>
-        <source>Continue only if nobody else is deploying to these nodes now.</source>
-        <translation>仅当现在没有其他人向这些节点部署时才可继续。</translation>
-    </message>
-    <message>
-        <source>&amp;Continue anyway</source>
-        <translation>仍然继续(&amp;C)</translation>
+        <source>&amp;Sign in</source>
+        <translation>登录(&amp;S)</translation>
     </message>
 </context>
 <context>
@@ -10924,8 +11417,8 @@ before: %2</source>
         <translation>%1 密码</translation>
     </message>
     <message>
-        <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
-        <translation>选择“通过 SSH”时，DAS Setup 要么配置全部节点，要么全不配置，然后按顺序启动节点。它使用您的 SSH 密钥或密码登录。您可以随时停止和继续。</translation>
+        <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. Before it changes a running cluster, it shows what it has found on the nodes, and asks. It also asks for any password that it needs. You can stop and resume at any time.</source>
+        <translation>通过 SSH 部署时，DAS Setup 要么配置所有节点，要么都不配置，然后按顺序启动它们。它使用您的 SSH 密钥或密码登录。在更改运行中的集群之前，它会显示在节点上发现的情况并征求确认。它还会询问所需的密码。您可以随时停止和继续。</translation>
     </message>
 </context>
 <context>
@@ -11145,10 +11638,6 @@ before: %2</source>
         <source>User&apos;s guide</source>
         <translation>用户指南</translation>
     </message>
-    <message>
-        <source>&amp;Sign in</source>
-        <translation>登录(&amp;S)</translation>
-    </message>
 </context>
 <context>
     <name>das::DiffView</name>
@@ -11297,6 +11786,73 @@ before: %2</source>
     <message>
         <source>No password is saved for this plan. Enter the one that the cluster has, or generate one for a new cluster.</source>
         <translation>此方案没有已保存的密码。请输入集群现有的密码，或为新集群生成一个。</translation>
+    </message>
+</context>
+<context>
+    <name>das::HistoryTarget</name>
+    <message>
+        <source>Backups</source>
+        <translation>备份</translation>
+    </message>
+    <message>
+        <source>Deployment</source>
+        <translation>部署</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Changed settings</source>
+        <translation>更改的设置</translation>
+    </message>
+    <message>
+        <source>Deployments</source>
+        <translation>部署记录</translation>
+    </message>
+    <message>
+        <source>The nodes were not asked yet</source>
+        <translation>尚未查询节点</translation>
+    </message>
+    <message>
+        <source>Each node keeps a backup of every deployment. Reading the list connects over SSH and changes nothing.</source>
+        <translation>每个节点都会为每次部署保留备份。读取列表时会通过 SSH 连接，不做任何更改。</translation>
+    </message>
+    <message>
+        <source>&amp;Read backups</source>
+        <translation>读取备份(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Reading the backups</source>
+        <translation>正在读取备份</translation>
+    </message>
+    <message>
+        <source>Re&amp;fresh</source>
+        <translation>刷新(&amp;F)</translation>
+    </message>
+    <message>
+        <source>No deployment to undo</source>
+        <translation>没有可撤销的部署</translation>
+    </message>
+    <message>
+        <source>DAS Setup creates a backup before each deployment.</source>
+        <translation>DAS Setup 会在每次部署前创建备份。</translation>
+    </message>
+    <message>
+        <source>Last deployment: %1</source>
+        <translation>上次部署：%1</translation>
+    </message>
+    <message>
+        <source>Before an undo changes anything, it shows what it will do.</source>
+        <translation>撤销操作在做出任何更改之前，会先显示将要执行的内容。</translation>
+    </message>
+    <message>
+        <source>&amp;Undo deployment...</source>
+        <translation>撤销部署(&amp;U)...</translation>
+    </message>
+    <message>
+        <source>&amp;Next</source>
+        <translation>下一步(&amp;N)</translation>
     </message>
 </context>
 <context>
@@ -11592,10 +12148,6 @@ before: %2</source>
 <context>
     <name>das::LiveCluster</name>
     <message>
-        <source>%1 was not started</source>
-        <translation>%1 未启动</translation>
-    </message>
-    <message>
         <source>The log of %1 cannot be read</source>
         <translation>无法读取 %1 的日志</translation>
     </message>
@@ -11614,6 +12166,10 @@ before: %2</source>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
+    </message>
+    <message>
+        <source>&amp;Sign in</source>
+        <translation>登录(&amp;S)</translation>
     </message>
 </context>
 <context>
@@ -11655,10 +12211,6 @@ before: %2</source>
         <translation>部署(&amp;D)</translation>
     </message>
     <message>
-        <source>The deployment failed</source>
-        <translation>部署失败</translation>
-    </message>
-    <message>
         <source>&amp;Restore...</source>
         <translation>还原(&amp;R)...</translation>
     </message>
@@ -11678,12 +12230,6 @@ before: %2</source>
         <source>&amp;Deploy to %n nodes</source>
         <translation>
             <numerusform>部署到 %n 个节点(&amp;D)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes</source>
-        <translation>
-            <numerusform>已部署到 %n 个节点</numerusform>
         </translation>
     </message>
     <message>
@@ -11774,16 +12320,6 @@ before: %2</source>
         <source>change of the folders</source>
         <translation>更改目录</translation>
     </message>
-    <message numerus="yes">
-        <source>%n files changed. You can undo this deployment on the Backups tab.</source>
-        <translation>
-            <numerusform>已更改 %n 个文件。可在“备份”选项卡中撤销此次部署。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Stopped. No node was configured</source>
-        <translation>已停止。未配置任何节点</translation>
-    </message>
     <message>
         <source>moves from %1</source>
         <translation>从 %1 迁移</translation>
@@ -11803,8 +12339,8 @@ before: %2</source>
         </translation>
     </message>
     <message>
-        <source>All nodes still have their previous files.</source>
-        <translation>所有节点仍使用之前的文件。</translation>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -12639,6 +13175,18 @@ before: %2</source>
         <source>change to full paths</source>
         <translation>改为完整路径</translation>
     </message>
+    <message>
+        <source>The keystore is not on this computer</source>
+        <translation>密钥库不在本机上</translation>
+    </message>
+    <message>
+        <source>Deployed nodes keep their key. A first deployment and node bundles need the file.</source>
+        <translation>已部署的节点会保留其密钥。首次部署和节点包需要该文件。</translation>
+    </message>
+    <message>
+        <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
+        <translation>请将该文件复制到此处，或运行 `das-setup keys --from-nodes`</translation>
+    </message>
 </context>
 <context>
     <name>das::PlannedChanges</name>
@@ -12839,6 +13387,41 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::ReviewDialog</name>
+    <message>
+        <source>Undo this deployment?</source>
+        <translation>要撤销此次部署吗？</translation>
+    </message>
+    <message>
+        <source>Deploy these changes?</source>
+        <translation>要部署这些更改吗？</translation>
+    </message>
+    <message>
+        <source>&amp;Show changes</source>
+        <translation>显示更改(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Undo deployment</source>
+        <translation>撤销部署(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Deploy</source>
+        <translation>部署(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>审阅</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>&amp;Hide changes</source>
+        <translation>隐藏更改(&amp;H)</translation>
+    </message>
+</context>
+<context>
     <name>das::ReviewPage</name>
     <message>
         <source>Check what the next deployment will change.</source>
@@ -12875,6 +13458,29 @@ before: %2</source>
     <message>
         <source>&amp;Show changes</source>
         <translation>显示更改(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Nodes not compared</source>
+        <translation>未与节点比较</translation>
+    </message>
+    <message>
+        <source>Pending changes</source>
+        <translation>待部署的更改</translation>
+    </message>
+    <message>
+        <source>If the cluster is deployed, the page signs in to the nodes and compares the plan with them. Otherwise, click Compare with nodes. The comparison changes nothing.</source>
+        <translation>如果集群已部署，此页面会登录节点并将方案与其比较。否则，请点击“与节点比较”。比较不会做任何更改。</translation>
+    </message>
+</context>
+<context>
+    <name>das::ReviewSummaryView</name>
+    <message>
+        <source>Summary</source>
+        <translation>摘要</translation>
+    </message>
+    <message>
+        <source>What will change on the nodes, and which servers will restart.</source>
+        <translation>节点上将更改的内容，以及将重启的服务器。</translation>
     </message>
 </context>
 <context>
@@ -13149,10 +13755,6 @@ before: %2</source>
         <translation>请向方案添加节点</translation>
     </message>
     <message>
-        <source>Choose a product pack</source>
-        <translation>请选择产品包</translation>
-    </message>
-    <message>
         <source>Not available with Secure Vault</source>
         <translation>使用 Secure Vault 时不可用</translation>
     </message>
@@ -13169,16 +13771,6 @@ before: %2</source>
         <translation>
             <numerusform>将配置并启动 %n 个节点</numerusform>
         </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>是否还原 %n 个节点？</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>还原(&amp;R)</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -13197,10 +13789,6 @@ before: %2</source>
     <message>
         <source>Stopping after the current step</source>
         <translation>将在当前步骤完成后停止</translation>
-    </message>
-    <message>
-        <source>Stopping the servers and restoring the files</source>
-        <translation>正在停止服务器并还原文件</translation>
     </message>
     <message>
         <source>Starting group %1 of %2</source>
@@ -13222,54 +13810,6 @@ before: %2</source>
         <source>Run ser&amp;vers as</source>
         <translation>服务器运行用户(&amp;V)</translation>
     </message>
-    <message>
-        <source>Deployment not started</source>
-        <translation>部署未开始</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have joined the cluster</source>
-        <translation>
-            <numerusform>%n 个节点已加入集群</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A backup is kept on each node.</source>
-        <translation>每个节点上都保留了备份。</translation>
-    </message>
-    <message>
-        <source>Restore all no&amp;des...</source>
-        <translation>还原所有节点(&amp;D)...</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes restored</source>
-        <translation>
-            <numerusform>已还原 %n 个节点</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Their servers are stopped.</source>
-        <translation>其服务器已停止。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Stopped: %n nodes are running</source>
-        <translation>
-            <numerusform>已停止：%n 个节点正在运行</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>They keep running. You can resume the deployment at any time.</source>
-        <translation>它们将继续运行。您可以随时继续部署。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes keep running.</source>
-        <translation>
-            <numerusform>%n 个节点继续运行。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
     <message numerus="yes">
         <source>%n nodes have issues. Deploy anyway?</source>
         <translation>
@@ -13285,48 +13825,12 @@ before: %2</source>
         <translation>部署(&amp;D)</translation>
     </message>
     <message>
-        <source>Restores the previous files. Servers that ran before are restarted, the others are stopped. If a file was edited later, nothing changes.</source>
-        <translation>还原之前的文件。之前在运行的服务器将重启，其余的将停止。如果有文件此后被编辑过，则不做任何更改。</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Change %n nodes</source>
-        <translation>
-            <numerusform>更改 %n 个节点(&amp;C)</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Changing %1: %2 of %3</source>
         <translation>正在更改 %1：%2/%3</translation>
     </message>
     <message>
         <source>Creates missing databases and tables before the first start. This computer must reach the database server.</source>
         <translation>在首次启动前创建缺少的数据库和表。本机必须能访问数据库服务器。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes will change, one after another</source>
-        <translation>
-            <numerusform>将逐个更改 %n 个节点</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The table shows the order. Each node joins before the next one stops.</source>
-        <translation>顺序如表所示。每个节点加入后，才会停止下一个节点。</translation>
-    </message>
-    <message>
-        <source>Servers that ran before are running again.</source>
-        <translation>之前在运行的服务器已恢复运行。</translation>
-    </message>
-    <message>
-        <source>The other nodes keep running.</source>
-        <translation>其他节点继续运行。</translation>
-    </message>
-    <message>
-        <source>Another deployment has not finished: %1</source>
-        <translation>另一次部署尚未完成：%1</translation>
-    </message>
-    <message>
-        <source>Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment can replace it.</source>
-        <translation>未做任何更改。如果有人正在部署，请等待。否则可以用本次部署取代它。</translation>
     </message>
     <message numerus="yes">
         <source>About %n minutes left.</source>
@@ -13341,32 +13845,6 @@ before: %2</source>
     <message>
         <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
         <translation>拥有安装目录并运行服务器的用户。DAS Setup 通过 sudo 切换到此用户。如果 SSH 用户是目录的所有者或 root，请留空：此时各服务器以其目录所有者的身份运行。</translation>
-    </message>
-    <message>
-        <source>Replace the unfinished deployment?</source>
-        <translation>是否取代未完成的部署？</translation>
-    </message>
-    <message>
-        <source>Continue only if nobody else is deploying to these nodes now.</source>
-        <translation>仅当现在没有其他人向这些节点部署时才可继续。</translation>
-    </message>
-    <message>
-        <source>&amp;Replace deployment</source>
-        <translation>取代部署(&amp;R)</translation>
-    </message>
-    <message numerus="yes">
-        <source>Remove %n nodes from the cluster?</source>
-        <translation>
-            <numerusform>是否从集群中移除 %n 个节点？</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The servers of nodes that are not in the plan are stopped, and their original files are restored.</source>
-        <translation>对于不在方案中的节点，将停止其服务器并还原其原始文件。</translation>
-    </message>
-    <message>
-        <source>&amp;Remove nodes</source>
-        <translation>移除节点(&amp;R)</translation>
     </message>
     <message>
         <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
@@ -13421,42 +13899,12 @@ before: %2</source>
         <translation>更改 SSH 设置</translation>
     </message>
     <message>
-        <source>Some host keys are unknown</source>
-        <translation>部分主机密钥未知</translation>
-    </message>
-    <message>
-        <source>Nothing was changed. Check the nodes to trust their keys.</source>
-        <translation>未做任何更改。请检查节点以信任其密钥。</translation>
-    </message>
-    <message>
         <source>Show lo&amp;g</source>
         <translation>显示日志(&amp;G)</translation>
     </message>
     <message>
-        <source>Files that were not in the review</source>
-        <translation>未经审阅的文件</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n files that you have not reviewed would change</source>
-        <translation>
-            <numerusform>有 %n 个您未审阅的文件将被更改</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Nothing was changed. The nodes have other files or passwords than this computer expected. If you continue, running servers restart as the table shows.</source>
-        <translation>未做任何更改。节点上的文件或密码与本机的预期不同。如果继续，运行中的服务器将按表中所示重启。</translation>
-    </message>
-    <message>
-        <source>Show f&amp;iles</source>
-        <translation>显示文件(&amp;I)</translation>
-    </message>
-    <message>
         <source>Configures the nodes and starts their servers.</source>
         <translation>配置节点并启动其服务器。</translation>
-    </message>
-    <message>
-        <source>Events can be lost while a receiver restarts.</source>
-        <translation>接收器重启期间可能丢失事件。</translation>
     </message>
     <message>
         <source>Starting the deployment</source>
@@ -13467,20 +13915,8 @@ before: %2</source>
         <translation>正在启动服务器</translation>
     </message>
     <message>
-        <source>Check the nodes again. Nothing was changed</source>
-        <translation>请重新检查节点。未做任何更改</translation>
-    </message>
-    <message>
         <source>change of the Java folder</source>
         <translation>更改 Java 目录</translation>
-    </message>
-    <message>
-        <source>All servers will stop, and then start again</source>
-        <translation>所有服务器将停止，然后重新启动</translation>
-    </message>
-    <message>
-        <source>The cluster is down until they have started. The table shows the reason.</source>
-        <translation>在它们启动完成前，集群不可用。原因见表格。</translation>
     </message>
     <message>
         <source>Java ho&amp;me</source>
@@ -13501,6 +13937,10 @@ before: %2</source>
     <message>
         <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
         <translation>正在重启的接收器会接受事件却将其丢失。一条临时防火墙规则会阻止客户端连接，直到它恢复存储事件。需要 root 权限，且主机上须有 nft 或 iptables。</translation>
+    </message>
+    <message>
+        <source>&amp;Undo deployment...</source>
+        <translation>撤销部署(&amp;U)...</translation>
     </message>
 </context>
 <context>
