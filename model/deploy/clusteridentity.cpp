@@ -1,5 +1,6 @@
 #include "deploy/clusteridentity.h"
 
+#include "deploy/deploymenthistory.h"
 #include "plan/storedplan.h"
 #include "support/text.h"
 
@@ -97,6 +98,22 @@ FormerNodeEvidence evidenceForFormerNode(const KnownNode &node, const ClusterPla
     if (reportingHosts.size() > 1)
         return FormerNodeEvidence::Sufficient;
     return isContradicted ? FormerNodeEvidence::Contradicted : FormerNodeEvidence::OneHost;
+}
+
+QStringList deployedNodesMissingFromPlan(const ClusterPlan &plan, const ClusterState &state)
+{
+    const QList<PastDeployment> history = deploymentHistory(state);
+    const std::optional<ClusterPlan> deployed =
+        history.isEmpty() ? std::nullopt : history.last().plan;
+    QStringList names;
+    for (const KnownNode &known : nodesMissingFromPlan(plan, state)) {
+        const NodePlan *planned = plan.node(known.id);
+        const bool hasOnlyMoved = planned != nullptr && planned->ip == known.address;
+        if (!hasOnlyMoved &&
+            (!deployed || std::ranges::count(deployed->nodes, known.address, &NodePlan::ip) > 0))
+            names.append(known.displayName());
+    }
+    return names;
 }
 
 QString formerNodesText(const QStringList &nodes)

@@ -38,4 +38,8 @@ QString formerNodesText(const QStringList &nodes);
 /// hosts were cloned together with their ID.
 bool isMemberOfCluster(const NodeState &former, const ClusterPlan &plan, const ClusterState &state);
 
+/// Returns the display names of the nodes that the last deployment includes, but `plan` does not.
+/// If there are any, the plan may be older than the cluster.
+QStringList deployedNodesMissingFromPlan(const ClusterPlan &plan, const ClusterState &state);
+
 } // namespace das

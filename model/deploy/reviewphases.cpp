@@ -231,6 +231,11 @@ Result<> requireIntactHistory(DeploymentRun &run)
 
 Result<> scheduleUndoOfLastDeployment(DeploymentRun &run)
 {
+    if (const QStringList missing = deployedNodesMissingFromPlan(run.work.plan, run.state);
+        !missing.isEmpty())
+        return fail(Text::tr("Nothing was undone, because these nodes of the cluster are not in "
+                             "the plan: %1. Get the current plan, or import it from the nodes")
+                        .arg(missing.join(u", "_s)));
     run.schedule = scheduleUndo(run.work.plan, run.state, bool(run.options.prepareDatabases));
     return {};
 }

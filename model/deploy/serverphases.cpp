@@ -1,5 +1,6 @@
 #include "deploy/phases.h"
 
+#include "deploy/clusteridentity.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -49,6 +50,11 @@ Result<> inspectServers(DeploymentRun &run)
 
 Result<> scheduleServers(DeploymentRun &run)
 {
+    if (const QStringList missing = deployedNodesMissingFromPlan(run.work.plan, run.state);
+        !missing.isEmpty() && run.options.selectedNode.isEmpty())
+        run.notes.append(
+            Text::tr("These nodes of the cluster are not in the plan, and stay as they are: %1.")
+                .arg(missing.join(u", "_s)));
     const QStringList nodes = selectedNodes(run);
     if (run.options.kind == DeploymentKind::Restart)
         return scheduleRestart(run.work.plan, run.state, nodes)

@@ -180,6 +180,7 @@ private slots:
         DAS_RUN_STEP(keystore_can_be_fetched_from_the_nodes());
         DAS_RUN_STEP(import_returns_the_deployed_plan());
         DAS_RUN_STEP(new_node_asks_for_the_pack_and_gets_the_secrets_of_its_peer());
+        DAS_RUN_STEP(older_plan_cannot_undo_a_part_of_the_cluster());
         DAS_RUN_STEP(node_of_another_cluster_is_left_alone());
         DAS_RUN_STEP(removed_node_keeps_no_secret());
         DAS_RUN_STEP(one_host_alone_cannot_name_another());
@@ -389,6 +390,18 @@ private:
         QCOMPARE(secretsOfCluster(), m_deployedSecrets);
         QCOMPARE(fileOf(m_thirdNode, kKeystore), fileOf(firstNode(), kKeystore));
         QCOMPARE(fileOf(m_thirdNode, kUserStore), fileOf(firstNode(), kUserStore));
+    }
+
+    void older_plan_cannot_undo_a_part_of_the_cluster()
+    {
+        const QByteArray name = "indexer1 (" + m_thirdNode.ip.toUtf8() + ')';
+        const test::CliRun undoRun = run(m_alice, u"undo"_s, {kYes});
+        VERIFY_EXIT(undoRun, ExitUsage);
+        VERIFY_PRINTS(undoRun, "are not in the plan: " + name);
+        const test::CliRun stopRun = run(m_alice, u"stop"_s);
+        VERIFY_EXIT(stopRun, ExitUsage);
+        VERIFY_PRINTS(stopRun, "stay as they are: " + name);
+        QCOMPARE(m_cluster.java.runningServerCount(), 3);
     }
 
     void node_of_another_cluster_is_left_alone()
