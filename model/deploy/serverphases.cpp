@@ -16,6 +16,17 @@ QStringList selectedNodes(const DeploymentRun &run)
                                               : QStringList(run.options.selectedNode);
 }
 
+/// Returns true for a stopped node that was removed from a deployed cluster, or not yet added. Its
+/// server would start with the passwords of the product pack. An imported node needs no deployment.
+bool lacksClusterSettings(const DeploymentRun &run, const QString &node)
+{
+    const auto isDeployed = [](const NodeState &state) { return state.history.isDeployed(); };
+    const NodeState *state = run.state.find(node);
+    return state != nullptr && !state->isRunning() && !isDeployed(*state) &&
+           run.inspector.node(node).snapshot.isEmpty() &&
+           std::ranges::any_of(run.state.nodes, isDeployed);
+}
+
 } // namespace
 
 Result<> inspectServers(DeploymentRun &run)
@@ -55,7 +66,14 @@ Result<> scheduleServers(DeploymentRun &run)
         run.notes.append(
             Text::tr("These nodes of the cluster are not in the plan, and stay as they are: %1.")
                 .arg(missing.join(u", "_s)));
-    const QStringList nodes = selectedNodes(run);
+    QStringList nodes = selectedNodes(run);
+    for (const QString &node : selectedNodes(run)) {
+        if (run.options.kind == DeploymentKind::Stop || !lacksClusterSettings(run, node))
+            continue;
+        nodes.removeOne(node);
+        run.progressForNode(node).fail({Text::tr("It does not have the settings of the cluster"),
+                                        Text::tr("Deploy the plan first")});
+    }
     if (run.options.kind == DeploymentKind::Restart)
         return scheduleRestart(run.work.plan, run.state, nodes)
             .map([&run](const Schedule &scheduled) { run.schedule = scheduled; });

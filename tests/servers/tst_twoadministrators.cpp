@@ -183,6 +183,7 @@ private slots:
         DAS_RUN_STEP(older_plan_cannot_undo_a_part_of_the_cluster());
         DAS_RUN_STEP(node_of_another_cluster_is_left_alone());
         DAS_RUN_STEP(removed_node_keeps_no_secret());
+        DAS_RUN_STEP(removed_node_is_not_started());
         DAS_RUN_STEP(one_host_alone_cannot_name_another());
     }
 
@@ -435,6 +436,14 @@ private:
         QCOMPARE(QProcess::execute(u"sh"_s, {u"-c"_s, u"! find \"$0\" -name '*.jks' | grep ."_s,
                                              m_thirdNode.home}),
                  0);
+    }
+
+    void removed_node_is_not_started()
+    {
+        const test::CliRun startRun = run(m_bob, u"start"_s);
+        VERIFY_EXIT(startRun, ExitIssuesFound);
+        VERIFY_PRINTS(startRun, "indexer1  It does not have the settings of the cluster");
+        QCOMPARE(m_cluster.java.runningServerCount(), 2);
     }
 
     void one_host_alone_cannot_name_another()
