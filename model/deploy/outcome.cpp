@@ -61,8 +61,8 @@ Outcome outcomeOfUndo(const DeploymentResult &result)
     if (!result.diagnosis.nodes.isEmpty())
         outcome.details.append(Text::tr("Servers that ran before are running again."));
     if (result.review && !result.review->settings.isEmpty())
-        outcome.details.append(
-            Text::tr("The plan was not changed, so deploying it would repeat the changes."));
+        outcome.details.append(Text::tr("The plan was not changed. If it has the undone settings, "
+                                        "deploying it brings them back."));
     return outcome;
 }
 

@@ -36,30 +36,33 @@ QString eventLossWarning(const DeploymentRun &run)
     return warningSentences.join(u' ');
 }
 
-/// Returns true if an undo gives a node that stays in use the key that it had before DAS Setup
-/// installed one.
-bool restoresOriginalKey(const DeploymentRun &run, const NodeStep &step)
+/// Returns true if an undo gives a node that stays in use its previous keystore. The key in a
+/// backup is unknown, so this includes the undo of a renewed certificate.
+bool restoresKeystore(const DeploymentRun &run, const NodeStep &step)
 {
     const QString restoreTo = backupNameToRestoreTo(step.action);
-    const QList<AppliedBackup> &backups = run.state.find(step.node)->history.backups;
-    QList<AppliedBackup> remaining = backups;
-    remaining.removeIf(
-        [&restoreTo](const AppliedBackup &backup) { return backup.name > restoreTo; });
-    return !restoreTo.isEmpty() && !remaining.isEmpty() && hasDeployedKeystore(backups) &&
-           !hasDeployedKeystore(remaining);
+    if (restoreTo.isEmpty() || restoreTo == "-"_L1)
+        return false;
+    QList<AppliedBackup> restored = run.state.find(step.node)->history.backups;
+    restored.removeIf(
+        [&restoreTo](const AppliedBackup &backup) { return backup.name <= restoreTo; });
+    return hasDeployedKeystore(restored);
 }
 
-/// Returns the risks of the scheduled actions.
-QList<Risk> risksOfRun(const DeploymentRun &run)
+/// Returns the risks of the scheduled actions, which change `filesByNode`.
+QList<Risk> risksOfRun(const DeploymentRun &run, const QMap<QString, NodeReview> &filesByNode)
 {
     if (run.schedule.batches.isEmpty() || run.isControllingServers())
         return {};
-    bool replacesKey = std::ranges::any_of(run.pending, [](const PendingChanges &pending) {
-        return std::ranges::any_of(pending.bundle.files, replacesOwnKey);
-    });
+    bool replacesKey = false;
     for (const StepBatch &batch : run.schedule.batches) {
         for (const NodeStep &step : batch)
-            replacesKey = replacesKey || restoresOriginalKey(run, step);
+            replacesKey = replacesKey || restoresKeystore(run, step);
+    }
+    for (const auto &[id, node] : filesByNode.asKeyValueRange()) {
+        // An empty folder has no key to lose, even if the product pack contains a custom one.
+        if (!run.isUndo() && !run.state.find(id)->needsProductUnpacked)
+            replacesKey = replacesKey || std::ranges::any_of(node.files, replacesOwnKey);
     }
     QList<Risk> risks;
     if (!run.isUndo())
@@ -175,6 +178,27 @@ bool revertsHistory(const QList<SettingChange> &settings, const QList<PastDeploy
     });
 }
 
+/// Adds the passwords that return with the restored `files` of a node. The node has replaced each
+/// password with its checksum, so the lines can be compared.
+void addRestoredPasswords(Review &review, const QList<FileChange> &files)
+{
+    const auto addIfRestored = [&](QLatin1StringView pathSuffix, const char *element,
+                                   const QString &name) {
+        for (const FileChange &file : files) {
+            const auto isRestoredPassword = [&](const QByteArray &line) {
+                return line.contains(element) && !file.before.contains(line.trimmed());
+            };
+            if (file.path.endsWith(pathSuffix) &&
+                std::ranges::any_of(file.after.split('\n'), isRestoredPassword))
+                review.changedPasswordNames.append(name);
+        }
+    };
+    addIfRestored("/user-mgt.xml"_L1, "<Password>", kAdminPasswordName);
+    addIfRestored("-datasources.xml"_L1, "<password>", kDatabasePasswordName);
+    addIfRestored("/carbon.xml"_L1, "<SvnPassword>", kSvnPasswordName);
+    review.changedPasswordNames.removeDuplicates();
+}
+
 void addRestoredNode(Review &review, const DeploymentRun &run, const NodeStep &step,
                      const QList<PastDeployment> &history)
 {
@@ -182,6 +206,7 @@ void addRestoredNode(Review &review, const DeploymentRun &run, const NodeStep &s
     NodeReview &node = review.filesByNode[step.node];
     node.files = run.restoredFiles.value(step.node);
     node.editedPaths = findEditedPaths(state);
+    addRestoredPasswords(review, node.files);
     node.restoredBackup = state.history.lastBackupName();
     for (const PastDeployment &deployment : history) {
         if (deployment.backups.value(step.node) == node.restoredBackup)
@@ -205,8 +230,7 @@ Review reviewOfRun(const DeploymentRun &run)
                   .notes = run.notes,
                   .stopsServers = run.schedule.stopsServers,
                   .stopsAllServers = run.schedule.stopsAllServers,
-                  .eventLossWarning = eventLossWarning(run),
-                  .risks = risksOfRun(run)};
+                  .eventLossWarning = eventLossWarning(run)};
     ClusterState members = run.state;
     members.nodes.removeIf(
         [&run](const NodeState &node) { return run.work.plan.node(node.node) == nullptr; });
@@ -228,6 +252,7 @@ Review reviewOfRun(const DeploymentRun &run)
                 review.unmanagedServers.append(step.node);
         }
     }
+    review.risks = risksOfRun(run, review.filesByNode);
     return review;
 }
 

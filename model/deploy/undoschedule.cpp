@@ -175,12 +175,18 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
         builder.start(nodes.nodesToRestart);
     for (const auto &[node, home] : nodes.previousHomes.asKeyValueRange())
         builder.replaceActionDescription(node, describeReturnToFolder(home));
+    QList<KnownNode> removedNodes;
+    for (const QString &id : nodes.nodesToStop) {
+        if (nodes.restoreTo[id] != "-"_L1 || nodes.previousHomes.contains(id))
+            continue;
+        removedNodes.append({id, plan.node(id)->ip, plan.node(id)->home});
+        builder.replaceActionDescription(
+            id, Text::tr("stops and leaves the cluster; the passwords and the key that DAS Setup "
+                         "wrote are deleted"));
+    }
     Schedule result = builder.takeSchedule();
     result.stopsAllServers = restartsAllServersAtOnce;
-    for (const QString &id : nodes.nodesToStop) {
-        if (nodes.restoreTo[id] == "-"_L1 && !nodes.previousHomes.contains(id))
-            result.removedNodes.append({id, plan.node(id)->ip, plan.node(id)->home});
-    }
+    result.removedNodes = removedNodes;
     return result;
 }
 

@@ -176,6 +176,7 @@ private slots:
         DAS_RUN_STEP(edited_file_is_named());
         DAS_RUN_STEP(mistyped_password_is_not_written());
         DAS_RUN_STEP(remembered_password_does_not_replace_that_of_the_nodes());
+        DAS_RUN_STEP(undo_names_the_password_that_returns());
         DAS_RUN_STEP(key_changes_only_after_its_own_confirmation());
         DAS_RUN_STEP(keystore_can_be_fetched_from_the_nodes());
         DAS_RUN_STEP(import_returns_the_deployed_plan());
@@ -324,6 +325,19 @@ private:
         QCOMPARE(secretsOfCluster(), m_deployedSecrets);
     }
 
+    void undo_names_the_password_that_returns()
+    {
+        qputenv(kAdminPasswordVariable, "new-Passw0rd");
+        const test::CliRun deployRun = run(m_bob, u"deploy"_s, {kYes});
+        qunsetenv(kAdminPasswordVariable);
+        VERIFY_EXIT(deployRun, ExitDone);
+        const test::CliRun undoRun = run(m_alice, u"undo"_s, {kYes});
+        VERIFY_EXIT(undoRun, ExitDone);
+        VERIFY_PRINTS(undoRun, "The administrator's password changes.");
+        QVERIFY(!undoRun.err.contains("The database password changes."));
+        QCOMPARE(secretsOfCluster(), m_deployedSecrets);
+    }
+
     void key_changes_only_after_its_own_confirmation()
     {
         Desk carol{u"carol/cluster.dasplan"_s, m_bob.plan};
@@ -337,6 +351,15 @@ private:
         const test::CliRun withNewKey = run(carol, u"deploy"_s, {kYes});
         VERIFY_EXIT(withNewKey, ExitUsage);
         VERIFY_PRINTS(withNewKey, "--accept key-change");
+        QCOMPARE(secretsOfCluster(), m_deployedSecrets);
+        const QStringList consent{kYes, u"--accept"_s, u"key-change"_s};
+        const test::CliRun acceptedRun = run(carol, u"deploy"_s, consent);
+        VERIFY_EXIT(acceptedRun, ExitDone);
+        const test::CliRun unconfirmedUndo = run(m_bob, u"undo"_s, {kYes});
+        VERIFY_EXIT(unconfirmedUndo, ExitUsage);
+        VERIFY_PRINTS(unconfirmedUndo, "--accept key-change");
+        const test::CliRun undoRun = run(m_bob, u"undo"_s, consent);
+        VERIFY_EXIT(undoRun, ExitDone);
         QCOMPARE(secretsOfCluster(), m_deployedSecrets);
     }
 
@@ -403,6 +426,9 @@ private:
         VERIFY_EXIT(stopRun, ExitUsage);
         VERIFY_PRINTS(stopRun, "stay as they are: " + name);
         QCOMPARE(m_cluster.java.runningServerCount(), 3);
+        const test::CliRun withCurrentPlan = run(m_bob, u"undo"_s);
+        VERIFY_EXIT(withCurrentPlan, ExitUsage);
+        VERIFY_PRINTS(withCurrentPlan, "indexer1  stops and leaves the cluster; the passwords");
     }
 
     void node_of_another_cluster_is_left_alone()
