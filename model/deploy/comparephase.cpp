@@ -241,7 +241,7 @@ void noteKeptFiles(DeploymentRun &run, const DeploymentInput &sources)
         const NodeState *state = run.state.find(node.id);
         if (state == nullptr || (node.snapshot.isEmpty() && node.templateNodeId.isEmpty()))
             continue;
-        const std::optional<ClusterPlan> stored = state->history.storedPlan();
+        const std::optional<ClusterPlan> stored = planOfDeployedFiles(state->history);
         if (node.snapshot.isEmpty())
             run.notes.append(Text::tr("%1 gets the settings, the passwords, the key and the jars "
                                       "of %2.")

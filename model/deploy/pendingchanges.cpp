@@ -255,7 +255,7 @@ bool isDeployed(const NodePlan &node, const ClusterState &state)
 /// The current plan stands in for one that version 2.0 has not stored.
 ClusterPlan previousPlanOf(const NodeState &node, const DeploymentInput &work)
 {
-    ClusterPlan plan = node.history.storedPlan().value_or(planToStore(work.plan));
+    ClusterPlan plan = planOfDeployedFiles(node.history).value_or(planToStore(work.plan));
     plan.source = work.plan.source;
     if (hasDeployedKeystore(node.history.backups))
         plan.security.keystore = work.plan.security.keystore;
@@ -271,6 +271,17 @@ QString chooseTemplateNode(const NodePlan &node, const QList<NodePlan> &deployed
 }
 
 } // namespace
+
+std::optional<ClusterPlan> planOfDeployedFiles(const NodeHistory &history)
+{
+    QString lastBackupWithFiles;
+    for (const AppliedBackup &backup : history.backups) {
+        if (!backup.files.isEmpty())
+            lastBackupWithFiles = backup.name;
+    }
+    const std::optional<ClusterPlan> plan = history.storedPlan(lastBackupWithFiles);
+    return plan ? plan : history.storedPlan();
+}
 
 std::optional<DeployedFilesByNode> reproduceDeployedFiles(const DeploymentInput &work,
                                                           const ClusterState &state)

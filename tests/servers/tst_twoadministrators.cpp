@@ -173,6 +173,7 @@ private slots:
         DAS_RUN_STEP(older_plan_is_recognized_as_a_revert());
         DAS_RUN_STEP(removed_setting_returns_or_is_said_to_stay());
         DAS_RUN_STEP(undo_shows_the_history_and_what_it_reverts());
+        DAS_RUN_STEP(value_that_stays_is_not_forgotten());
         DAS_RUN_STEP(edited_file_is_named());
         DAS_RUN_STEP(mistyped_password_is_not_written());
         DAS_RUN_STEP(remembered_password_does_not_replace_that_of_the_nodes());
@@ -284,6 +285,21 @@ private:
         VERIFY_PRINTS(undoRun, "<data-retention-days>30<");
         QVERIFY(fileOf(firstNode(), kAnalyticsConfiguration).contains(">30<"));
         m_alice.plan = m_bob.plan;
+    }
+
+    void value_that_stays_is_not_forgotten()
+    {
+        Desk bob = m_bob;
+        bob.plan.eventStore.eventRetentionDays = 0;
+        const test::CliRun deployRun = run(bob, u"deploy"_s, {kYes});
+        VERIFY_EXIT(deployRun, ExitDone);
+        const test::CliRun diffRun = run(bob, u"diff"_s);
+        VERIFY_PRINTS(diffRun, "stay in effect, in these files: analytics-config.xml");
+        const test::CliRun withPack = run({m_alice.planFile, bob.plan, "db-Passw0rd"}, u"diff"_s);
+        VERIFY_EXIT(withPack, ExitIssuesFound);
+        VERIFY_PRINTS(withPack, "<data-retention-days>30<");
+        const test::CliRun undoRun = run(m_bob, u"undo"_s, {kYes});
+        VERIFY_EXIT(undoRun, ExitDone);
     }
 
     void edited_file_is_named()
