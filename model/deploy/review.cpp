@@ -239,6 +239,9 @@ Review reviewOfRun(const DeploymentRun &run)
         if (!history.isEmpty())
             review.lastDeployment = history.last();
         addDeployedNodes(review, run);
+        if (review.lastDeployment && !review.isFilesOnly && !run.schedule.batches.isEmpty() &&
+            std::ranges::none_of(run.state.nodes, &NodeState::isRunning))
+            review.notes.append(Text::tr("No server is running. The deployment starts them."));
         review.revertsSettings = revertsHistory(review.settings, history);
     }
     for (const StepBatch &batch : run.schedule.batches) {

@@ -187,6 +187,7 @@ private slots:
         DAS_RUN_STEP(removed_node_keeps_no_secret());
         DAS_RUN_STEP(removed_node_is_not_started());
         DAS_RUN_STEP(one_host_alone_cannot_name_another());
+        DAS_RUN_STEP(review_tells_that_a_stopped_cluster_starts());
     }
 
 private:
@@ -504,6 +505,14 @@ private:
         const test::CliRun deployRun = run(m_alice, u"deploy"_s, {kYes});
         VERIFY_PRINTS(deployRun, "removed     receiver2 (" + second.ip.toUtf8());
         QCOMPARE(m_cluster.java.runningServerCount(), 1);
+    }
+
+    void review_tells_that_a_stopped_cluster_starts()
+    {
+        const test::CliRun stopRun = run(m_alice, u"stop"_s, {kYes});
+        VERIFY_EXIT(stopRun, ExitDone);
+        const test::CliRun diffRun = run(m_alice, u"diff"_s);
+        VERIFY_PRINTS(diffRun, "No server is running. The deployment starts them.");
     }
 };
 
