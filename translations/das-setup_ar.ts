@@ -10024,10 +10024,6 @@
         <translation>عادت الخوادم التي كانت تعمل من قبل إلى العمل.</translation>
     </message>
     <message>
-        <source>The plan was not changed, so deploying it would repeat the changes.</source>
-        <translation>لم تتغير الخطة، لذا سيؤدي نشرها إلى تكرار التغييرات.</translation>
-    </message>
-    <message>
         <source>The folders are up to date</source>
         <translation>المجلدات محدَّثة</translation>
     </message>
@@ -10409,6 +10405,30 @@
     <message>
         <source>Nothing was changed, because a password was not entered.</source>
         <translation>لم يتغير شيء، لأن إحدى كلمات المرور لم تُدخَل.</translation>
+    </message>
+    <message>
+        <source>The plan was not changed. If it has the undone settings, deploying it brings them back.</source>
+        <translation>لم تتغير الخطة. إذا كانت تحتوي على الإعدادات التي تم التراجع عنها، فإن نشرها يعيدها.</translation>
+    </message>
+    <message>
+        <source>No server is running. The deployment starts them.</source>
+        <translation>لا يعمل أي خادم. سيبدأ النشر تشغيلها.</translation>
+    </message>
+    <message>
+        <source>Nothing was undone, because these nodes of the cluster are not in the plan: %1. Get the current plan, or import it from the nodes</source>
+        <translation>لم يتم التراجع عن أي شيء لأن عقد العنقود هذه ليست في الخطة: %1. احصل على الخطة الحالية أو استوردها من العقد</translation>
+    </message>
+    <message>
+        <source>These nodes of the cluster are not in the plan, and stay as they are: %1.</source>
+        <translation>عقد العنقود هذه ليست في الخطة وتبقى كما هي: %1.</translation>
+    </message>
+    <message>
+        <source>It does not have the settings of the cluster</source>
+        <translation>لا تحتوي على إعدادات العنقود</translation>
+    </message>
+    <message>
+        <source>stops and leaves the cluster; the passwords and the key that DAS Setup wrote are deleted</source>
+        <translation>تتوقف وتغادر العنقود؛ وتُحذف كلمات المرور والمفتاح التي كتبها DAS Setup</translation>
     </message>
 </context>
 <context>

@@ -9916,10 +9916,6 @@
         <translation>Server, die zuvor liefen, laufen wieder.</translation>
     </message>
     <message>
-        <source>The plan was not changed, so deploying it would repeat the changes.</source>
-        <translation>Der Plan wurde nicht geändert, daher würde seine Bereitstellung die Änderungen wiederholen.</translation>
-    </message>
-    <message>
         <source>The folders are up to date</source>
         <translation>Die Ordner sind aktuell</translation>
     </message>
@@ -10281,6 +10277,30 @@
     <message>
         <source>Nothing was changed, because a password was not entered.</source>
         <translation>Es wurde nichts geändert, weil ein Passwort nicht eingegeben wurde.</translation>
+    </message>
+    <message>
+        <source>The plan was not changed. If it has the undone settings, deploying it brings them back.</source>
+        <translation>Der Plan wurde nicht geändert. Enthält er die zurückgenommenen Einstellungen, bringt seine Bereitstellung sie zurück.</translation>
+    </message>
+    <message>
+        <source>No server is running. The deployment starts them.</source>
+        <translation>Kein Server läuft. Die Bereitstellung startet sie.</translation>
+    </message>
+    <message>
+        <source>Nothing was undone, because these nodes of the cluster are not in the plan: %1. Get the current plan, or import it from the nodes</source>
+        <translation>Es wurde nichts rückgängig gemacht, weil diese Knoten des Clusters nicht im Plan stehen: %1. Besorgen Sie den aktuellen Plan, oder importieren Sie ihn von den Knoten</translation>
+    </message>
+    <message>
+        <source>These nodes of the cluster are not in the plan, and stay as they are: %1.</source>
+        <translation>Diese Knoten des Clusters stehen nicht im Plan und bleiben unverändert: %1.</translation>
+    </message>
+    <message>
+        <source>It does not have the settings of the cluster</source>
+        <translation>Er hat nicht die Einstellungen des Clusters</translation>
+    </message>
+    <message>
+        <source>stops and leaves the cluster; the passwords and the key that DAS Setup wrote are deleted</source>
+        <translation>stoppt und verlässt den Cluster; die Passwörter und der Schlüssel, die DAS Setup geschrieben hat, werden gelöscht</translation>
     </message>
 </context>
 <context>

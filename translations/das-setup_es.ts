@@ -9916,10 +9916,6 @@
         <translation>Los servidores que antes estaban en ejecución vuelven a estarlo.</translation>
     </message>
     <message>
-        <source>The plan was not changed, so deploying it would repeat the changes.</source>
-        <translation>El plan no se cambió, por lo que desplegarlo repetiría los cambios.</translation>
-    </message>
-    <message>
         <source>The folders are up to date</source>
         <translation>Las carpetas están actualizadas</translation>
     </message>
@@ -10282,6 +10278,30 @@
         <source>Nothing was changed, because a password was not entered.</source>
         <translation>No se cambió nada, porque no se introdujo una contraseña.</translation>
     </message>
+    <message>
+        <source>The plan was not changed. If it has the undone settings, deploying it brings them back.</source>
+        <translation>El plan no se modificó. Si contiene los ajustes deshechos, al desplegarlo vuelven a aplicarse.</translation>
+    </message>
+    <message>
+        <source>No server is running. The deployment starts them.</source>
+        <translation>No hay ningún servidor en ejecución. El despliegue los inicia.</translation>
+    </message>
+    <message>
+        <source>Nothing was undone, because these nodes of the cluster are not in the plan: %1. Get the current plan, or import it from the nodes</source>
+        <translation>No se deshizo nada porque estos nodos del clúster no están en el plan: %1. Obtenga el plan actual o impórtelo desde los nodos</translation>
+    </message>
+    <message>
+        <source>These nodes of the cluster are not in the plan, and stay as they are: %1.</source>
+        <translation>Estos nodos del clúster no están en el plan y quedan como están: %1.</translation>
+    </message>
+    <message>
+        <source>It does not have the settings of the cluster</source>
+        <translation>No tiene los ajustes del clúster</translation>
+    </message>
+    <message>
+        <source>stops and leaves the cluster; the passwords and the key that DAS Setup wrote are deleted</source>
+        <translation>se detiene y sale del clúster; se eliminan las contraseñas y la clave que escribió DAS Setup</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -10604,7 +10624,7 @@
     </message>
     <message>
         <source>Replace the administrator password of deployed nodes</source>
-        <translation>Reemplazar la contraseña del administrador en nodos desplegados</translation>
+        <translation>Reemplazar la contraseña de administrador desplegada</translation>
     </message>
     <message>
         <source>Without this, a node that was deployed before keeps its administrator password.</source>

@@ -9916,10 +9916,6 @@
         <translation>Os servidores que estavam em execução antes voltaram a funcionar.</translation>
     </message>
     <message>
-        <source>The plan was not changed, so deploying it would repeat the changes.</source>
-        <translation>O plano não foi alterado, por isso implantá-lo repetiria as alterações.</translation>
-    </message>
-    <message>
         <source>The folders are up to date</source>
         <translation>As pastas estão atualizadas</translation>
     </message>
@@ -10281,6 +10277,30 @@
     <message>
         <source>Nothing was changed, because a password was not entered.</source>
         <translation>Nada foi alterado, pois uma senha não foi informada.</translation>
+    </message>
+    <message>
+        <source>The plan was not changed. If it has the undone settings, deploying it brings them back.</source>
+        <translation>O plano não foi alterado. Se ele contém as configurações desfeitas, implantá-lo as traz de volta.</translation>
+    </message>
+    <message>
+        <source>No server is running. The deployment starts them.</source>
+        <translation>Nenhum servidor está em execução. A implantação os inicia.</translation>
+    </message>
+    <message>
+        <source>Nothing was undone, because these nodes of the cluster are not in the plan: %1. Get the current plan, or import it from the nodes</source>
+        <translation>Nada foi desfeito porque estes nós do cluster não estão no plano: %1. Obtenha o plano atual ou importe-o dos nós</translation>
+    </message>
+    <message>
+        <source>These nodes of the cluster are not in the plan, and stay as they are: %1.</source>
+        <translation>Estes nós do cluster não estão no plano e ficam como estão: %1.</translation>
+    </message>
+    <message>
+        <source>It does not have the settings of the cluster</source>
+        <translation>Ele não tem as configurações do cluster</translation>
+    </message>
+    <message>
+        <source>stops and leaves the cluster; the passwords and the key that DAS Setup wrote are deleted</source>
+        <translation>para e sai do cluster; as senhas e a chave que o DAS Setup gravou são excluídas</translation>
     </message>
 </context>
 <context>

@@ -9889,10 +9889,6 @@
         <translation>之前在运行的服务器已恢复运行。</translation>
     </message>
     <message>
-        <source>The plan was not changed, so deploying it would repeat the changes.</source>
-        <translation>方案未更改，因此部署该方案会再次应用这些更改。</translation>
-    </message>
-    <message>
         <source>The folders are up to date</source>
         <translation>目录已是最新</translation>
     </message>
@@ -10249,6 +10245,30 @@
     <message>
         <source>Nothing was changed, because a password was not entered.</source>
         <translation>由于有密码未输入，未做任何更改。</translation>
+    </message>
+    <message>
+        <source>The plan was not changed. If it has the undone settings, deploying it brings them back.</source>
+        <translation>方案未更改。如果其中包含已撤销的设置，部署它会恢复这些设置。</translation>
+    </message>
+    <message>
+        <source>No server is running. The deployment starts them.</source>
+        <translation>没有正在运行的服务器。部署会启动它们。</translation>
+    </message>
+    <message>
+        <source>Nothing was undone, because these nodes of the cluster are not in the plan: %1. Get the current plan, or import it from the nodes</source>
+        <translation>未撤销任何内容，因为集群的这些节点不在方案中：%1。请获取当前方案，或从节点导入</translation>
+    </message>
+    <message>
+        <source>These nodes of the cluster are not in the plan, and stay as they are: %1.</source>
+        <translation>集群的这些节点不在方案中，将保持不变：%1。</translation>
+    </message>
+    <message>
+        <source>It does not have the settings of the cluster</source>
+        <translation>它没有集群的设置</translation>
+    </message>
+    <message>
+        <source>stops and leaves the cluster; the passwords and the key that DAS Setup wrote are deleted</source>
+        <translation>停止并离开集群；DAS Setup 写入的密码和密钥将被删除</translation>
     </message>
 </context>
 <context>
