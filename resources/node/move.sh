@@ -72,7 +72,7 @@ print_linked_predecessor() { # LINK KIND
 
 # Prints the installation folders of the servers that run in this network, and of those for which DAS Setup has written a unit.
 print_folders_in_use() {
-    grep -l -s -F -e -Dcarbon.home= /proc/[0-9]*/cmdline | while read -r arguments_file; do
+    grep -l -s -e '-Dcarbon\.home=' /proc/[0-9]*/cmdline | while read -r arguments_file; do
         # shellcheck disable=SC3013 # Every current shell has -ef.
         [ ! "${arguments_file%/*}/ns/net" -ef /proc/self/ns/net ] ||
             tr '\0' '\n' <"$arguments_file" | sed -n "s|/$analytics_folder\$||; s/^-Dcarbon\.home=//p"

@@ -35,7 +35,8 @@ read_process_state() { # PROCESS
 
 # Prints the process IDs of all servers that run in the installation folder, each followed by a space. There should be at most one.
 print_servers() {
-    candidates=$(grep -l -s -F -e -Dcarbon.home= /proc/[0-9]*/cmdline)
+    # With -F, the grep of BusyBox would search only up to the first null byte.
+    candidates=$(grep -l -s -e '-Dcarbon\.home=' /proc/[0-9]*/cmdline)
     for candidate in $candidates; do
         process=${candidate#/proc/} && process=${process%/*}
         read_process_state "$process" || continue

@@ -67,7 +67,7 @@ print_unit_of_running_server() {
     server=$(server_process)
     [ -n "$server" ] && unit_name=$(print_enclosing_unit "$server") && [ -n "$unit_name" ] || return 0
     main_process=$(print_unit_property "$unit_name" MainPID)
-    if [ "$main_process" = "$server" ] || grep -q -s -F -e "${launcher##*/}" "/proc/$main_process/cmdline"; then
+    if [ "$main_process" = "$server" ] || grep -q -s -e "${launcher##*/}" "/proc/$main_process/cmdline"; then
         say "$unit_name"
     fi
 }
