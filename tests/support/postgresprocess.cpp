@@ -2,6 +2,9 @@
 
 #include "support/faultserver.h"
 
+#include <QProcess>
+#include <QTest>
+
 #include <pwd.h>
 #include <unistd.h>
 
@@ -77,7 +80,14 @@ bool PostgresProcess::start(const QStringList &options)
     for (const QString &setting : settings + options)
         arguments += {u"-c"_s, setting};
     const QStringList serverCommand = serverCommandLine(u"postgres"_s, arguments);
-    return m_process.start(serverCommand.first(), serverCommand.mid(1), m_port);
+    // The server opens its port before it accepts sessions.
+    const auto isReady = [this] {
+        return QProcess::execute(postgresProgramPath(u"pg_isready"_s),
+                                 {u"-qh127.0.0.1"_s, u"-p"_s, QString::number(m_port)}) == 0;
+    };
+    constexpr int kStartTimeoutMilliseconds = 60'000;
+    return m_process.start(serverCommand.first(), serverCommand.mid(1), m_port) &&
+           QTest::qWaitFor(isReady, kStartTimeoutMilliseconds);
 }
 
 QByteArray PostgresProcess::run(const QStringList &statements, const QString &database)
