@@ -10624,7 +10624,7 @@
     </message>
     <message>
         <source>Replace the administrator password of deployed nodes</source>
-        <translation>Reemplazar la contraseña de administrador desplegada</translation>
+        <translation>Reemplazar la contraseña de administrador</translation>
     </message>
     <message>
         <source>Without this, a node that was deployed before keeps its administrator password.</source>

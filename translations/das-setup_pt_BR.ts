@@ -10624,7 +10624,7 @@
     </message>
     <message>
         <source>Replace the administrator password of deployed nodes</source>
-        <translation>Substituir a senha do administrador dos nós implantados</translation>
+        <translation>Substituir a senha do administrador nos nós</translation>
     </message>
     <message>
         <source>Without this, a node that was deployed before keeps its administrator password.</source>
