@@ -11,6 +11,8 @@
 #include <QFileInfo>
 #include <QJsonObject>
 
+#include <algorithm>
+
 namespace das {
 
 namespace {
@@ -114,13 +116,14 @@ void printHistory(const DeploymentInput &work, CommandContext &context)
         askNodes(work, {.kind = DeploymentKind::History}, context);
     if (!result)
         return;
-    for (auto deployment = result->history.crbegin(); deployment != result->history.crend();
-         ++deployment) {
-        context.printListItem(deployment->timeAndAuthor() + u"  "_s +
-                                  deployment->backups.keys().join(u", "_s),
-                              deploymentToJson(*deployment));
+    QList<PastDeployment> newestFirst = result->history;
+    std::ranges::reverse(newestFirst);
+    for (const PastDeployment &deployment : std::as_const(newestFirst)) {
+        context.printListItem(deployment.timeAndAuthor() + u"  "_s +
+                                  deployment.backups.keys().join(u", "_s),
+                              deploymentToJson(deployment));
         for (const SettingChange &change :
-             context.wantsJson() ? QList<SettingChange>() : deployment->settings)
+             context.wantsJson() ? QList<SettingChange>() : deployment.settings)
             context.print(u"    "_s + change.text());
     }
     context.printJsonItems();

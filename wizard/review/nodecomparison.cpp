@@ -82,10 +82,11 @@ void NodeComparison::finish(const DeploymentResult &result, const ClusterPreview
     m_review = result.review.value_or(Review());
     m_preview = preview;
     m_failureText = result.outcome.cause;
-    if (!result.review)
+    if (!result.review) {
         m_tasks.forgetPasswords(); // One of them may be mistyped.
-    else if (hasDeployedNodes(m_review))
+    } else if (hasDeployedNodes(m_review)) {
         DeploymentState::of(m_session).markAsDeployed();
+    }
     emit changed();
 }
 
