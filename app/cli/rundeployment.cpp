@@ -164,8 +164,8 @@ bool confirmClosingEventPorts(DeploymentKind kind, const CommandContext &context
     return false;
 }
 
-/// Prints the review that precedes a change. The diffs of a new node are left out, because they are
-/// its whole configuration, and so are those of local folders, whose files the result lists.
+/// Prints the review that precedes a change. A new node gets no diffs, because they would show its
+/// whole configuration. Local folders get none either, because the result lists their files.
 void printReview(const Review &review, const CommandContext &context)
 {
     for (const QString &line : review.summary())

@@ -39,8 +39,8 @@ DeploymentPasswords selectDeploymentPasswords(const DeploymentInput &input,
 QStringList addPasswordPlaceholders(Secrets &secrets, const ClusterPlan &plan);
 
 /// Returns the passwords for a deployment over SSH, in which each node starts from its snapshot if
-/// it has one. A password that these nodes can keep is left out, unless `input.newPasswordNames`
-/// lists it. No installation folder on this computer is read.
+/// it has one. A password that the nodes have already is left out, so that they keep it, unless
+/// `input.newPasswordNames` lists it. No installation folder on this computer is read.
 DeploymentPasswords selectPasswordsForSnapshots(const DeploymentInput &input);
 
 /// Returns true if the snapshot of a node has an administrator's password of its own, and every

@@ -72,7 +72,7 @@ struct AppliedBackup {
     bool belongsToOtherCluster = false;
     /// The node's previous installation folder if the deployment moved the node, or else empty.
     QString previousHome = {};
-    QString author = {};    ///< Who has deployed, as "user@computer". Empty if it is unknown.
+    QString author = {};    ///< The deploying user as "user@computer", or empty if unknown.
     QString clusterId = {}; ///< Empty unless version 3.0 or later has deployed over SSH.
     /// The JSON of the stored plan. It is empty if the backup has none, or if the node was only
     /// observed.

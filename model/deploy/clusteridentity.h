@@ -29,7 +29,7 @@ FormerNodeEvidence evidenceForFormerNode(const KnownNode &node, const ClusterPla
                                          const ClusterState &state);
 
 /// Returns the sentence that explains why the user is asked before DAS Setup signs in to the hosts
-/// of `nodes`, whose evidence is FormerNodeEvidence::OneHost.
+/// of `nodes`, which only one host lists as members of the cluster.
 QString formerNodesText(const QStringList &nodes);
 
 /// Returns true if `former`, the state of a node that the plan lacks, confirms that the node

@@ -57,8 +57,8 @@ struct DeploymentOptions {
     std::function<Result<Secrets>(const PasswordRequest &request)> requestPasswords = {};
 
     SignInCallbacks signIn = {};
-    /// Asks the user whether to sign in to the hosts of `nodes`, which are not in the plan, and
-    /// which only one host lists as members. If the callback is empty, the answer is no.
+    /// Asks the user whether to sign in to the hosts of `nodes`. These nodes are not in the plan,
+    /// and only one host lists them as members. Without a callback, they are not contacted.
     std::function<bool(const QStringList &nodes)> confirmSignIn = {};
     /// Asks the user whether to take over the locks of another, unfinished deployment. `holder`
     /// describes who started it. If the callback is empty, the answer is no.

@@ -11,8 +11,8 @@ namespace das {
 
 /// A deployment that is still in effect on at least one node.
 struct PastDeployment {
-    QDateTime time; ///< When it changed its last node, according to that node's clock.
-    QString author; ///< Who has deployed, as "user@computer". Version 2.0 did not record that.
+    QDateTime time;            ///< When it changed its last node, according to that node's clock.
+    QString author;            ///< The deploying user as "user@computer". Empty for version 2.0.
     bool isFromBundle = false; ///< True if an administrator has installed bundles by hand.
     /// The name of its newest backup on each node that it has changed, by node ID.
     QMap<QString, QString> backups = {};

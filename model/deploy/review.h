@@ -16,7 +16,7 @@ namespace das {
 
 struct DeploymentRun;
 
-/// What a run does with the files of one node.
+/// Describes the changes that a deployment or an undo makes to the files of one node.
 struct NodeReview {
     /// The changes for display, in which a node may have masked its passwords. An undo has them
     /// only over SSH, and only for the nodes that stay in the cluster.

@@ -15,7 +15,7 @@ public:
 
     /// Starts the run. `options.confirmChanges` is called in the worker thread. It must return
     /// whether the run would do what the user has seen. The page must have asked about the risks
-    /// of the plan. The run asks about those that only the folders reveal.
+    /// of the plan. The run itself asks about risks that it finds in the folders.
     void start(const DeploymentInput &work, const DeploymentOptions &options);
     bool isRunning() const { return m_isRunning; }
 

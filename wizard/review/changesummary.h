@@ -17,7 +17,7 @@ class ReviewSummaryView;
 class StateIcon;
 
 /// Shows in plain words what the next deployment will change, and what it will do with passwords.
-/// It prefers what was observed on the nodes to the offline comparison.
+/// The panel shows the comparison with the nodes if there is one, or else the offline comparison.
 class ChangeSummary : public Panel {
     Q_OBJECT
 

@@ -97,7 +97,7 @@ public:
     /// all other passwords that they have, even if secrets() has another value.
     const QStringList &newPasswordNames() const { return m_newPasswordNames; }
     /// Adds `name` to newPasswordNames(), or removes it. Editing the password of a service removes
-    /// it too, because the edited value has not been tested.
+    /// its name from that list too, because the edited value has not been tested.
     void setPasswordIsNew(const QString &name, bool isNew);
     void clearNewPasswordNames();
 
