@@ -84,7 +84,7 @@ add_library(das_testservers STATIC
     support/svnservers.cpp
     support/zookeeperserver.cpp
 )
-target_link_libraries(das_testservers PUBLIC das_services das_testcli
+target_link_libraries(das_testservers PUBLIC das_testcli
                       PRIVATE das_options das_testwire das_wire das_zookeeper)
 
 # The main() function of all test programs.

@@ -60,7 +60,7 @@ add_library(das_services STATIC
     svn/svnurl.cpp
 )
 # libsvn_subr is linked without pkg-config, because its .pc file requires development packages that we do not need.
-target_link_libraries(das_services PUBLIC das_model PRIVATE das_options das_wire das_zookeeper
+target_link_libraries(das_services PRIVATE das_options das_wire das_zookeeper
                       Qt6::Concurrent Qt6::Network PkgConfig::LIBMARIADB PkgConfig::LIBSVN_RA svn_subr-1)
 target_precompile_headers(das_services PRIVATE
     <QByteArray> <QCoreApplication> <QHash> <QList> <QString> <QStringList> <algorithm> <functional> <memory> <optional>)

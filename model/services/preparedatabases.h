@@ -1,6 +1,6 @@
 #pragma once
 
-#include "deploy/deployment.h"
+#include "change/deploymentinput.h"
 #include "support/progresscallbacks.h"
 
 namespace das {

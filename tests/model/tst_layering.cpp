@@ -14,8 +14,7 @@ namespace {
 
 /// The folders of model/, from the lowest layer to the highest. A source file may include headers
 /// only from its own folder and from earlier ones. CMake defines DAS_MODEL_FOLDERS.
-const QStringList kModelLayers =
-    QStringLiteral(DAS_MODEL_FOLDERS " services sandbox keyring").split(u' ');
+const QStringList kModelLayers = QStringLiteral(DAS_MODEL_FOLDERS " sandbox keyring").split(u' ');
 
 /// The folders of wizard/, from the lowest layer to the highest.
 const QStringList kWizardLayers =
