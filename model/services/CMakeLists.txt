@@ -35,6 +35,7 @@ add_library(das_services STATIC
     mysql/mysqldriver.cpp
     mysql/mysqlgrants.cpp
     mysql/mysqlgreeting.cpp
+    mysql/mysqlping.cpp
     mysql/mysqlprobe.cpp
     mysql/mysqlreader.cpp
     mysql/mysqlserver.cpp
@@ -43,6 +44,10 @@ add_library(das_services STATIC
     mysql/mysqlsignin.cpp
     mysql/mysqltls.cpp
     mysql/mysqlwrites.cpp
+    observation/serviceobserver.cpp
+    observation/servicerequest.cpp
+    observation/servicestate.cpp
+    observation/tunnel.cpp
     postgresql/postgrescreation.cpp
     postgresql/postgresprobe.cpp
     postgresql/postgresreader.cpp

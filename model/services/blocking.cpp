@@ -11,14 +11,6 @@
 
 namespace das {
 
-namespace {
-
-/// The maximum number of threads of runInParallel(). The limit is high because each call to an
-/// unresponsive server blocks one thread until the connection test times out.
-constexpr qsizetype kMaxParallelCallThreads = 128;
-
-} // namespace
-
 Result<> runHelperProgram(const ProbeRun &run, const ProgramInvocation &call,
                           const std::function<void(const QByteArray &line)> &onOutputLine)
 {
@@ -46,7 +38,8 @@ Result<> runHelperProgram(const ProbeRun &run, const ProgramInvocation &call,
                                                                           : errorOutput)));
 }
 
-void runInParallel(qsizetype count, const std::function<void(qsizetype)> &function)
+void runInParallel(qsizetype count, const std::function<void(qsizetype)> &function,
+                   qsizetype maxThreads)
 {
     std::atomic<qsizetype> nextIndex = 0;
     const auto workerLoop = [&] {
@@ -54,7 +47,7 @@ void runInParallel(qsizetype count, const std::function<void(qsizetype)> &functi
             function(i);
     };
     std::vector<std::thread> threads;
-    for (qsizetype i = 1; i < std::min(count, kMaxParallelCallThreads); ++i)
+    for (qsizetype i = 1; i < std::min(count, maxThreads); ++i)
         threads.emplace_back(workerLoop);
     workerLoop();
     for (std::thread &thread : threads)

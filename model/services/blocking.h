@@ -32,8 +32,10 @@ Result<> runHelperProgram(const ProbeRun &run, const ProgramInvocation &call,
                           const std::function<void(const QByteArray &line)> &onOutputLine);
 
 /// Calls `function` for each index from 0 to `count` - 1 in parallel threads, and returns when all
-/// calls have finished.
-void runInParallel(qsizetype count, const std::function<void(qsizetype)> &function);
+/// calls have finished. The default of `maxThreads` is high, because each call to an unresponsive
+/// server blocks one thread until the connection test times out.
+void runInParallel(qsizetype count, const std::function<void(qsizetype)> &function,
+                   qsizetype maxThreads = 128);
 
 /// Interrupts a blocking library call when a connection test times out or is cancelled. The
 /// `interrupt` callback runs in another thread. Destroying the watchdog disarms it.

@@ -65,8 +65,15 @@ struct CheckResult {
 
 /// A translated description of a failure, and a hint on how to fix it.
 struct ProbeError {
+    enum class Kind : quint8 {
+        Other,
+        Unreachable, ///< This client got no connection. Another client might get one.
+        NotServing,  ///< The server itself has responded that it cannot do its work.
+    };
+
     QString summary;
     QString hint = {};
+    Kind kind = Kind::Other;
 };
 /// The value that a request to a server produced, or the ProbeError that explains its failure.
 template <typename T>
@@ -98,6 +105,8 @@ struct ProbeTask {
     QStringList secrets;
     /// The function that performs the checks. It blocks until they are done or the task times out.
     std::function<void(ProbeRun &)> run;
+    /// If it is not 0, all connections of the task go to this port of a Tunnel on 127.0.0.1.
+    int tunnelPort = 0;
 };
 
 /// The input of a connection test: the cluster plan, the description of its WSO2 product, and the

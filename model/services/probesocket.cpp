@@ -19,6 +19,8 @@ ProbeSocket::ProbeSocket(ProbeRun &run, QString hostName, int port, bool willUse
 
 bool ProbeSocket::connectToHost()
 {
+    if (const int tunnelPort = m_run.task().tunnelPort; tunnelPort != 0)
+        return connectToAddress(u"127.0.0.1"_s, tunnelPort);
     const Result<QString> resolvedAddress = plannedOrResolvedAddress(m_host, m_run);
     if (!resolvedAddress) {
         setFailure(SocketFailure::NoAddress, resolvedAddress.error().message);
@@ -41,18 +43,22 @@ ProbeError ProbeSocket::fault(const QString &expectedProtocol) const
     case SocketFailure::None:
         return {};
     case SocketFailure::NoAddress:
-        return {errorText(), Text::tr("Check the spelling, or enter its IP address under Host "
-                                      "names (plan key \"hosts\")")};
+        return {errorText(),
+                Text::tr("Check the spelling, or enter its IP address under Host "
+                         "names (plan key \"hosts\")"),
+                ProbeError::Kind::Unreachable};
     case SocketFailure::Refused:
         return {
             Text::tr("%1 refuses the connection").arg(target),
             Text::tr(
-                "Check the port, and whether the server is running and listens on that address")};
+                "Check the port, and whether the server is running and listens on that address"),
+            ProbeError::Kind::Unreachable};
     case SocketFailure::Filtered:
         return {Text::tr("%1 did not respond within %2").arg(target, timeoutText),
-                unreachableHostHint};
+                unreachableHostHint, ProbeError::Kind::Unreachable};
     case SocketFailure::Unreachable:
-        return {Text::tr("%1 cannot be reached: %2").arg(target, errorText()), unreachableHostHint};
+        return {Text::tr("%1 cannot be reached: %2").arg(target, errorText()), unreachableHostHint,
+                ProbeError::Kind::Unreachable};
     case SocketFailure::Silent:
         return {Text::tr("%1 accepts the connection, but does not respond within %2")
                     .arg(target, timeoutText),
@@ -61,11 +67,11 @@ ProbeError ProbeSocket::fault(const QString &expectedProtocol) const
         return {Text::tr("%1 is too slow: not finished within %2").arg(target, timeoutText),
                 slowServerHint};
     case SocketFailure::Closed:
-        return {
-            Text::tr("%1 closes the connection before the %2 handshake")
-                .arg(target, expectedProtocol),
-            Text::tr(
-                "Check the port, and whether the server allows connections from this computer")};
+        return {Text::tr("%1 closes the connection before the %2 handshake")
+                    .arg(target, expectedProtocol),
+                m_run.task().tunnelPort != 0 ? Text::tr("Read the server's log")
+                                             : Text::tr("Check the port, and whether the server "
+                                                        "allows connections from this computer")};
     case SocketFailure::Cancelled:
         return {Text::tr("Stopped")};
     case SocketFailure::Other:

@@ -206,6 +206,17 @@ QList<HostResult> SshTransport::run(const QList<HostCommand> &commands,
     return results;
 }
 
+QStringList SshTransport::bashCommandLine(const QString &host)
+{
+    const QString socket = loginFor({.host = host, .script = {}}).controlPath;
+    if (socket.isEmpty())
+        return {};
+    // The failing proxy keeps ssh from opening a new connection if the shared one refuses a
+    // session.
+    return {u"ssh"_s, u"-F/dev/null"_s, u"-S"_s + socket, u"-oProxyCommand=false"_s,
+            u"-T"_s,  u"--"_s,          u"host"_s,        u"exec bash --norc -s"_s};
+}
+
 QStringList SshTransport::sshOptions(const Job &job)
 {
     const QString user = userFor(job.command);

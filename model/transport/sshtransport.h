@@ -1,7 +1,7 @@
 #pragma once
 
 /// \file
-/// Runs shell scripts on hosts with OpenSSH. This is the only place that starts ssh.
+/// Runs shell scripts on hosts with OpenSSH. Only this place builds commands of ssh.
 
 #include "transport/runfolder.h"
 #include "transport/sshaccess.h"
@@ -52,6 +52,7 @@ public:
     /// rejects its host, its user or the access settings.
     QList<HostResult> run(const QList<HostCommand> &commands,
                           const CancelCheck &isCancelled) override;
+    QStringList bashCommandLine(const QString &host) override;
 
 private:
     struct Job;

@@ -48,7 +48,7 @@ struct HostOutput {
 
 using HostResult = tl::expected<HostOutput, SshRefusal>;
 
-/// Runs shell scripts on hosts. Use an object from one thread only; its function blocks.
+/// Runs shell scripts on hosts. Use an object from one thread only; run() blocks.
 class Transport {
 public:
     Transport() = default;
@@ -59,6 +59,11 @@ public:
     /// is polled meanwhile, and may be empty.
     virtual QList<HostResult> run(const QList<HostCommand> &commands,
                                   const CancelCheck &isCancelled) = 0;
+
+    /// Returns the program and the arguments that start Bash on `host`, over the connection that
+    /// run() has opened. Bash reads its commands from the standard input. The program never signs
+    /// in by itself, and any thread may start it. Returns an empty list without such a connection.
+    virtual QStringList bashCommandLine(const QString & /*host*/) { return {}; }
 };
 
 } // namespace das

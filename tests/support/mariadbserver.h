@@ -26,6 +26,7 @@ public:
     /// Returns the certificate file of the issuer of the server's certificate. Call tlsOptions()
     /// first.
     QString authorityFile() const { return m_authority ? m_authority->certificate() : QString(); }
+    qint64 processId() const { return m_process.processId(); }
     int port() const { return m_port; }
     QByteArray output() const { return m_process.output(); }
 

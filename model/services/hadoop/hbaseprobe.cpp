@@ -6,6 +6,7 @@
 #include "services/hadoop/hbaseregistry.h"
 #include "services/hadoop/zookeeperhandshake.h"
 #include "services/hostaddress.h"
+#include "services/pings.h"
 #include "services/probesocket.h"
 #include "support/text.h"
 
@@ -54,7 +55,8 @@ ProbeError pingHBaseServer(ProbeRun &run, const HBaseServer &server, const Hadoo
         return {Text::tr("%1 requires Kerberos").arg(name),
                 Text::tr("DAS does not support Kerberos for HBase")};
     return {Text::tr("%1 is not ready yet: %2").arg(name, run.redacted(*exception)),
-            Text::tr("Check its log. HBase waits while HDFS is in safe mode")};
+            Text::tr("Check its log. HBase waits while HDFS is in safe mode"),
+            ProbeError::Kind::NotServing};
 }
 
 /// Reports the oldest HBase version among the region servers, and warns if it is older than 1.1.2
@@ -270,6 +272,16 @@ QList<ProbeTask> createHBaseTestTasks(const ProbeInput &input)
 Probe hbaseProbe()
 {
     return {u"hbase"_s, Text::tr("HBase"), createHBaseTestTasks};
+}
+
+ProbeError pingHBaseMaster(ProbeRun &run, const QString &host, int port)
+{
+    return pingHBaseServer(run, {host, port}, kMasterPingMethod);
+}
+
+ProbeError pingRegionServer(ProbeRun &run, const QString &host, int port)
+{
+    return pingHBaseServer(run, {host, port}, kRegionServerPingMethod);
 }
 
 } // namespace das

@@ -171,7 +171,6 @@ tl::expected<HBaseRegistry, CheckResult> readHBaseRegistry(ProbeRun &run, const 
                                                            const EventStorePlan &store)
 {
     const int port = store.zookeeperPort;
-    const QString &parentZnode = store.znodeParent;
     const ProbeResult<QString> address = findRespondingZooKeeper(run, quorum, port);
     if (!address) {
         const QString &connectionFailure = address.error().summary;
@@ -182,8 +181,15 @@ tl::expected<HBaseRegistry, CheckResult> readHBaseRegistry(ProbeRun &run, const 
                               : connectionFailure,
             address.error().hint});
     }
+    return readHBaseRegistryAt(run, *address, store);
+}
+
+tl::expected<HBaseRegistry, CheckResult> readHBaseRegistryAt(ProbeRun &run, const QString &address,
+                                                             const EventStorePlan &store)
+{
+    const QString &parentZnode = store.znodeParent;
     ZooKeeperSession session(run);
-    if (const Result<> openResult = session.open(*address, port); !openResult)
+    if (const Result<> openResult = session.open(address, store.zookeeperPort); !openResult)
         return tl::unexpected(zooKeeperErrorResult(openResult.error(), session));
     const auto hbaseChildZnodes = session.children(parentZnode);
     if (!hbaseChildZnodes)

@@ -39,4 +39,9 @@ struct HBaseRegistry {
 tl::expected<HBaseRegistry, CheckResult> readHBaseRegistry(ProbeRun &run, const QStringList &quorum,
                                                            const EventStorePlan &store);
 
+/// Reads the list of HBase servers from the ZooKeeper server at `address`. Fails if that server
+/// opens no session, or if the HBase znodes are missing or unreadable.
+tl::expected<HBaseRegistry, CheckResult> readHBaseRegistryAt(ProbeRun &run, const QString &address,
+                                                             const EventStorePlan &store);
+
 } // namespace das

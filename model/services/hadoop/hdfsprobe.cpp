@@ -4,6 +4,7 @@
 
 #include "network/http.h"
 #include "services/hostaddress.h"
+#include "services/pings.h"
 
 #include "namenode.pb.h"
 #include "support/text.h"
@@ -108,7 +109,8 @@ ProbeError findFatalErrorInReply(const HadoopReply &reply, const ProbeRun &run,
         return {Text::tr("%1 is a Hadoop server, but not a NameNode").arg(server),
                 Text::tr("Enter the host and port of fs.defaultFS in core-site.xml")};
     if (reply.failedWithException("RetriableException"_L1))
-        return {Text::tr("%1 is still starting").arg(server), Text::tr("Test again in a minute")};
+        return {Text::tr("%1 is still starting").arg(server), Text::tr("Test again in a minute"),
+                ProbeError::Kind::NotServing};
     if (reply.status == HadoopStatus::Fatal)
         return {Text::tr("%1 refuses the connection: %2").arg(server, firstErrorLine(reply, run)),
                 Text::tr("Check the NameNode's log")};
@@ -168,12 +170,17 @@ bool checkNameNodeIsActive(ProbeRun &run, NameNode &nameNode, const HadoopReply 
     return false;
 }
 
-void checkSafeMode(ProbeRun &run, NameNode &nameNode)
+ProbeResult<HadoopReply> querySafeMode(NameNode &nameNode)
 {
     wire::SafeModeRequest request;
     request.set_action(kSafeModeQueryAction);
-    const ProbeResult<HadoopReply> rpcReply =
-        nameNode.call(kSafeModeRpcMethod, QByteArray::fromStdString(request.SerializeAsString()));
+    return nameNode.call(kSafeModeRpcMethod,
+                         QByteArray::fromStdString(request.SerializeAsString()));
+}
+
+void checkSafeMode(ProbeRun &run, NameNode &nameNode)
+{
+    const ProbeResult<HadoopReply> rpcReply = querySafeMode(nameNode);
     const auto reply = parseReplyBody<wire::SafeModeReply>(rpcReply);
     if (!reply)
         return run.report(u"safe-mode"_s, ProbeStatus::Skipped,
@@ -366,6 +373,30 @@ QList<ProbeTask> createHdfsTestTasks(const ProbeInput &input)
 Probe hdfsProbe()
 {
     return {u"hdfs"_s, Text::tr("HDFS"), createHdfsTestTasks};
+}
+
+ProbeError pingNameNode(ProbeRun &run, const QString &host, int port)
+{
+    NameNode nameNode(run, host, port);
+    const ProbeResult<HadoopReply> reply = nameNode.call(kFileSystemStatisticsRpcMethod);
+    if (!reply)
+        return reply.error();
+    if (ProbeError error = findFatalErrorInReply(*reply, run, formatHostAndPort(host, port));
+        !error.summary.isEmpty())
+        return error;
+    const auto statistics = parseReplyBody<wire::FsStats>(reply);
+    if (!statistics)
+        return {Text::tr("The NameNode is in state %1 and does not serve files").arg("standby"_L1),
+                Text::tr("Enter the active NameNode in the plan")};
+    if (const CheckResult space = checkHdfsSpace(*statistics); space.status == ProbeStatus::Failed)
+        return {space.summary, space.hint, ProbeError::Kind::NotServing};
+    if (const auto safeMode = parseReplyBody<wire::SafeModeReply>(querySafeMode(nameNode));
+        safeMode && safeMode->is_on())
+        return {Text::tr("The NameNode is in safe mode, which is read-only"),
+                Text::tr("After a start, wait until the DataNodes have reported. If safe mode was "
+                         "entered by hand, run: hdfs dfsadmin -safemode leave"),
+                ProbeError::Kind::NotServing};
+    return {};
 }
 
 } // namespace das

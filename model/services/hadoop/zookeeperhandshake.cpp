@@ -1,6 +1,7 @@
 #include "services/hadoop/zookeeperhandshake.h"
 
 #include "services/hostaddress.h"
+#include "services/pings.h"
 #include "services/probesocket.h"
 #include "support/text.h"
 
@@ -46,6 +47,13 @@ bool lacksQuorum(ProbeRun &run, const QString &host, int port)
 {
     const Result<ZooKeeperStatus> status = queryZooKeeperStatus(run, host, port);
     return status && !status->isServingRequests;
+}
+
+ProbeError noQuorumError(const QString &server)
+{
+    return {Text::tr("The ZooKeeper server %1 has no quorum, or is still starting").arg(server),
+            Text::tr("Start the other ZooKeeper servers, and check the server lines in zoo.cfg"),
+            ProbeError::Kind::NotServing};
 }
 
 } // namespace
@@ -140,9 +148,7 @@ ProbeResult<QString> performZooKeeperHandshake(ProbeRun &run, const QString &hos
                            .arg(target, describeUnexpectedResponse(firstResponseBytes, run)),
                        Text::tr("Check the port. ZooKeeper's clientPort is usually 2181")});
     if (socket.failure() == SocketFailure::Closed && lacksQuorum(run, host, port))
-        return tl::unexpected(ProbeError{
-            Text::tr("The ZooKeeper server %1 has no quorum, or is still starting").arg(target),
-            Text::tr("Start the other ZooKeeper servers, and check the server lines in zoo.cfg")});
+        return tl::unexpected(noQuorumError(target));
     return tl::unexpected(socket.fault(u"ZooKeeper"_s));
 }
 
@@ -154,6 +160,17 @@ Result<ZooKeeperStatus> queryZooKeeperStatus(ProbeRun &run, const QString &host,
     // This read returns the whole status text, because the server closes the connection after
     // sending it.
     return parseZooKeeperStatus(socket.read(kMaxStatusResponseBytes));
+}
+
+ProbeError pingZooKeeper(ProbeRun &run, const QString &host, int port)
+{
+    // The status is preferred, because each session adds two entries to ZooKeeper's transaction
+    // log.
+    if (const Result<ZooKeeperStatus> status = queryZooKeeperStatus(run, host, port))
+        return status->isServingRequests ? ProbeError()
+                                         : noQuorumError(formatHostAndPort(host, port));
+    const ProbeResult<QString> handshake = performZooKeeperHandshake(run, host, port);
+    return handshake ? ProbeError() : handshake.error();
 }
 
 } // namespace das

@@ -78,8 +78,11 @@ ZooKeeperSession::~ZooKeeperSession()
 Result<> ZooKeeperSession::open(const QString &address, int port)
 {
     const QString server = formatHostAndPort(address, port);
+    const int tunnelPort = m_run.task().tunnelPort;
+    const QString endpoint =
+        tunnelPort == 0 ? server : formatHostAndPort(u"127.0.0.1"_s, tunnelPort);
     m_handle =
-        zookeeper_init2(server.toUtf8().constData(), onSessionStateChanged, kSessionTimeoutMs,
+        zookeeper_init2(endpoint.toUtf8().constData(), onSessionStateChanged, kSessionTimeoutMs,
                         nullptr, m_connectedSemaphore.get(), 0, discardLogMessage);
     if (m_handle == nullptr)
         return fail(Text::tr("%1 is not a valid ZooKeeper address").arg(server));

@@ -2,6 +2,8 @@
 
 #include "rules/ruletools.h"
 #include "services/databases/databasetls.h"
+#include "services/hostaddress.h"
+#include "services/pings.h"
 #include "support/text.h"
 
 #include <QDir>
@@ -326,6 +328,29 @@ ProbeError describePostgresError(const QString &serverMessage, const QString &sq
     return {formatDatabaseErrorText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), serverMessage,
                                     signInContext),
             Text::tr("Check the error log of the server")};
+}
+
+ProbeError pingPostgres(ProbeRun &run, const QString &host, int port)
+{
+    constexpr QLatin1StringView kCannotConnectNowState{"57P03"};
+    const QString server = formatHostAndPort(host, port);
+    ProbeSocket socket(run, host, port);
+    QByteArray response;
+    if (socket.connectToHost() && socket.write(startupPacket(u"das-setup-status"_s, u"postgres"_s)))
+        response = socket.read(kPostgresHeaderSize);
+    response += socket.read(postgresBodyLength(response));
+    if (socket.failure() != SocketFailure::None)
+        return socket.fault(u"PostgreSQL"_s);
+    const Result<PostgresGreeting> greeting = parsePostgresGreeting(response);
+    if (!greeting)
+        return {Text::tr("%1 is not a PostgreSQL server: %2")
+                    .arg(server, describeUnexpectedResponse(response, run)),
+                Text::tr("Check host and port")};
+    if (greeting->sqlState != kCannotConnectNowState)
+        return {};
+    return {Text::tr("%1 refuses the connection: %2")
+                .arg(server, run.redacted(greeting->refusalReason)),
+            Text::tr("Read the server's log"), ProbeError::Kind::NotServing};
 }
 
 } // namespace das
