@@ -136,7 +136,7 @@ void checkHdfsUrlFormat(const RuleInput &input, Issues &issues)
     const QString hdfsUrl = input.plan.eventStore.hdfs.trimmed();
     static const QRegularExpression pattern(u"\\Ahdfs://([^/:]+)(?::(\\d{1,5}))?/?\\z"_s);
     const QRegularExpressionMatch match = pattern.match(hdfsUrl);
-    if (!usesHdfs(input) || hdfsUrl.isEmpty() ||
+    if (!usesHBase(input) || hdfsUrl.isEmpty() ||
         (match.hasMatch() && isHostName(match.captured(1)) &&
          (match.captured(2).isEmpty() || isValidPortNumber(match.captured(2).toInt()))))
         return;
@@ -151,17 +151,19 @@ void checkHdfsUrlFormat(const RuleInput &input, Issues &issues)
 void checkUnusedHdfsSettings(const RuleInput &input, Issues &issues)
 {
     const EventStorePlan &store = input.plan.eventStore;
-    if (input.profile == nullptr || usesHdfs(input) ||
-        (store.hdfs.isEmpty() && store.dfsDataDir.isEmpty()))
+    // With HBase, the status asks the NameNode even if the product itself does not connect to it.
+    const bool isUrlUnused = !store.hdfs.isEmpty() && !usesHBase(input);
+    if (input.profile == nullptr || usesHdfs(input) || (!isUrlUnused && store.dfsDataDir.isEmpty()))
         return;
     issues.add(
-        store.hdfs.isEmpty() ? u"eventStore/dfsDataDir"_s : u"eventStore/hdfs"_s,
+        isUrlUnused ? u"eventStore/hdfs"_s : u"eventStore/dfsDataDir"_s,
         Text::tr("HDFS is not used"),
         usesHBase(input)
             ? Text::tr("%1 stores its index files on the nodes.").arg(input.profile->title)
             : Text::tr("The events are stored in %1.").arg(input.plan.connection().type->title),
-        {Text::tr("Remove the value"), [](ClusterPlan &plan) {
-             plan.eventStore.hdfs.clear();
+        {Text::tr("Remove the value"), [isUrlUnused](ClusterPlan &plan) {
+             if (isUrlUnused)
+                 plan.eventStore.hdfs.clear();
              plan.eventStore.dfsDataDir.clear();
          }});
 }

@@ -529,7 +529,7 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.eventStore.hdfs.clear(); });
     addRow("error hdfs.format eventStore/hdfs",
            [](ClusterPlan &plan) { plan.eventStore.hdfs = u"hbase1.example.com:9000"_s; });
-    addRow("hint hdfs.unused eventStore/hdfs",
+    addRow("hint hdfs.unused eventStore/dfsDataDir",
            [](ClusterPlan &plan) { plan.product = u"wso2das-3.1.0"_s; });
     addRow("error hdfs.data-dir.not-absolute eventStore/dfsDataDir",
            [](ClusterPlan &plan) { plan.eventStore.dfsDataDir = u"dfs/data"_s; });
