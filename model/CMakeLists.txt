@@ -166,7 +166,9 @@ set(sources
     import/remainingchanges.cpp
     import/remoteimport.cpp
     import/storedplans.cpp
+    cluster/causes.cpp
     cluster/clusterinspector.cpp
+    cluster/clusterissue.cpp
     cluster/clustermonitor.cpp
     cluster/clusterstate.cpp
     cluster/diagnosis.cpp
@@ -177,12 +179,16 @@ set(sources
     cluster/nodekeystore.cpp
     cluster/remotelog.cpp
     cluster/serverconnection.cpp
+    cluster/servicechecks.cpp
     cluster/testevent.cpp
     cluster/testeventrecorder.cpp
     cluster/testeventstep.cpp
     cluster/teststream.cpp
+    cluster/verdicts.cpp
+    cluster/workingcopy.cpp
     cluster/logs/clusterlinks.cpp
     cluster/logs/clusterverdict.cpp
+    cluster/logs/errorchecks.cpp
     cluster/logs/indexchecks.cpp
     cluster/logs/knownerrors.cpp
     cluster/logs/logfacts.cpp
@@ -258,7 +264,7 @@ target_link_libraries(das_pack PUBLIC PkgConfig::LIBZIP PRIVATE PkgConfig::LIBAR
 target_link_libraries(das_change PRIVATE pugixml::pugixml)
 target_link_libraries(das_bundle PRIVATE yaml-cpp)
 target_link_libraries(das_network PRIVATE Qt6::Network)
-target_link_libraries(das_cluster PRIVATE Qt6::Network Qt6::Xml)
+target_link_libraries(das_cluster PRIVATE Qt6::Network Qt6::Xml PkgConfig::SQLITE3)
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 15)
     # The diff library dtl 1.20 has an error in a template function that is never called. GCC reports it since version 15.

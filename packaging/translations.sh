@@ -19,7 +19,7 @@ trap 'rm -f "$data"' EXIT
 {
     echo 'static const char *const kTexts[]{'
     cat resources/profiles/*.xml resources/profiles/parts/*.xml | extract_texts profile 'why\|what'
-    extract_texts das 'means\|cure' <resources/logs/knownerrors.xml
+    extract_texts das 'means\|lost\|cure' <resources/logs/knownerrors.xml
     echo '};'
 } >"$data"
 

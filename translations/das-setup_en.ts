@@ -227,6 +227,13 @@
             <numerusform>Events older than %n days will be deleted every night.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>At least %n events from %1 to %2: &quot;%3&quot;</source>
+        <translation>
+            <numerusform>At least %n event from %1 to %2: &quot;%3&quot;</numerusform>
+            <numerusform>At least %n events from %1 to %2: &quot;%3&quot;</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::BackupsTarget</name>

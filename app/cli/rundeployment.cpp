@@ -201,13 +201,10 @@ bool confirmChanges(const Review &review, CommandContext &context)
     return false;
 }
 
-void printIssuesOfNodes(const ClusterDiagnosis &diagnosis, const CommandContext &context)
+void printCauses(const ClusterDiagnosis &diagnosis, const CommandContext &context)
 {
-    for (const NodeDiagnosis &node : diagnosis.nodes) {
-        for (const QString &line :
-             node.issues.isEmpty() ? QStringList() : formatNodeStatus(node, diagnosis.nodes.size()))
-            context.print(line);
-    }
+    for (const QString &line : formatCauses(diagnosis))
+        context.print(line);
 }
 
 /// Prints the URLs of the management console and the dashboards, and suggests the test event.
@@ -271,7 +268,7 @@ void printResult(const DeploymentResult &result, const DeploymentOptions &option
     context.print({});
     // The lines of the nodes and of their issues already contain the cause of an error.
     if (result.status != DeploymentResult::Status::Failed)
-        printIssuesOfNodes(result.diagnosis, context);
+        printCauses(result.diagnosis, context);
     context.print(result.outcome.headline);
     for (const QString &sentence : result.outcome.details)
         context.print(sentence);

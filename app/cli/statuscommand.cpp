@@ -9,6 +9,7 @@
 #include "support/text.h"
 
 #include <QDeadlineTimer>
+#include <QJsonDocument>
 #include <QThread>
 
 #include <algorithm>
@@ -20,7 +21,6 @@ namespace {
 
 using FilesByNode = QHash<QString, QStringList>;
 
-constexpr std::chrono::seconds kWatchInterval{2};
 constexpr unsigned long kInterruptionPollMilliseconds = 100;
 
 /// Parses the NODE=FILE values of the --logs option, and returns the log files by node ID. Older,
@@ -82,21 +82,12 @@ Result<NodeAccess> readNodeAccess(const ClusterPlan &plan, const CommandContext 
     });
 }
 
-QStringList formatClusterStatus(const ClusterDiagnosis &diagnosis)
+void printStatus(const ClusterDiagnosis &diagnosis, const CommandContext &context,
+                 const TestEventResult *event = nullptr)
 {
-    QStringList lines;
-    for (const NodeDiagnosis &node : diagnosis.nodes)
-        lines += formatNodeStatus(node, diagnosis.nodes.size());
-    return lines << diagnosis.summary();
-}
-
-void printStatus(const ClusterDiagnosis &diagnosis, CommandContext &context)
-{
-    context.jsonItems = {};
-    for (const NodeDiagnosis &node : diagnosis.nodes)
-        context.jsonItems.append(nodeStatusToJson(node));
-    context.printJsonItems();
-    for (const QString &line : context.wantsJson() ? QStringList() : formatClusterStatus(diagnosis))
+    if (context.wantsJson())
+        return context.printJson(QJsonDocument(clusterStatusToJson(diagnosis, event)).toJson());
+    for (const QString &line : formatClusterStatus(diagnosis))
         context.print(line);
 }
 
@@ -107,7 +98,7 @@ ClusterDiagnosis watchCluster(ClusterMonitor &monitor, const Interruption &inter
 {
     ClusterDiagnosis lastDiagnosis;
     while (true) {
-        const ClusterDiagnosis diagnosis = monitor.refresh();
+        const ClusterDiagnosis diagnosis = monitor.poll();
         if (interruption.isStopRequested())
             return lastDiagnosis;
         if (context.wantsJson()) {
@@ -120,7 +111,7 @@ ClusterDiagnosis watchCluster(ClusterMonitor &monitor, const Interruption &inter
         lastDiagnosis = diagnosis;
         if (!context.streams.out.flush()) // The reader of a pipe has ended.
             return lastDiagnosis;
-        for (const QDeadlineTimer pause(kWatchInterval); !pause.hasExpired();) {
+        for (const QDeadlineTimer pause(kClusterPollInterval); !pause.hasExpired();) {
             if (interruption.isStopRequested())
                 return lastDiagnosis;
             QThread::msleep(kInterruptionPollMilliseconds);
@@ -135,8 +126,7 @@ void printStatusFromLogFiles(const DeploymentInput &work, CommandContext &contex
         return context.reportError(ExitUsage, files.error());
     const ClusterDiagnosis diagnosis = diagnoseLogFiles(work, *files, context);
     printStatus(diagnosis, context);
-    if (context.exitCode == ExitDone &&
-        std::ranges::any_of(diagnosis.nodes, &NodeDiagnosis::hasError))
+    if (context.exitCode == ExitDone && diagnosis.count(Severity::Error) > 0)
         context.exitCode = ExitIssuesFound;
 }
 
@@ -152,12 +142,8 @@ void printStatusAndSendTestEvent(const ClusterDiagnosis &diagnosis, ClusterMonit
     const Result<TestEventResult> result = runTestEvent(monitor, isCancelled, context);
     if (!result)
         return context.reportError(ExitUsage, result.error());
-    for (const NodeDiagnosis &node : diagnosis.nodes) {
-        QJsonObject object = nodeStatusToJson(node);
-        object.insert(u"event"_s, testEventStepsToJson(*result, node.node));
-        context.jsonItems.append(object);
-    }
-    context.printJsonItems();
+    if (context.wantsJson())
+        printStatus(diagnosis, context, &*result);
     if (!result->hasPassed)
         context.exitCode = ExitIssuesFound;
 }
@@ -211,14 +197,17 @@ Command statusCommand()
         {u"--logs"_s, OptionKind::Repeatable,
          Text::tr("Reads copied logs instead of asking the nodes"), u"NODE=FILE"_s,
          Completion::nodeAndFilePair()},
-        jsonOption(u"node, state, observedAt, members, issues, event"_s)};
+        {u"--json"_s, OptionKind::Flag,
+         Text::tr("Prints a JSON object with these keys: %1")
+             .arg("verdicts, services, nodes, issues"_L1)}};
     return {
         u"status"_s,
         Text::tr("Shows whether the cluster is working, and if not, why not"),
         Text::tr("It asks each node over SSH, or directly if all installation folders are on "
-                 "this computer and no SSH user is given. Exit code 1: a node is not running, "
-                 "there is an error, or the test event has not passed. With --logs, only an error "
-                 "in the logs counts."),
+                 "this computer and no SSH user is given. The databases and the other services are "
+                 "asked from the nodes, without a password. Exit code 1: a node or a service is "
+                 "down, there is an error, or the test event has not passed. With --logs, only an "
+                 "error in the logs counts."),
         {u"das-setup status orders.dasplan --user admin"_s,
          u"das-setup status orders.dasplan --user admin --watch"_s,
          u"das-setup status orders.dasplan --user admin --event"_s,

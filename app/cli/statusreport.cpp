@@ -1,6 +1,7 @@
 #include "cli/statusreport.h"
 
 #include "cli/commandcontext.h"
+#include "cli/statusevent.h"
 #include "support/text.h"
 
 namespace das {
@@ -27,8 +28,36 @@ QStringList detailsWithLogTime(const NodeDiagnosis &node)
     return details;
 }
 
-QJsonObject withLogLocation(QJsonObject object, const Issue &issue)
+QString statusRow(const QString &state, const QString &subject, const QString &detail = {})
 {
+    return state.leftJustified(kStatusColumnWidth) + subject +
+           (detail.isEmpty() ? QString() : u"  "_s + detail);
+}
+
+/// Returns one item for each distinct consequence of `cause`, with the nodes that have it.
+QStringList formatConsequences(const ClusterIssue &cause)
+{
+    QStringList lines;
+    for (const ClusterIssue &consequence : distinctConsequences(cause)) {
+        lines.append(u"- %1 [%2]"_s.arg(consequence.messageWithNode(), consequence.id));
+        if (!consequence.detail.isEmpty())
+            lines.append(u"  "_s + consequence.detail);
+    }
+    return lines;
+}
+
+QString formatNode(const NodeDiagnosis &node, qsizetype nodeCount)
+{
+    QStringList details = detailsWithLogTime(node);
+    if (!node.members.isEmpty())
+        details.prepend(
+            Text::tr("sees %1 of %2 peers").arg(node.members.size()).arg(nodeCount - 1));
+    return statusRow(serverStateName(node.state), node.node, details.join(u", "_s));
+}
+
+QJsonObject loggedIssueToJson(const Issue &issue)
+{
+    QJsonObject object = issueToJson(issue);
     object.insert(u"message"_s, messageWithDetail(issue));
     object.insert(u"file"_s, issue.place.file);
     object.insert(u"line"_s, issue.place.line);
@@ -36,54 +65,100 @@ QJsonObject withLogLocation(QJsonObject object, const Issue &issue)
     return object;
 }
 
-/// Returns the indented lines that describe `issue`: its message, its evidence and its remedy.
-QStringList formatIssueLines(const Issue &issue)
+QJsonArray causesToJson(const QList<ClusterIssue> &causes)
 {
-    const QString indent(kStatusColumnWidth, u' ');
-    QString summary =
-        QString(u"  "_s + severityName(issue.severity)).leftJustified(kStatusColumnWidth) +
-        u"%1 [%2]"_s.arg(issue.message, issue.id);
-    if (issue.count > 1)
-        summary += Text::tr(" (%n times)", nullptr, issue.count);
-    QStringList lines{summary};
-    const QString place = issue.place.line > 0 ? issue.place.text() : QString();
-    for (const QString &text : {issue.detail, place, issue.fix.label}) {
-        if (!text.isEmpty())
-            lines.append(indent + text);
+    QJsonArray objects;
+    for (const ClusterIssue &cause : causes) {
+        QJsonArray consequences;
+        for (const ClusterIssue &consequence : cause.consequences) {
+            QJsonObject object = loggedIssueToJson(consequence);
+            object.insert(u"node"_s, consequence.node);
+            object.remove(u"fix"_s); // Only the remedy of the cause helps.
+            consequences.append(object);
+        }
+        QJsonObject object = loggedIssueToJson(cause);
+        object.insert(u"consequences"_s, consequences);
+        objects.append(object);
     }
-    return lines;
+    return objects;
+}
+
+QJsonObject nodeToJson(const NodeDiagnosis &node, const TestEventResult *event)
+{
+    // If the status was read from a log file (--logs), the timestamp has no time zone, because the
+    // server logs none.
+    const QString time = node.observedAt.toString(Qt::ISODate);
+    QJsonObject object{{u"node"_s, node.node},
+                       {u"state"_s, serverStateName(node.state)},
+                       {u"observedAt"_s, time.isEmpty() ? QJsonValue() : QJsonValue(time)},
+                       {u"members"_s, QJsonArray::fromStringList(node.members)},
+                       {u"issues"_s, causesToJson(node.issues)}};
+    if (event != nullptr)
+        object.insert(u"event"_s, testEventStepsToJson(*event, node.node));
+    return object;
 }
 
 } // namespace
 
-QStringList formatNodeStatus(const NodeDiagnosis &node, qsizetype nodeCount)
+QStringList formatCauses(const ClusterDiagnosis &diagnosis)
 {
-    QStringList details = detailsWithLogTime(node);
-    if (!node.members.isEmpty())
-        details.prepend(
-            Text::tr("sees %1 of %2 peers").arg(node.members.size()).arg(nodeCount - 1));
-    QString line = serverStateName(node.state).leftJustified(kStatusColumnWidth) + node.node;
-    if (!details.isEmpty())
-        line += u"  "_s + details.join(u", "_s);
-    QStringList lines{line};
-    for (const Issue &issue : node.issues)
-        lines += formatIssueLines(issue);
+    QStringList lines;
+    for (const ClusterIssue &cause : diagnosis.causes()) {
+        QString headline = u"%1 [%2]"_s.arg(cause.messageWithNode(), cause.id);
+        if (cause.count > 1)
+            headline += Text::tr(" (%n times)", nullptr, cause.count);
+        lines.append(statusRow(severityName(cause.severity), headline));
+        QStringList texts{cause.detail, cause.place.line > 0 ? cause.place.text() : QString(),
+                          diagnosis.failuresCausedBy(cause).join(u' ')};
+        texts << formatConsequences(cause) << cause.fix.label;
+        texts.removeAll(QString());
+        for (const QString &text : std::as_const(texts))
+            lines.append(statusRow({}, text));
+    }
     return lines;
 }
 
-QJsonObject nodeStatusToJson(const NodeDiagnosis &node)
+QStringList formatClusterStatus(const ClusterDiagnosis &diagnosis)
 {
-    QJsonArray issues;
-    for (const Issue &issue : node.issues)
-        issues.append(withLogLocation(issueToJson(issue), issue));
-    // If the status was read from a log file (--logs), the timestamp has no time zone, because the
-    // server logs none.
-    const QString time = node.observedAt.toString(Qt::ISODate);
-    return {{u"node"_s, node.node},
-            {u"state"_s, serverStateName(node.state)},
-            {u"observedAt"_s, time.isEmpty() ? QJsonValue() : QJsonValue(time)},
-            {u"members"_s, QJsonArray::fromStringList(node.members)},
-            {u"issues"_s, issues}};
+    qsizetype titleWidth = 0;
+    for (const FunctionVerdict &job : diagnosis.verdicts)
+        titleWidth = std::max(titleWidth, job.title().size());
+    QStringList lines;
+    // The reason for a failure is among the causes below.
+    for (const FunctionVerdict &job : diagnosis.verdicts)
+        lines.append(statusRow(verdictName(job.verdict), job.title().leftJustified(titleWidth),
+                               job.verdict == Verdict::Unknown ? job.reason : QString())
+                         .trimmed());
+    if (const QStringList causes = formatCauses(diagnosis); !causes.isEmpty())
+        lines << QString() << causes;
+    lines.append(QString());
+    for (const NodeDiagnosis &node : diagnosis.nodes)
+        lines.append(formatNode(node, diagnosis.nodes.size()));
+    // A service with a remedy has its message among the causes.
+    for (const ServiceState &service : diagnosis.services)
+        lines.append(statusRow(serviceHealthName(service.health), service.displayName(),
+                               service.remedy.isEmpty() ? service.message : QString()));
+    return lines << diagnosis.summary();
+}
+
+QJsonObject clusterStatusToJson(const ClusterDiagnosis &diagnosis, const TestEventResult *event)
+{
+    QJsonObject verdicts;
+    for (const FunctionVerdict &job : diagnosis.verdicts)
+        verdicts.insert(job.name(), verdictName(job.verdict));
+    QJsonArray services;
+    for (const ServiceState &service : diagnosis.services)
+        services.append(QJsonObject{{u"service"_s, serviceKindName(service.kind)},
+                                    {u"address"_s, service.address()},
+                                    {u"state"_s, serviceHealthName(service.health)},
+                                    {u"message"_s, service.message}});
+    QJsonArray nodes;
+    for (const NodeDiagnosis &node : diagnosis.nodes)
+        nodes.append(nodeToJson(node, event));
+    return {{u"verdicts"_s, verdicts},
+            {u"services"_s, services},
+            {u"nodes"_s, nodes},
+            {u"issues"_s, causesToJson(diagnosis.issues)}};
 }
 
 } // namespace das

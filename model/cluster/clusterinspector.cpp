@@ -5,6 +5,7 @@
 #include "support/text.h"
 #include "transport/localtransport.h"
 
+#include <QNetworkInterface>
 #include <QScopedValueRollback>
 
 namespace das {
@@ -16,6 +17,29 @@ namespace {
 constexpr int kCommandTimeoutMultiplier = 4;
 constexpr std::chrono::seconds kExtraTimeForConnecting{120};
 constexpr qsizetype kMaxFailureCauseLength = 600;
+
+/// Exits with 0 if the process $1, which is a NodeState::server, still runs, and the log $2 has
+/// none of the texts $4 from the byte $3 on.
+constexpr QByteArrayView kUnchangedServerScript = R"sh(
+server=$1 log=$2 offset=$3 texts=$4
+read -r fields <"/proc/${server%:*}/stat" || exit 1
+set -- ${fields##*) }
+case $1:${20} in [RSD]:"${server#*:}") ;; *) exit 1 ;; esac
+[ -f "$log" ] && [ -r "$log" ] || exit 0
+! tail -c "+$offset" -- "$log" | LC_ALL=C grep -q -a -F -e "$texts"
+)sh";
+
+/// Returns true if the node has lately logged an error that a responding service would end.
+bool hasLoggedFailedConnection(const NodeState &state)
+{
+    constexpr qint64 kMaxAgeSeconds = 1800;
+    return state.log && std::ranges::any_of(state.log->errors, [&state](const LoggedError &error) {
+               const qint64 age = state.logAgeSeconds + logTimeToSeconds(state.log->last.time) -
+                                  logTimeToSeconds(error.last.time);
+               return error.kind() == ErrorKind::Connection &&
+                      (age <= kMaxAgeSeconds || state.log->startFailure.isKnown());
+           });
+}
 
 /// If node.sh has failed without printing a reason, the last line of its error output is the
 /// reason.
@@ -53,6 +77,15 @@ std::unique_ptr<Transport> createTransport(const NodeAccess &access)
 
 } // namespace
 
+bool areAllNodeAddressesLocal(const ClusterPlan &plan)
+{
+    const QList<QHostAddress> localAddresses = QNetworkInterface::allAddresses();
+    return std::ranges::all_of(plan.nodes, [&localAddresses](const NodePlan &node) {
+        const QHostAddress address(node.ip);
+        return address.isLoopback() || localAddresses.contains(address);
+    });
+}
+
 SshAccess sshAccessFromPlan(const ClusterPlan &plan)
 {
     return {.user = plan.ssh.user,
@@ -66,7 +99,8 @@ ClusterInspector::ClusterInspector(const DeploymentInput &work, NodeAccess acces
     : m_work(work),
       m_access(std::move(access)),
       m_transport(createTransport(m_access)),
-      m_scripts(*work.profile, work.plan)
+      m_scripts(*work.profile, work.plan),
+      m_serviceObserver(work.plan, m_access.isCancelled)
 {
     for (const NodePlan &node : work.plan.nodes)
         m_nodes.insert(node.id, node);
@@ -87,6 +121,45 @@ QList<NodeState> ClusterInspector::observe(const QStringList &nodes)
     return queryNodeStates(nodes, {});
 }
 
+bool ClusterInspector::areServersUnchanged(const ClusterState &state)
+{
+    static const QString texts =
+        (relevantLogSearchTexts() << u"ERROR"_s << u"FATAL"_s << lostEventSearchTexts())
+            .join(u'\n');
+    QList<HostCommand> commands;
+    for (const NodeState &server : state.nodes) {
+        if (!server.isRunning())
+            return false;
+        const QString offset = QString::number(m_serverLogByNode[server.node].readByteCount() + 1);
+        commands.append({node(server.node).ip,
+                         kUnchangedServerScript.toByteArray(),
+                         {server.server, server.logPath, offset, texts}});
+    }
+    return std::ranges::all_of(runScripts(commands),
+                               [](const NodeOutput &output) { return !output.failure; });
+}
+
+QList<ServiceState> ClusterInspector::observeServices(const ClusterState &state)
+{
+    QList<ObservingNode> nodes;
+    for (const NodeState &reached : state.nodes) {
+        if (!reached.wasInspected() || m_work.plan.node(reached.node) == nullptr)
+            continue;
+        const QStringList bash = m_transport->bashCommandLine(node(reached.node).ip);
+        // A folder on this computer without a server may be meant for another host.
+        if (m_access.isLocal ? reached.isRunning() || areAllNodeAddressesLocal(m_work.plan)
+                             : !bash.isEmpty())
+            nodes.append({reached.node, bash, hasLoggedFailedConnection(reached)});
+    }
+    // The view of the receiver that stores the events matters most.
+    std::ranges::stable_sort(nodes, std::greater{}, [&](const ObservingNode &observer) {
+        const NodeState &server = *state.find(observer.id);
+        return std::tuple(server.isRunning(), node(observer.id).roles.testFlag(Role::Receiver),
+                          server.log && storesEvents(*server.log));
+    });
+    return m_serviceObserver.observe(nodes);
+}
+
 QList<NodeState> ClusterInspector::inspect(const QStringList &nodes)
 {
     return queryNodeStates(nodes, {u"--members"_s});
@@ -97,8 +170,10 @@ QList<NodeState> ClusterInspector::queryNodeStates(const QStringList &nodes,
 {
     QList<NodeCommandLine> commands;
     for (const QString &name : nodes)
-        commands.append({name, QStringList{u"inspect"_s} + options +
-                                   m_serverLogByNode[name].argumentsForNextRead()});
+        commands.append(
+            {name, QStringList{u"inspect"_s} + options +
+                       QStringList{u"--working-copy"_s, m_workingCopyByNode[name].version} +
+                       m_serverLogByNode[name].argumentsForNextRead()});
     const QList<NodeOutput> commandOutputs = run(commands);
     QList<NodeState> nodeStates;
     for (qsizetype i = 0; i < nodes.size(); ++i)
@@ -238,8 +313,19 @@ NodeState ClusterInspector::parseStatusOutput(const QString &name, const NodeOut
             state.currentHome.isEmpty() ? installationFolder(name) : state.currentHome;
         m_serverLogByNode[name].read(lines);
         state.log = m_serverLogByNode[name].facts();
+        m_workingCopyByNode[name].update(lines);
+        state.workingCopy = m_workingCopyByNode[name].state;
     }
     return state;
+}
+
+void ClusterInspector::KnownWorkingCopy::update(const QList<KeyValueLine> &lines)
+{
+    const QString newVersion = valuesForKey(lines, "working_copy_version"_L1).value(0);
+    if (newVersion.isEmpty())
+        *this = {};
+    for (const QString &database : valuesForKey(lines, "working_copy"_L1))
+        *this = {newVersion, readWorkingCopy(QByteArray::fromBase64(database.toLatin1()))};
 }
 
 } // namespace das

@@ -4,9 +4,13 @@
 #include "change/deploymentinput.h"
 #include "cluster/clusterstate.h"
 #include "cluster/remotelog.h"
+#include "services/observation/serviceobserver.h"
 #include "transport/sshtransport.h"
 
 namespace das {
+
+/// Returns true if the address of each node belongs to this computer.
+bool areAllNodeAddressesLocal(const ClusterPlan &plan);
 
 /// Returns the SSH settings from the `ssh` section of the plan.
 SshAccess sshAccessFromPlan(const ClusterPlan &plan);
@@ -34,6 +38,7 @@ struct NodeAccess {
     bool isLocal = false;
     HostScope scope = HostScope::Servers;
     SignInCallbacks signIn = {};
+    /// Returns true to stop. Any thread may call it.
     CancelCheck isCancelled = [] { return false; };
 };
 
@@ -66,6 +71,12 @@ public:
     /// Returns the current state of each of `nodes` for monitoring. Unlike inspect(), it does not
     /// wait for a restart in progress to finish, and it leaves NodeState::members empty.
     QList<NodeState> observe(const QStringList &nodes);
+    /// Returns true if the servers in `state`, which observe() has returned, are known to be still
+    /// running, and their logs show nothing of importance since. This costs the hosts much less
+    /// than observe(). It does not use sudo, so it skips a log that the SSH user cannot read.
+    bool areServersUnchanged(const ClusterState &state);
+    /// Asks the services of the plan, from the hosts of the nodes that were reached in `state`.
+    QList<ServiceState> observeServices(const ClusterState &state);
     /// Returns the state of each of `nodes` for planning a deployment. If a server is being
     /// restarted, the function first waits for the restart to finish.
     QList<NodeState> inspect(const QStringList &nodes);
@@ -88,6 +99,14 @@ public:
     QList<NodeOutput> runUncancellable(const QList<NodeCommandLine> &commands);
 
 private:
+    /// The working copy that a node has last sent. It sends the next one only after a change.
+    struct KnownWorkingCopy {
+        QString version = u"-"_s;
+        std::optional<WorkingCopy> state = {};
+
+        void update(const QList<KeyValueLine> &lines);
+    };
+
     QString installationFolder(const QString &name) const;
     QStringList commonArguments(const QString &name) const;
     HostCommand nodeScriptCommand(const NodeCommandLine &command);
@@ -107,6 +126,8 @@ private:
     QHash<QString, QString> m_currentFolderByNode;
     QHash<QString, NodeChanges> m_predictedStartScriptChangesByNode;
     QHash<QString, RemoteLog> m_serverLogByNode;
+    QHash<QString, KnownWorkingCopy> m_workingCopyByNode;
+    ServiceObserver m_serviceObserver;
 };
 
 } // namespace das

@@ -1,20 +1,10 @@
 #include "cluster/clustermonitor.h"
 
 #include <QFileInfo>
-#include <QNetworkInterface>
 
 #include <algorithm>
 
 namespace das {
-
-bool areAllNodeAddressesLocal(const ClusterPlan &plan)
-{
-    const QList<QHostAddress> localAddresses = QNetworkInterface::allAddresses();
-    return std::ranges::all_of(plan.nodes, [&localAddresses](const NodePlan &node) {
-        const QHostAddress address(node.ip);
-        return address.isLoopback() || localAddresses.contains(address);
-    });
-}
 
 bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access)
 {
@@ -40,11 +30,43 @@ ClusterMonitor::ClusterMonitor(DeploymentInput work, NodeAccess options)
 
 ClusterDiagnosis ClusterMonitor::refresh()
 {
+    observeNodes();
+    observeServices();
+    return diagnose(*m_work.profile, m_work.plan, m_state);
+}
+
+ClusterDiagnosis ClusterMonitor::poll()
+{
+    if (m_nextNodeObservation.hasExpired() || !m_inspector.areServersUnchanged(m_state)) {
+        observeNodes();
+    } else {
+        for (NodeState &node : m_state.nodes)
+            node.observedAt = QDateTime::currentDateTimeUtc();
+    }
+    if (m_nextServiceObservation.hasExpired())
+        observeServices();
+    const ClusterDiagnosis diagnosis = diagnose(*m_work.profile, m_work.plan, m_state);
+    // The error of a node can end without a new line in its log.
+    if (!std::ranges::all_of(diagnosis.nodes, &NodeDiagnosis::isWorking))
+        m_nextNodeObservation = std::min(m_nextNodeObservation, m_nextServiceObservation);
+    return diagnosis;
+}
+
+void ClusterMonitor::observeNodes()
+{
+    constexpr std::chrono::seconds kInterval{30};
     QStringList nodes;
     for (const NodePlan &node : std::as_const(m_work.plan.nodes))
         nodes.append(node.id);
     m_state.nodes = m_inspector.observe(nodes);
-    return diagnose(*m_work.profile, m_work.plan, m_state);
+    m_nextNodeObservation.setRemainingTime(kInterval);
+}
+
+void ClusterMonitor::observeServices()
+{
+    constexpr std::chrono::seconds kInterval{5};
+    m_state.services = m_inspector.observeServices(m_state);
+    m_nextServiceObservation.setRemainingTime(kInterval);
 }
 
 Result<QString> readServerLog(const DeploymentInput &work, const NodeAccess &options,

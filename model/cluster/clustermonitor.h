@@ -3,10 +3,12 @@
 #include "cluster/clusterinspector.h"
 #include "cluster/diagnosis.h"
 
+#include <QDeadlineTimer>
+
 namespace das {
 
-/// Returns true if the address of each node belongs to this computer.
-bool areAllNodeAddressesLocal(const ClusterPlan &plan);
+/// The pause between two calls of ClusterMonitor::poll().
+inline constexpr std::chrono::seconds kClusterPollInterval{3};
 
 /// Returns true if the nodes can be inspected without SSH. This requires that `access` contains no
 /// SSH settings, and that each node has its own installation folder on this computer.
@@ -20,9 +22,13 @@ public:
     Q_DISABLE_COPY_MOVE(ClusterMonitor)
     ~ClusterMonitor() = default;
 
-    /// Queries the state of all nodes and diagnoses the cluster. If a node cannot be queried, the
-    /// reason is reported as an issue of that node.
+    /// Queries the state of all nodes and services, and diagnoses the cluster. If a node cannot be
+    /// queried, the reason is reported as an issue of that node.
     ClusterDiagnosis refresh();
+    /// Returns the diagnosis like refresh(), but costs little while nothing changes. Each call
+    /// notices an ended server or a new error. Services are asked every few seconds, and files and
+    /// disks are examined twice a minute.
+    ClusterDiagnosis poll();
 
     const DeploymentInput &work() const { return m_work; }
     /// Returns the state that the last refresh has observed.
@@ -32,9 +38,14 @@ public:
     ClusterInspector &inspector() { return m_inspector; }
 
 private:
+    void observeNodes();
+    void observeServices();
+
     DeploymentInput m_work;
     ClusterInspector m_inspector;
     ClusterState m_state;
+    QDeadlineTimer m_nextNodeObservation;
+    QDeadlineTimer m_nextServiceObservation;
 };
 
 /// Returns the last `maxLines` lines that the server of `node` has logged in its last run. Very

@@ -6,9 +6,11 @@
 
 #include "cluster/logs/logfacts.h"
 #include "cluster/nodehistory.h"
+#include "cluster/workingcopy.h"
 #include "pack/keystore.h"
 #include "pack/snapshot.h"
 #include "plan/clusterplan.h"
+#include "services/observation/servicestate.h"
 
 #include <QDateTime>
 #include <QSet>
@@ -101,15 +103,23 @@ struct NodeState {
     /// std::nullopt unless that keystore is a readable JKS file.
     std::optional<ServerCertificate> certificate = {};
     QList<ExitedSparkExecutor> exitedSparkExecutors = {};
+    QString logPath = {};  ///< The path of the server's current log on its host.
+    QString heapDump = {}; ///< The path of a heap dump from the server's last run, if there is one.
+    bool hasPortal = false; ///< True if the installation has the web application for dashboards.
+    /// Set if the plan uses Subversion, and the node has a working copy that could be read.
+    std::optional<WorkingCopy> workingCopy = {};
     /// A copy of the node's configuration files, if one was requested. Its passwords are normally
     /// masked.
     std::optional<Snapshot> snapshot = {};
 
     bool isRunning() const { return !server.isEmpty(); }
+    bool wasInspected() const { return observedAt.isValid() && !failure; }
 };
 
 struct ClusterState {
     QList<NodeState> nodes;
+    /// The servers around the cluster, or std::nullopt if they were not asked.
+    std::optional<QList<ServiceState>> services = {};
 
     /// Returns the state of `node`, or nullptr if it was not inspected.
     const NodeState *find(const QString &node) const;

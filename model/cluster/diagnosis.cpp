@@ -1,7 +1,11 @@
 #include "cluster/diagnosis.h"
 
+#include "cluster/causes.h"
 #include "cluster/hostchecks.h"
 #include "cluster/logs/clusterverdict.h"
+#include "cluster/servicechecks.h"
+#include "cluster/verdicts.h"
+#include "rules/ruletools.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -15,11 +19,6 @@ namespace {
 constexpr qint64 kLogAgeToleranceSeconds = 5;
 /// A starting server writes its first log line within this time (facts: logs, start).
 constexpr qint64 kMaxSecondsUntilFirstLog = 600;
-
-bool wasInspectedSuccessfully(const NodeState &state)
-{
-    return state.observedAt.isValid() && !state.failure;
-}
 
 /// Returns true if the server may still be too early in its startup to have written a log line: its
 /// process started recently and has not opened a port yet.
@@ -65,6 +64,8 @@ ServerState determineServerState(const NodeState &state, const Result<LogFacts> 
         return ServerState::Unknown;
     if (!state.isRunning())
         return ServerState::Stopped;
+    if (log && log->startFailure.isKnown())
+        return ServerState::Failed;
     const bool isStarting =
         log && (!log->first.isKnown() || (log->run.isKnown() && !log->started.isKnown()));
     return isStarting ? ServerState::Starting : ServerState::Running;
@@ -72,14 +73,15 @@ ServerState determineServerState(const NodeState &state, const Result<LogFacts> 
 
 /// Adds details from the server log to the displayed status of `node`, such as how long the start
 /// took and whether the server is active or on standby. Do not call it for a stopped server.
-void addFailoverDetails(const LogFacts &log, NodeDiagnosis &node)
+void addFailoverDetails(const LogFacts &log, const NodeLogAssessment &assessment,
+                        NodeDiagnosis &node)
 {
     const auto addDetail = [&node](const LogFact &fact, const QString &text) {
         node.details.append(text.arg(fact.time.left(kLogTimeLength)));
     };
     if (log.started.isKnown())
         node.details.append(Text::tr("started in %1 s").arg(log.started.value));
-    if (log.electedAsCoordinatorLine.isKnown())
+    if (assessment.isCoordinator)
         node.details.append(Text::tr("coordinator"));
     if (log.haRole.isKnown()) {
         const bool isActiveReceiver = storesEvents(log);
@@ -88,7 +90,9 @@ void addFailoverDetails(const LogFacts &log, NodeDiagnosis &node)
         addDetail(log.haRole, isActiveReceiver ? Text::tr("active receiver since %1")
                                                : Text::tr("standby receiver since %1"));
     }
-    if (log.sparkClientStartedLine.isKnown() && !log.clusteringDisabledLine.isKnown()) {
+    if (node.hasIssue("spark.stopped"_L1)) {
+        node.details.append(Text::tr("Spark has stopped"));
+    } else if (assessment.isSparkLeader && !log.clusteringDisabledLine.isKnown()) {
         node.sparkFailoverState = FailoverState::Active;
         addDetail(log.sparkClientStartedLine, Text::tr("Spark leader since %1"));
     } else if (log.sparkMasterStartedLine.isKnown()) {
@@ -100,7 +104,7 @@ void addFailoverDetails(const LogFacts &log, NodeDiagnosis &node)
             return owner.indexId == log.indexId.value && !owner.address.isEmpty();
         });
     });
-    if (shardCount > 0)
+    if (shardCount > 0 && !node.hasIssue(kDroppedIndexerIssueId))
         node.details.append(Text::tr("%1 of %2 index shards as of %3")
                                 .arg(shardCount)
                                 .arg(log.shards.size())
@@ -113,42 +117,72 @@ QDateTime timeOfLastLine(const Result<LogFacts> &log)
                : QDateTime();
 }
 
+/// Adds what the host has observed to the issues of `node`. It replaces what the log says about the
+/// same thing.
+void addHostIssues(const QList<Issue> &issues, NodeDiagnosis &node)
+{
+    for (const Issue &issue : issues) {
+        node.issues.removeIf([&issue](const Issue &logged) { return logged.id == issue.id; });
+        node.issues.append({issue, node.node});
+    }
+}
+
+/// Returns the jobs that a running server does according to its ports and its log, whatever its
+/// roles are (facts: logs, roles).
+ClusterFunctions observedFunctions(const ClusterPlan &plan, const NodeState &state,
+                                   const LogFacts &log, const NodeDiagnosis &node)
+{
+    using enum ClusterFunction;
+    const bool arePortsOpen = state.openPorts && !node.hasIssue("port.closed"_L1);
+    const bool isActiveReceiver =
+        storesEvents(log) && (log.haRole.isKnown() || !isHaWorker(plan, *plan.node(node.node)));
+    const bool runsSparkAlone =
+        log.sparkLocalModeLine.isKnown() ||
+        (log.clusteringDisabledLine.isKnown() && log.sparkClientStartedLine.isKnown());
+    return ClusterFunctions()
+        .setFlag(Receiving, arePortsOpen)
+        .setFlag(Storing, isActiveReceiver && log.eventStoresStartedLine.isKnown())
+        .setFlag(Searching,
+                 log.eventStoresStartedLine.isKnown() && log.indexingMode.value != "No"_L1)
+        .setFlag(Summaries, node.sparkFailoverState == FailoverState::Active || runsSparkAlone)
+        .setFlag(Dashboards, arePortsOpen && servesPortal(log));
+}
+
 NodeDiagnosis diagnoseNode(const ProductProfile &profile, const ClusterPlan &plan,
                            const NodeState &state, const Result<LogFacts> &log,
-                           const NodeLogAssessment &verdict)
+                           const NodeLogAssessment &assessment)
 {
     NodeDiagnosis node{.node = state.node,
                        .state = determineServerState(state, log),
                        .observedAt =
                            state.observedAt.isValid() ? state.observedAt : timeOfLastLine(log),
-                       .members = verdict.members,
-                       .issues = verdict.issues};
+                       .members = assessment.members,
+                       .issues = assessment.issues};
+    const LogFacts facts = log.value_or(LogFacts());
     if (state.failure) {
         node.issues.removeIf([](const Issue &issue) { return issue.id == "log.missing"_L1; });
-        node.issues.prepend({.id = u"node.unreachable"_s,
-                             .message = state.failure->cause,
-                             .fix = {state.failure->remedy}});
-    } else if (wasInspectedSuccessfully(state) && !state.isInstalled) {
-        node.issues = {
-            {.id = u"node.not-installed"_s,
-             .message =
-                 Text::tr("%1 does not contain the product").arg(plan.node(state.node)->home),
-             .fix = {Text::tr("Deploy the plan")}}};
-    } else if (wasInspectedSuccessfully(state)) {
-        node.issues += findHostIssues(profile, plan, state, node.state, log.value_or(LogFacts()));
+        node.issues.prepend({{.id = u"node.unreachable"_s,
+                              .message = state.failure->cause,
+                              .fix = {state.failure->remedy}},
+                             node.node});
+    } else if (state.wasInspected() && !state.isInstalled) {
+        node.issues.clear();
+        addHostIssues(
+            {{.id = u"node.not-installed"_s,
+              .message =
+                  Text::tr("%1 does not contain the product").arg(plan.node(state.node)->home),
+              .fix = {Text::tr("Deploy the plan")}}},
+            node);
+    } else if (state.wasInspected()) {
+        addHostIssues(findHostIssues(profile, plan, state, node.state, facts), node);
     }
-    if (log && !verdict.isDown)
-        addFailoverDetails(*log, node);
-    std::ranges::stable_sort(node.issues, std::greater{}, &Issue::severity);
+    if (!assessment.isDown && !state.isServerSuspended)
+        addFailoverDetails(facts, assessment, node);
+    if (state.workingCopy)
+        node.details.append(Text::tr("artifacts at revision %1").arg(state.workingCopy->revision));
+    if (node.state == ServerState::Running)
+        node.functions = observedFunctions(plan, state, facts, node);
     return node;
-}
-
-int countIssues(const QList<NodeDiagnosis> &nodes, Severity severity)
-{
-    int count = 0;
-    for (const NodeDiagnosis &node : nodes)
-        count += int(std::ranges::count(node.issues, severity, &Issue::severity));
-    return count;
 }
 
 QString runningNodesSentence(const QList<NodeDiagnosis> &nodes)
@@ -172,9 +206,14 @@ QString runningNodesSentence(const QList<NodeDiagnosis> &nodes)
 
 QString serverStateName(ServerState state)
 {
-    static const QStringList names{u"unknown"_s, u"unreachable"_s, u"stopped"_s, u"starting"_s,
-                                   u"running"_s};
+    static const QStringList names{u"unknown"_s,  u"unreachable"_s, u"stopped"_s,
+                                   u"starting"_s, u"failed"_s,      u"running"_s};
     return names[qsizetype(state)];
+}
+
+ServerState serverStateOf(const NodeState &state)
+{
+    return determineServerState(state, parsedLogOfRunningServer(state));
 }
 
 bool NodeDiagnosis::hasError() const
@@ -184,7 +223,12 @@ bool NodeDiagnosis::hasError() const
 
 bool NodeDiagnosis::hasIssue(QLatin1StringView id) const
 {
-    return std::ranges::any_of(issues, [id](const Issue &issue) { return issue.id == id; });
+    return std::ranges::any_of(issues, [&](const ClusterIssue &cause) {
+        const auto isWanted = [&](const ClusterIssue &issue) {
+            return issue.id == id && issue.node == node;
+        };
+        return cause.id == id || std::ranges::any_of(cause.consequences, isWanted);
+    });
 }
 
 const NodeDiagnosis *ClusterDiagnosis::find(const QString &node) const
@@ -193,17 +237,49 @@ const NodeDiagnosis *ClusterDiagnosis::find(const QString &node) const
     return found == nodes.end() ? nullptr : &*found;
 }
 
+QList<ClusterIssue> ClusterDiagnosis::causes() const
+{
+    QList<ClusterIssue> all = issues;
+    for (const NodeDiagnosis &node : nodes)
+        all += node.issues;
+    sortByHarm(all);
+    return all;
+}
+
+QStringList ClusterDiagnosis::failuresCausedBy(const ClusterIssue &cause) const
+{
+    QStringList sentences;
+    for (const FunctionVerdict &job : verdicts) {
+        if (job.verdict == Verdict::Failing && cause.failingFunctions.testFlag(job.function))
+            sentences.append(job.failureSentence());
+    }
+    return sentences;
+}
+
+int ClusterDiagnosis::count(Severity severity) const
+{
+    return int(std::ranges::count(causes(), severity, &Issue::severity));
+}
+
 bool ClusterDiagnosis::isWorking() const
 {
-    return !nodes.isEmpty() && std::ranges::all_of(nodes, &NodeDiagnosis::isWorking);
+    return !nodes.isEmpty() && std::ranges::all_of(nodes, &NodeDiagnosis::isWorking) &&
+           std::ranges::none_of(issues, &ClusterIssue::isError);
 }
 
 QString ClusterDiagnosis::summary() const
 {
     QStringList sentences{runningNodesSentence(nodes)};
-    if (const int errors = countIssues(nodes, Severity::Error); errors > 0)
+    // That all nodes are running must not be the headline of a cluster that fails.
+    const auto failing = std::ranges::max_element(verdicts, {}, [](const FunctionVerdict &job) {
+        return std::pair(job.verdict, job.function);
+    });
+    if (failing != verdicts.end() && failing->verdict == Verdict::Failing &&
+        std::ranges::count(nodes, ServerState::Running, &NodeDiagnosis::state) == nodes.size())
+        sentences = {failing->failureSentence()};
+    if (const int errors = count(Severity::Error); errors > 0)
         sentences.append(Text::tr("There are %n errors.", nullptr, errors));
-    else if (const int warnings = countIssues(nodes, Severity::Warning); warnings > 0)
+    else if (const int warnings = count(Severity::Warning); warnings > 0)
         sentences.append(Text::tr("There are %n warnings.", nullptr, warnings));
     return sentences.join(u' ');
 }
@@ -222,14 +298,27 @@ ClusterDiagnosis diagnose(const ProductProfile &profile, const ClusterPlan &plan
                 : NodeState{.node = node.id, .log = fail(Text::tr("it was not read"))});
         logs.append(parsedLogOfRunningServer(nodeState));
         processes.emplaceBack();
-        if (wasInspectedSuccessfully(nodeState))
-            processes.last() = {nodeState.isRunning(), nodeState.logAgeSeconds, nodeState.indexId};
+        if (nodeState.wasInspected())
+            processes.last() = {nodeState.isRunning(), nodeState.logAgeSeconds, nodeState.indexId,
+                                state.services ? servicesRespondingTo(node.id, *state.services)
+                                               : QList<Recovery>()};
     }
     const QList<NodeLogAssessment> logAssessments =
         evaluateClusterLogs(profile, plan, logs, processes);
-    ClusterDiagnosis diagnosis;
-    for (qsizetype i = 0; i < states.size(); ++i)
-        diagnosis.nodes.append(diagnoseNode(profile, plan, states[i], logs[i], logAssessments[i]));
+    ClusterDiagnosis diagnosis{.nodes = {},
+                               .services = state.services.value_or(QList<ServiceState>())};
+    const NodeState *committer = state.find(plan.deploymentSync.autoCommitNodeId);
+    for (qsizetype i = 0; i < states.size(); ++i) {
+        NodeDiagnosis &node = diagnosis.nodes.emplaceBack(
+            diagnoseNode(profile, plan, states[i], logs[i], logAssessments[i]));
+        if (states[i].workingCopy) // It shows whether a logged conflict still exists.
+            node.issues.removeIf([](const Issue &issue) { return issue.id == "sync.conflict"_L1; });
+        addHostIssues(findWorkingCopyIssues(plan, states[i], committer), node);
+    }
+    assessHarm(diagnosis.nodes, plan);
+    diagnosis.issues = findServiceIssues(diagnosis.services);
+    groupIssuesByCause(diagnosis, plan);
+    diagnosis.verdicts = judgeFunctions(diagnosis, plan, state);
     return diagnosis;
 }
 

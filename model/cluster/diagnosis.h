@@ -1,12 +1,12 @@
 #pragma once
 
 /// \file
-/// Evaluates the data collected from the nodes, and reports whether the cluster works and which
-/// issues it has. `das-setup status`, the Cluster page and the deployment all call diagnose(),
-/// which contacts no host.
+/// Evaluates the data collected from the nodes and the services, and reports whether the cluster
+/// works and which issues it has. `das-setup status`, the Cluster page and the deployment all call
+/// diagnose(), which contacts no host.
 
+#include "cluster/clusterissue.h"
 #include "cluster/clusterstate.h"
-#include "plan/issue.h"
 #include "profile/productprofile.h"
 
 namespace das {
@@ -16,11 +16,15 @@ enum class ServerState : quint8 {
     Unreachable, ///< ssh or sudo has failed, so the server may or may not run.
     Stopped,
     Starting, ///< The server process is running, but has not yet logged that its start is complete.
+    Failed,   ///< The server process is running, but its start has failed and will not resume.
     Running,
 };
 
 /// Returns the untranslated name for JSON and for the command line, such as "running".
 QString serverStateName(ServerState state);
+
+/// Returns the state of the server of an observed node.
+ServerState serverStateOf(const NodeState &state);
 
 /// Says whether a redundant server is active or on standby, according to the log of its running
 /// process.
@@ -40,25 +44,56 @@ struct NodeDiagnosis {
     FailoverState sparkFailoverState = FailoverState::Unknown;
     /// Short facts for display, such as "started in 40 s" or "active since 2026-05-04 11:15".
     QStringList details = {};
-    /// The issues of this node. Errors are listed first, and a cause is listed before its
-    /// consequences. An issue that affects the whole cluster is listed only on the node where the
-    /// user can fix it.
-    QList<Issue> issues = {};
+    /// The issues of this node that no other issue explains, the most harmful first.
+    QList<ClusterIssue> issues = {};
+    ClusterFunctions functions = {}; ///< The jobs that the running server was observed to do.
 
     bool hasError() const;
+    /// Returns true if the node has the issue `id`, also as a consequence of another one.
     bool hasIssue(QLatin1StringView id) const;
     /// Returns true if the server was observed running and has no error.
     bool isWorking() const { return state == ServerState::Running && !hasError(); }
 };
 
+enum class Verdict : quint8 {
+    Unknown,
+    Ok, ///< A node that does the job, and all services that it needs, were observed to work.
+    Failing,
+};
+
+/// Returns "unknown", "ok" or "failing".
+QString verdictName(Verdict verdict);
+
+/// Says whether the cluster does one of its jobs.
+struct FunctionVerdict {
+    ClusterFunction function = ClusterFunction::Receiving;
+    Verdict verdict = Verdict::Unknown;
+    QString reason = {}; ///< A translated sentence. It is empty for Verdict::Ok.
+
+    QString name() const;  ///< Returns the untranslated name for JSON, such as "storing".
+    QString title() const; ///< Returns the translated name, such as "Storing".
+    /// Returns what a failure means, such as "Events are not being stored."
+    QString failureSentence() const;
+};
+
 struct ClusterDiagnosis {
     QList<NodeDiagnosis> nodes; ///< The nodes in the order of the plan.
+    /// The verdicts along the path of an event. A job is left out if no node has its role.
+    QList<FunctionVerdict> verdicts = {};
+    QList<ServiceState> services = {};
+    QList<ClusterIssue> issues = {}; ///< The issues that belong to no single node.
 
+    /// Returns the issues of the cluster and of all its nodes, the most harmful first.
+    QList<ClusterIssue> causes() const;
+    /// Returns a translated sentence for each job that fails because of `cause`.
+    QStringList failuresCausedBy(const ClusterIssue &cause) const;
+    /// Returns the number of causes that have `severity`.
+    int count(Severity severity) const;
     /// Returns the diagnosis of `node`, or nullptr if the plan has no such node.
     const NodeDiagnosis *find(const QString &node) const;
-    /// Returns true if there are nodes, and all of them are working.
+    /// Returns true if there are nodes, all of them are running, and there is no error.
     bool isWorking() const;
-    /// Returns the result in one or two translated sentences, such as "6 of 7 nodes are running.
+    /// Returns the result in a few translated sentences, such as "6 of 7 nodes are running.
     /// There are 2 errors."
     QString summary() const;
 };

@@ -64,6 +64,42 @@ StatusMark statusMarkForEventStep(const QList<TestEventStep> &eventSteps, TestEv
     return mostImportantStatusMark(marks);
 }
 
+QString cardIdOfService(const ServiceState &service, const ClusterPlan &plan)
+{
+    if (service.kind == ServiceKind::Database)
+        return databaseCardId(plan, service.connection);
+    if (service.kind == ServiceKind::Subversion)
+        return kSubversionCardId;
+    return service.kind == ServiceKind::Hdfs ? kHdfsCardId : kHBaseCardId;
+}
+
+DiagramElementState diagramStateForService(const ServiceState &service,
+                                           const QList<ServiceState> &services)
+{
+    if (service.health == ServiceHealth::Unknown)
+        return {StatusMark::Unknown, Text::tr("Unknown"), service.message};
+    if (service.health == ServiceHealth::Up)
+        return {service.disconnectedNodes.isEmpty() ? StatusMark::Passed : StatusMark::Warning,
+                Text::tr("Responds"), service.message};
+    const bool isReplaced = healthWithReplacements(service, services) == ServiceHealth::Up;
+    return {StatusMark::Error, isReplaced ? Text::tr("Partly down") : Text::tr("Down"),
+            service.message};
+}
+
+/// Gives the card of each service the state of its worst server.
+void showServicesInDiagram(const QList<ServiceState> &services, const ClusterPlan &plan,
+                           TopologyState &state)
+{
+    for (const ServiceState &service : services) {
+        const DiagramElementState server = diagramStateForService(service, services);
+        if (service.kind == ServiceKind::ZooKeeper)
+            state.elements[zooKeeperServerKey(service.host)] = server;
+        DiagramElementState &card = state.elements[cardIdOfService(service, plan)];
+        if (mostImportantStatusMark({card.mark, server.mark}) != card.mark)
+            card = server;
+    }
+}
+
 } // namespace
 
 DiagramElementState diagramStateForDiagnosis(const NodeDiagnosis &node)
@@ -78,6 +114,9 @@ DiagramElementState diagramStateForDiagnosis(const NodeDiagnosis &node)
         break;
     case ServerState::Stopped:
         state = {StatusMark::Error, Text::tr("Stopped")};
+        break;
+    case ServerState::Failed:
+        state = {StatusMark::Error, Text::tr("Start failed")};
         break;
     case ServerState::Starting:
         state = {node.hasError() ? StatusMark::Error : StatusMark::Busy, Text::tr("Starting")};
@@ -96,7 +135,20 @@ StatusMark clusterStatusMark(const ClusterDiagnosis &diagnosis)
     QList<StatusMark> marks;
     for (const NodeDiagnosis &node : diagnosis.nodes)
         marks.append(diagramStateForDiagnosis(node).mark);
+    for (const ClusterIssue &issue : diagnosis.issues)
+        marks.append(issue.isError() ? StatusMark::Error : StatusMark::Warning);
+    if (std::ranges::count(diagnosis.verdicts, Verdict::Unknown, &FunctionVerdict::verdict) > 0)
+        marks.append(StatusMark::Warning);
     return marks.isEmpty() ? StatusMark::Unknown : mostImportantStatusMark(marks);
+}
+
+DiagramElementState diagramStateForVerdict(const FunctionVerdict &verdict)
+{
+    if (verdict.verdict == Verdict::Ok)
+        return {StatusMark::Passed, Text::tr("Working")};
+    if (verdict.verdict == Verdict::Failing)
+        return {StatusMark::Error, Text::tr("Failing"), verdict.reason};
+    return {StatusMark::Unknown, Text::tr("Unknown"), verdict.reason};
 }
 
 StatusMark markForEventStepOutcome(TestEventStepOutcome outcome)
@@ -133,6 +185,7 @@ TopologyState topologyStateForDiagnosis(const ClusterPlan &plan, const ClusterDi
         statusMarkForEventStep(eventSteps, TestEventStepKind::Index);
     if (state.element(kReceiverToStoreArrowId).mark == StatusMark::Passed)
         state.elements[eventStoreBoxId(plan)] = {StatusMark::Passed, Text::tr("Test event stored")};
+    showServicesInDiagram(diagnosis.services, plan, state);
     return state;
 }
 

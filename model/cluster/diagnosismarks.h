@@ -14,15 +14,18 @@ namespace das {
 /// gets the status icon StatusMark::Passed.
 DiagramElementState diagramStateForDiagnosis(const NodeDiagnosis &node);
 
-/// Returns the status icon for the whole cluster. It is StatusMark::Passed only if every node has
-/// passed.
+/// Returns the status icon for the whole cluster. It is StatusMark::Passed only if every node and
+/// every verdict has passed, and no service has an issue.
 StatusMark clusterStatusMark(const ClusterDiagnosis &diagnosis);
+
+/// Returns the icon and the word for `verdict`, with its reason as the issue.
+DiagramElementState diagramStateForVerdict(const FunctionVerdict &verdict);
 
 StatusMark markForEventStepOutcome(TestEventStepOutcome outcome);
 
 /// Returns the status icons of the topology diagram for a running cluster. A node that is missing
-/// from `diagnosis` is shown as unknown. External services get no icon, because a diagnosis does
-/// not contact them. The arrows show the results of `eventSteps`, the steps of a test event.
+/// from `diagnosis` is shown as unknown. The arrows show the results of `eventSteps`, the steps of
+/// a test event.
 TopologyState topologyStateForDiagnosis(const ClusterPlan &plan, const ClusterDiagnosis &diagnosis,
                                         const QList<TestEventStep> &eventSteps);
 

@@ -10,4 +10,9 @@ namespace das {
 QList<Issue> findHostIssues(const ProductProfile &profile, const ClusterPlan &plan,
                             const NodeState &state, ServerState serverState, const LogFacts &log);
 
+/// Returns the issues of the working copy of `node`: another URL than the plan's, conflicts, or an
+/// older revision than that of `committer`, the node that commits. `committer` may be null.
+QList<Issue> findWorkingCopyIssues(const ClusterPlan &plan, const NodeState &node,
+                                   const NodeState *committer);
+
 } // namespace das

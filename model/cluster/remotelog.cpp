@@ -7,7 +7,9 @@ namespace das {
 QStringList RemoteLog::argumentsForNextRead() const
 {
     static const QString texts = relevantLogSearchTexts().join(u'\n');
-    return {u"--observe"_s, m_logReadPosition, u"--log-texts"_s, texts};
+    static const QString lossTexts = lostEventSearchTexts().join(u'\n');
+    return {u"--observe"_s, m_logReadPosition, u"--log-texts"_s,
+            texts,          u"--loss-texts"_s, lossTexts};
 }
 
 /// Passes one line to the log parser. The node filters its server log with grep, so `text` has the

@@ -18,6 +18,8 @@ public:
     /// Returns the information parsed from the log since the server's last start. All its values
     /// are unknown if the node has no log.
     LogFacts facts() const { return m_log.facts(); }
+    /// Returns the number of bytes of the current log file that have been read.
+    qint64 readByteCount() const { return m_logReadPosition.section(u':', 1).toLongLong(); }
 
 private:
     void parseNumberedLogLine(const QString &text, qint64 linesBefore);

@@ -97,6 +97,8 @@ Result<> diagnoseCluster(DeploymentRun &run)
     const auto inspectAndDiagnose = [&run] {
         if (!run.schedule.batches.isEmpty())
             run.inspect(run.nodeIds());
+        if (!run.options.skipsHostChecks)
+            run.state.services = run.inspector.observeServices(run.state);
         run.result.diagnosis = diagnose(*run.work.profile, run.work.plan, run.state);
     };
     inspectAndDiagnose();
@@ -180,16 +182,25 @@ Result<> diagnoseRestoredServers(DeploymentRun &run)
         return !issue.id.startsWith("start."_L1) && !issue.id.startsWith("node."_L1) &&
                std::ranges::find(knownErrors(), issue.id, &KnownError::id) == knownErrors().end();
     };
-    run.result.diagnosis = diagnose(*run.work.profile, run.work.plan, run.state);
-    run.result.diagnosis.nodes.removeIf(
-        [&nodes](const NodeDiagnosis &node) { return !nodes.contains(node.node); });
-    for (NodeDiagnosis &node : run.result.diagnosis.nodes)
-        node.issues.removeIf(mayDependOnPlan);
+    const ClusterDiagnosis diagnosis = diagnose(*run.work.profile, run.work.plan, run.state);
+    QList<ClusterIssue> issues;
+    for (const ClusterIssue &cause : diagnosis.causes())
+        issues += mayDependOnPlan(cause) ? cause.consequences : QList{cause};
+    issues.removeIf(mayDependOnPlan);
+    for (NodeDiagnosis node : diagnosis.nodes) {
+        node.issues = issues;
+        node.issues.removeIf(
+            [&node](const ClusterIssue &issue) { return issue.node != node.node; });
+        if (nodes.contains(node.node))
+            run.result.diagnosis.nodes.append(node);
+    }
     return {};
 }
 
 Result<> judgeDiagnosis(DeploymentRun &run)
 {
+    if (std::ranges::any_of(run.result.diagnosis.issues, &ClusterIssue::isError))
+        run.result.status = DeploymentResult::Status::NotWorking;
     for (const NodeDiagnosis &node : std::as_const(run.result.diagnosis.nodes)) {
         if (!node.isWorking() && !run.options.skippedNodes.contains(node.node))
             run.result.status = DeploymentResult::Status::NotWorking;

@@ -40,7 +40,8 @@ struct DeploymentOptions {
     /// True to use the folders on this computer instead of SSH. A deployment or an undo then only
     /// changes files: it checks no host, starts no server, and changes nothing outside the folders.
     bool isLocal = false;
-    bool skipsHostChecks = false; ///< True to deploy even to hosts that fail their check.
+    /// True to deploy even to hosts that fail their check. The hosts then ask no service either.
+    bool skipsHostChecks = false;
     /// True to let an undo also replace files that were edited since. Their backup keeps a copy.
     bool restoresEditedFiles = false;
     /// The IDs of the nodes that the user has excluded from this deployment.

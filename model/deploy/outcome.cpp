@@ -46,9 +46,8 @@ Outcome outcomeOfBrokenCluster(const ClusterDiagnosis &diagnosis, DeploymentKind
     Outcome outcome{Outcome::Severity::Error, diagnosis.summary()};
     if (kind == DeploymentKind::Deploy || kind == DeploymentKind::Undo)
         outcome.details.append(Text::tr("All changes were made, but the cluster is not working."));
-    const auto node = std::ranges::find_if(diagnosis.nodes, &NodeDiagnosis::hasError);
-    if (node != diagnosis.nodes.end())
-        outcome.cause = Text::tr("%1: %2").arg(node->node, node->issues.first().message);
+    if (diagnosis.count(Severity::Error) > 0)
+        outcome.cause = diagnosis.causes().first().messageWithNode();
     return outcome;
 }
 
@@ -75,18 +74,13 @@ Outcome outcomeInFolders(const DeploymentResult &result)
             .details = {Text::tr("A backup is kept in each folder. No server was started.")}};
 }
 
-bool hasWarning(const NodeDiagnosis &node)
-{
-    return std::ranges::count(node.issues, Severity::Warning, &Issue::severity) > 0;
-}
-
 /// Returns the outcome of a run that leaves servers running. A server that is not known to have
 /// joined the cluster does not count as a success.
 Outcome outcomeOfRunningServers(const DeploymentResult &result, DeploymentKind kind)
 {
     Outcome outcome{.headline = result.diagnosis.nodes.isEmpty() ? Text::tr("The server is running")
                                                                  : result.diagnosis.summary()};
-    if (std::ranges::any_of(result.diagnosis.nodes, hasWarning))
+    if (result.diagnosis.count(Severity::Warning) > 0)
         outcome.severity = Outcome::Severity::Warning;
     if (const int count = countNodesAt(result, DeploymentStep::Started);
         count > 0 && kind == DeploymentKind::Deploy) {

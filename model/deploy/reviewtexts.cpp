@@ -129,6 +129,8 @@ QString Review::question() const
                    : Text::tr("Deploy anyway?");
     if (kind == DeploymentKind::Undo)
         return Text::tr("Undo this deployment?");
+    if (kind == DeploymentKind::Start) // It stops only servers whose start has failed.
+        return {};
     if (kind == DeploymentKind::Stop)
         return Text::tr("Stop these servers?");
     if (kind == DeploymentKind::Restart && stopsServers)

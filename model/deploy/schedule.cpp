@@ -98,7 +98,7 @@ NodesByAction groupNodesByAction(ScheduleBuilder &builder,
     for (const QString &node : builder.nodesInStartOrder()) {
         const NodeState &state = builder.nodeStateByName(node);
         const PendingChanges &pending = nodes.pending[node];
-        if (!state.isRunning()) {
+        if (!builder.isRunning(node)) {
             nodes.nodesToStart.append(node);
         } else if (pending.hasEffect(EditEffect::SplitsCluster) ||
                    runsWithReplacedMembership(state)) {
@@ -318,6 +318,7 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
                           const ScheduleInput &input)
 {
     ScheduleBuilder builder(plan, state);
+    builder.stopFailedServers(builder.nodesInStartOrder());
     const NodesByAction nodes = groupNodesByAction(builder, input.pending);
     const bool restartsAllServersAtOnce =
         nodes.splitsCluster || (input.areDatabasePasswordsTested && nodes.replacesPassword);

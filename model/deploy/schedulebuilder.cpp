@@ -1,5 +1,6 @@
 #include "deploy/schedulebuilder.h"
 
+#include "cluster/diagnosis.h"
 #include "profile/startline.h"
 #include "support/text.h"
 
@@ -49,8 +50,9 @@ QStringList ScheduleBuilder::restartOrder(QStringList nodes) const
     return nodes;
 }
 
-void ScheduleBuilder::describeNextStep(const QStringList &nodes, const QString &text)
+void ScheduleBuilder::describeNextStep(QStringList nodes, const QString &text)
 {
+    nodes.removeIf([this](const QString &node) { return m_failedNodes.contains(node); });
     m_lastDeploymentPosition += nodes.isEmpty() ? 0 : 1;
     for (const QString &node : nodes)
         m_schedule.plannedActionMessages.append({node, m_lastDeploymentPosition, text});
@@ -106,6 +108,18 @@ void ScheduleBuilder::stop(const QStringList &nodes)
     addBatch(nodes, [](const QString &) { return StopServer{}; });
     m_runningNodes.removeIf([&nodes](const QString &node) { return nodes.contains(node); });
     m_schedule.stopsServers = true;
+}
+
+void ScheduleBuilder::stopFailedServers(QStringList nodes)
+{
+    nodes.removeIf([this](const QString &node) {
+        return !isRunning(node) || serverStateOf(nodeStateByName(node)) != ServerState::Failed;
+    });
+    if (nodes.isEmpty())
+        return;
+    describeNextStep(nodes, Text::tr("restarts, because its start has failed"));
+    stop(nodes);
+    m_failedNodes = nodes;
 }
 
 void ScheduleBuilder::restart(const QString &node, const QString &reason, RestartServer action)

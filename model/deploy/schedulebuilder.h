@@ -23,7 +23,7 @@ public:
     /// Sorts `nodes` from start order into restart order: reversed, with the active receiver last.
     QStringList restartOrder(QStringList nodes) const;
 
-    void describeNextStep(const QStringList &nodes, const QString &text);
+    void describeNextStep(QStringList nodes, const QString &text);
 
     void describeUntouchedServer(const QString &node, const QString &text);
 
@@ -38,6 +38,10 @@ public:
     void startAheadOfOthers(const QString &node, bool makesFirstCommit);
 
     void stop(const QStringList &nodes);
+
+    /// Stops the servers among `nodes` whose start has failed, so that they count as stopped and
+    /// are started again. Call it before any other step is added.
+    void stopFailedServers(QStringList nodes);
 
     void restart(const QString &node, const QString &reason, RestartServer action = {});
 
@@ -65,6 +69,7 @@ private:
     IndexOwners m_indexOwners;
     QString m_pendingCommitter;
     QStringList m_nodesInStartOrder;
+    QStringList m_failedNodes; ///< The nodes whose restart stopFailedServers() has described.
     QStringList m_runningNodes;
     Schedule m_schedule;
     int m_lastDeploymentPosition = 0;

@@ -53,6 +53,7 @@ QString stoppedPartnerOf(const NodePlan &node, const ClusterPlan &plan,
 Schedule scheduleStart(const ClusterPlan &plan, const ClusterState &state, const QStringList &nodes)
 {
     ScheduleBuilder builder(plan, state);
+    builder.stopFailedServers(nodes);
     for (const QString &node : nodesInState(builder, nodes, true))
         builder.describeUntouchedServer(node, Text::tr("is already running"));
     startStoppedServers(builder, nodes);
@@ -89,6 +90,7 @@ Result<Schedule> scheduleRestart(const ClusterPlan &plan, const ClusterState &st
                                  const QStringList &nodes)
 {
     ScheduleBuilder builder(plan, state);
+    builder.stopFailedServers(nodes);
     const QStringList running = nodesInState(builder, nodes, true);
     startStoppedServers(builder, nodes);
     for (const QString &node : builder.restartOrder(running)) {

@@ -4,12 +4,16 @@
      signs           The event, including its stack trace, must contain one of these texts. "|" separates them.
      also            The event must contain this text too.
      subject-after   The word after this text names an artifact. Each artifact gets its own issue.
-     logger          Only events of this class match. Without it, only events of level WARN or higher match.
+     logger          Only events of these classes match. Without it, only events of level WARN or higher match.
      until-started   The row matches only until the server has completed its start.
      kind            Decides for how long the error counts. ErrorKind in model/cluster/logs/knownerrors.h describes the values.
+     until           The evidence that ends the error earlier. Recovery in the same file describes the values.
+     consequence     The row describes the harm, and not its cause. It is used in addition to the first row that names a cause.
+     aborts-start    The server does not complete its start after this event, even if another row names the cause.
+     lost            The error loses events, so it remains as a warning with this text after it has ended.
 
      The texts are those of the products, or of the report that is named (facts: logs, known errors).
-     packaging/translations.sh extracts `means` and `cure`, so each must be on a line of its own. -->
+     packaging/translations.sh extracts `means`, `lost` and `cure`, so each must be on a line of its own. -->
 <known-errors>
     <!-- Java prints these messages to the console and exits (facts: logs, java). -->
     <error id="java.too-new" kind="permanent" signs="-Djava.endorsed.dirs=" also="is not supported"
@@ -28,6 +32,22 @@
     <error id="server.disk" signs="No space left on device"
            means="A disk of the node is full"
            cure="Free disk space, then restart the server"/>
+    <!-- Spark's worker exits after this error, and it runs in the server's process (facts: spark, failover). -->
+    <error id="server.spark-worker" logger="Worker" signs="Worker registration failed"
+           means="Spark's worker has shut the whole server down"
+           cure="Start it"/>
+    <!-- These errors concern the targets of the node's own event publishers (facts: logs, output adapters). They come early, because
+         their causes are about those targets, and not about the servers of the plan. -->
+    <error id="output.no-clients" severity="hint" signs="Event dropped at Output Adapter" also="No clients registered"
+           means="Harmless: no browser had a live chart open"
+           cure="Nothing to do"/>
+    <error id="output.dropped" kind="traffic" signs="Event dropped at Output Adapter|Event dropped, Output Adapter" subject-after="Output Adapter '"
+           means="The events of the event publisher %1 are lost, because it cannot deliver them"
+           lost="Events of the event publisher %1 were lost, because it could not deliver them"
+           cure="Check the target that its file in deployment/server/eventpublishers names"/>
+    <error id="output.disconnected" kind="sporadic" severity="warning" logger="OutputAdapterRuntime" signs="Connection unavailable for Output Adopter" subject-after="Output Adopter '"
+           means="The event publisher %1 has lost the connection to its target"
+           cure="Check the target that its file in deployment/server/eventpublishers names"/>
     <!-- These errors concern API Manager's statistics database, whose tables are created by Spark
          scripts (facts: clients, statistics). -->
     <error id="statistics.key-too-long" signs="in WSO2AM_STATS_DB: " also="key was too long"
@@ -38,6 +58,12 @@
            cure="Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff"/>
     <!-- These messages come from database servers and JDBC drivers. In a log, they appear as the
          cause below the error of another component. -->
+    <error id="database.embedded-port" signs="Exception opening port &quot;0&quot;"
+           means="The embedded H2 database has asked the host for any free port, and got none"
+           cure="Find the program that uses up the ports of the host (ss -tanp), or remove AUTO_SERVER from the URL of the H2 datasource"/>
+    <error id="database.read-only" signs="is running with the --read-only|is running with the --super-read-only|in a read-only transaction|Connection is read-only"
+           means="The database server is read-only"
+           cure="Enter the primary server, not a replica, or turn off read_only"/>
     <error id="database.key-too-long" signs="Specified key was too long"
            means="An index is too long for the database's character set"
            cure="Drop the database, create it with CHARACTER SET latin1, and run the pack's script again"/>
@@ -75,7 +101,7 @@
            means="The script for MySQL 5.6 does not work on this server"
            cure="Drop the database and create it as described in the runbook, without -Dsetup"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-iots#831 and wso2/product-is#15672. -->
-    <error id="database.pool" kind="connection" signs="Pool empty. Unable to fetch a connection"
+    <error id="database.pool" until="database" kind="connection" signs="Pool empty. Unable to fetch a connection"
            means="All connections of a datasource are in use"
            cure="Increase maxActive of the datasource and max_connections of the database"/>
     <error id="database.row-size" signs="Row size too large"
@@ -101,10 +127,10 @@
     <error id="database.name-too-long" signs="ORA-00972"
            means="A table name is too long for this version of Oracle"
            cure="Use Oracle 12.2 or later"/>
-    <error id="database.sessions" kind="connection" signs="ORA-00018|ORA-00020|ORA-12516|ORA-12519"
+    <error id="database.sessions" until="database" kind="connection" signs="ORA-00018|ORA-00020|ORA-12516|ORA-12519"
            means="The database server has too many connections"
            cure="Increase Oracle's parameter PROCESSES"/>
-    <error id="database.connections" kind="connection" signs="Too many connections|sorry, too many clients already|remaining connection slots are reserved|The session limit for the database is"
+    <error id="database.connections" until="database" kind="connection" signs="Too many connections|sorry, too many clients already|remaining connection slots are reserved|The session limit for the database is"
            means="The database server has too many connections"
            cure="Increase max_connections. Each node uses about 50 for each database"/>
     <error id="database.url-options" signs="Unknown database '" also="=true'"
@@ -119,7 +145,7 @@
     <error id="database.denied" signs="Access denied for user|password authentication failed for user|no pg_hba.conf entry for host|Login failed for user '|ORA-01017|ORA-28000|ORA-28001|FATAL: role &quot;|permission denied for relation|permission denied for table|is not allowed to connect to this M"
            means="Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry"
            cure="Test the connection with das-setup test. Compare the datasource with cipher-text.properties"/>
-    <error id="database.unreachable" kind="connection" signs="Communications link failure|No operations allowed after connection closed|terminating connection due to administrator command|PSQLException: This connection has been closed|FATAL: the database system is |SQLServerException: The connection is closed|ORA-01034|Exception: Closed Connection|No more data to read from socket|the postmaster is accepting TCP/IP connections|PSQLException: The connection attempt failed|An I/O error occurred while sending to the backend|The TCP/IP connection to the host|SQLServerException: Connection reset|The Network Adapter could not establish the connection"
+    <error id="database.unreachable" until="database" kind="connection" signs="Communications link failure|No operations allowed after connection closed|terminating connection due to administrator command|PSQLException: This connection has been closed|FATAL: the database system is |SQLServerException: The connection is closed|ORA-01034|Exception: Closed Connection|No more data to read from socket|the postmaster is accepting TCP/IP connections|PSQLException: The connection attempt failed|An I/O error occurred while sending to the backend|The TCP/IP connection to the host|SQLServerException: Connection reset|The Network Adapter could not establish the connection"
            means="The database server cannot be reached from the node"
            cure="Check address, port and firewall. Run das-setup test on this node"/>
     <error id="database.driver" signs="Unable to load class: com.mysql|ClassNotFoundException: com.mysql|ClassNotFoundException: org.postgresql|ClassNotFoundException: oracle.jdbc|ClassNotFoundException: com.microsoft.sqlserver"
@@ -140,7 +166,7 @@
            cure="Run the pack's script on an empty database, as described in the runbook"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/carbon-metrics#55 and wso2/product-apim#1645.
          -->
-    <error id="metrics.refused" severity="warning" logger="JDBCReporter" signs="Error when reporting"
+    <error id="metrics.refused" until="database" severity="warning" logger="JDBCReporter" signs="Error when reporting"
            means="The database rejected the metrics. Events are not affected"
            cure="Read the cause below this line, or turn off JDBC reporting in metrics.xml"/>
     <!-- These errors occur while the server loads its datasources. -->
@@ -173,28 +199,31 @@
     <error id="store.hbase-new-table" severity="hint" logger="AsyncProcess" signs="TableNotFoundException"
            means="Harmless: the server creates an HBase table when it first writes to it"
            cure="Nothing to do"/>
-    <error id="store.hbase-starting" signs="ServerNotRunningYetException"
+    <error id="store.hbase-region" until="event-store" kind="connection" severity="warning" signs="RegionOpeningException"
+           means="HBase was still starting"
+           cure="Wait a few minutes, then check again"/>
+    <error id="store.hbase-starting" until="event-store" signs="ServerNotRunningYetException"
            means="HBase was still starting"
            cure="Wait until HBase is ready and HDFS is out of safe mode, then restart the node"/>
-    <error id="store.safe-mode" signs="Name node is in safe mode|SafeModeException"
+    <error id="store.safe-mode" until="hdfs" signs="Name node is in safe mode|SafeModeException"
            means="HDFS was in safe mode when the node started"
            cure="Wait until the NameNode has left safe mode, then restart the node"/>
     <error id="store.database-section" signs="Cannot find a database section in the RDBMS configuration"
            means="The event store does not support this JDBC driver"
            cure="Use MySQL Connector/J instead of MariaDB Connector/J"/>
-    <error id="store.database-lookup" signs="Error in looking up database type"
+    <error id="store.database-lookup" until="database" signs="Error in looking up database type"
            means="The database of a store cannot be reached"
            cure="Read the SQL message in this line. Run das-setup test on this node"/>
     <error id="store.hbase-definition" signs="Failed to initialize HBase configuration"
            means="The HBase datasource is not valid"
            cure="Compare it with the plan: das-setup diff"/>
-    <error id="store.hbase" kind="connection" signs="Error establishing connection to HBase instance|Error checking existence of table"
+    <error id="store.hbase" until="event-store" kind="connection" signs="Error establishing connection to HBase instance|Error checking existence of table"
            means="HBase cannot be reached"
            cure="Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup test on this node"/>
     <error id="store.hdfs-definition" signs="Failed to initialize HDFS configuration"
            means="The HDFS datasource is not valid"
            cure="Compare it with the plan: das-setup diff"/>
-    <error id="store.hdfs" kind="connection" signs="Error establishing connection to HDFS instance"
+    <error id="store.hdfs" until="hdfs" kind="connection" signs="Error establishing connection to HDFS instance"
            means="HDFS cannot be reached"
            cure="Check the NameNode's name and port. Run das-setup test on this node"/>
     <error id="store.class" signs="Error in creating analytics record store with name"
@@ -203,12 +232,9 @@
     <error id="store.primary" signs="The primary record store with name" also="cannot be found"
            means="The primary store in analytics-config.xml does not exist"
            cure="Compare analytics-config.xml with the plan: das-setup diff"/>
-    <error id="store.datasource" signs="Error in activating analytics data service: null"
-           means="The datasource of a record store is missing"
-           cure="Compare the names in analytics-config.xml and analytics-datasources.xml"/>
-    <error id="store.failed" kind="permanent" signs="Error in activating analytics data service"
+    <error id="store.failed" aborts-start="true" kind="permanent" signs="Error in activating analytics data service"
            means="The event stores failed to start"
-           cure="Read the reason at the end of this line, then restart the node"/>
+           cure="Read the cause in and below this line, correct it, then restart the node"/>
     <!-- These errors come from the registry and the user store. -->
     <error id="registry.data-source" signs="Couldn't find dataSource '"
            means="The datasource in registry.xml does not exist"
@@ -225,19 +251,19 @@
     <error id="registry.mount-instance" signs="The instance identifier was not specified for the mount"
            means="A mount has no registry instance and is ignored"
            cure="Compare registry.xml with the plan: das-setup diff"/>
-    <error id="registry.transaction" kind="connection" signs="Failed to start new registry transaction"
+    <error id="registry.transaction" until="database" kind="connection" signs="Failed to start new registry transaction"
            means="The registry cannot use its database"
            cure="Read the cause below this line"/>
     <error id="users.together" signs="Cannot start User Manager Core bundle" also="IntegrityConstraintViolationException"
            means="Another server created the users at the same time"
            cure="Restart this server"/>
-    <error id="users.store" signs="Cannot start User Manager Core bundle"
+    <error id="users.store" aborts-start="true" signs="Cannot start User Manager Core bundle"
            means="The user store failed to start"
-           cure="Check the user database, its user, tables and driver"/>
+           cure="Check the user database, its user, tables and driver. Then restart the server"/>
     <!-- These errors concern the clustering of the nodes. -->
     <!-- This error was observed in tests/realcluster. The server retries, and succeeds once the
          member has returned. -->
-    <error id="cluster.member-retry" kind="outage" severity="hint" signs="Exception while executing the check Group Member Removal flow"
+    <error id="cluster.member-retry" kind="outage" severity="hint" signs="Exception while executing the check Group Member Removal flow|Exception while executing the join group flow"
            means="This node waited for an indexer that had left"
            cure="Start all indexers. While it waits, this node may log new members late: check the status again in two minutes"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/kubernetes-apim#48 and wso2/product-iots#598.
@@ -257,13 +283,13 @@
     <error id="cluster.quorum" kind="permanent" logger="AnalyticsClusterManagerImpl" signs="Quorum is not satisfied"
            means="The node stopped, because too few nodes were running"
            cure="Start the missing nodes, or reduce the static quorum"/>
-    <error id="start.finalizer" signs="Cannot activate StartupFinalizerServiceComponent"
+    <error id="start.finalizer" aborts-start="true" signs="Cannot activate StartupFinalizerServiceComponent"
            means="The server failed to start completely"
            cure="Read the cause below this line"/>
     <error id="registry.mount-target" kind="permanent" severity="warning" signs="Unable to create virtual remote mount"
            means="The server keeps the earlier target of a registry mount, and ignores the new one"
            cure="Set the earlier path in the plan again, then deploy"/>
-    <error id="start.failed" signs="WSO2 Carbon initialization Failed"
+    <error id="start.failed" aborts-start="true" signs="WSO2 Carbon initialization Failed"
            means="The server failed to start"
            cure="Read the cause below this line"/>
     <error id="start.identity" severity="hint" signs="Error occurred while populating identity configuration properties"
@@ -292,7 +318,7 @@
     <error id="port.ha-management" signs="Cannot start CEP HA Snapshot Server"
            means="The HA management port is in use, or its address is wrong"
            cure="Compare management in event-processor.xml with the node's address"/>
-    <error id="port.taken" signs="Address already in use"
+    <error id="port.taken" until-started="true" signs="Address already in use"
            means="A port is in use"
            cure="Stop the program that uses it, or choose another port offset"/>
     <!-- These errors come from the event processor in high availability (HA) mode. -->
@@ -349,14 +375,14 @@
     <error id="spark.stopped" kind="permanent" signs="Cannot call methods on a stopped SparkContext|SparkContext has been shutdown|Master removed our application|All masters are unresponsive! Giving up"
            means="Spark has stopped, for example after a database outage"
            cure="Restart the analyzers"/>
-    <error id="spark.executor-folder" severity="warning" signs="Failed to launch executor" also="Failed to create directory"
+    <error id="spark.executor-folder" until="spark" severity="warning" signs="Failed to launch executor" also="Failed to create directory"
            means="Spark could not create the folder of an executor"
            cure="This is common just after a restart, and other executors do the work. If it continues, let the server's user write to the folder &quot;work&quot;"/>
     <error id="spark.executor" kind="permanent" signs="Error initializing analytics executor"
            means="Spark failed to start"
            cure="Read the reason at the end of this line"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/puppet-apim#50. -->
-    <error id="spark.no-table" severity="warning" signs="AnalyticsTableNotAvailableException"
+    <error id="spark.no-table" logger="CarbonAnalyticsProcessorService|AnalyticsTask|SparkAnalyticsExecutor|TaskSetManager|Executor" severity="warning" signs="AnalyticsTableNotAvailableException"
            means="A script reads an event table that does not exist"
            cure="Deploy the stream of that table, or remove the script"/>
     <error id="spark.wrong-node" signs="Analytics query execution is disabled in this node"
@@ -368,7 +394,7 @@
     <error id="spark.local-deprecated" severity="warning" signs="Using 'local' with Carbon clustering is deprecated"
            means="&quot;local&quot; is deprecated; use &quot;carbon&quot;"
            cure="Set carbon.spark.master to carbon"/>
-    <error id="spark.context" severity="warning" signs="Spark SQL Context is not available"
+    <error id="spark.context" until="spark" severity="warning" signs="Spark SQL Context is not available"
            means="A script was started before the Spark cluster was ready"
            cure="If this continues, start at least as many analyzers as carbon.spark.master.count"/>
     <error id="spark.heartbeat" kind="outage" severity="warning" logger="Master" signs="because we got no heartbeat in"
@@ -377,6 +403,16 @@
     <error id="spark.peer-lost" kind="outage" severity="warning" signs="Connection to master failed|Failed to send RPC|Lost executor "
            means="Spark has lost the connection to another analyzer"
            cure="Start that analyzer, and open Spark's ports between the analyzers"/>
+    <!-- A server logs each failure of a scheduled script twice, first as a failed query (facts: logs, scripts). -->
+    <error id="spark.script" consequence="true" until="spark" logger="AnalyticsTask" signs="Error while executing the scheduled task for the script" subject-after="for the script:"
+           means="The scheduled script %1 fails, so its summaries are not updated"
+           cure="Correct the cause that the log names, and try the script in the management console"/>
+    <error id="spark.query" until="spark" kind="sporadic" severity="warning" logger="CarbonAnalyticsProcessorService|AnalyticsProcessorAdminService|SparkAnalyticsExecutor" signs="Error while executing query|Unable to execute query"
+           means="A Spark query has failed"
+           cure="Read the cause below this line"/>
+    <error id="spark.task" until="spark" kind="sporadic" severity="hint" logger="TaskSetManager" signs="times; aborting job"
+           means="A Spark query has failed"
+           cure="Read the cause below this line"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2-attic/product-das#351. -->
     <error id="index.lock" signs="Lock obtain timed out: NativeFSLock"
            means="An index is locked by a server that was killed"
@@ -385,6 +421,9 @@
            means="An indexer cannot be reached"
            cure="Start all indexers, and check that they have joined the cluster"/>
     <!-- These errors come from the deployment synchronizer. -->
+    <error id="sync.unreachable" until="subversion" kind="connection" signs="connection refused by the server|timed out waiting for server|Connection refused|No route to host" also="svn: "
+           means="The Subversion server cannot be reached from the node"
+           cure="Start that server. If it runs, check its load, its address and the firewall"/>
     <error id="sync.two-committers" signs="Working copy is out of date"
            means="More than one node commits"
            cure="Set AutoCommit to true on one node only"/>
@@ -405,7 +444,7 @@
            cure="Stop the server, delete repository/deployment/server/.svn, and start the server"/>
     <error id="sync.checkout" kind="connection" signs="Error while checking out or updating artifacts from the SVN"
            means="Artifacts could not be checked out from Subversion"
-           cure="Test the user with das-setup test. After a conflict, empty deployment/server and restart the server"/>
+           cure="Read the cause below this line, and test the user with das-setup test"/>
     <error id="sync.commit" kind="connection" signs="Error while committing artifacts to the SVN"
            means="Artifacts could not be committed to Subversion"
            cure="Check the user's permission to commit with das-setup test"/>
@@ -432,6 +471,9 @@
     <error id="dashboard.certificate" logger="BasicHttpFetcher" signs="No subject alternative|hostname in certificate didn't match"
            means="Dashboards stay empty, because the certificate lacks the host name that the portal uses"
            cure="Add that name to the certificate, or set the hostname in portal/configs/designer.json to a name that it has"/>
+    <error id="dashboard.portal" consequence="true" kind="permanent" signs="while deploying webapp" also="jaggeryapps/portal"
+           means="The portal could not be deployed"
+           cure="Read the cause in and below this line, correct it, then restart the node"/>
     <error id="tls.name" severity="warning" signs="No subject alternative|hostname in certificate didn't match"
            means="A certificate was issued for another host name"
            cure="Connect with the name in the certificate, or replace the certificate"/>
@@ -456,18 +498,29 @@
          -->
     <error id="events.no-stream" kind="traffic" signs="No StreamDefinition for streamId" subject-after="for streamId"
            means="Events are dropped, because their stream is not deployed on this node"
+           lost="Events were lost, because they arrived while their stream %1 was not deployed"
            cure="Deploy the stream on this node, in the version that the publisher sends"/>
     <error id="events.dropped" kind="traffic" signs="Dropping wrongly formatted event"
            means="Events are dropped, because they do not match their stream"
+           lost="Events were lost, because the server could not match them to a stream"
            cure="Compare the stream's definition on this node with that of the publisher"/>
     <error id="events.no-store" kind="permanent" signs="Unable to deploy the event store" subject-after="event store:"
            means="The events of a stream are not stored, because its event store could not be deployed"
            cure="Read the cause below this line, and deploy the file in deployment/server/eventsink again"/>
-    <error id="events.not-processed" kind="traffic" signs="Error processing event|Error in dispatching events"
-           means="Accepted events were not stored, or not indexed"
+    <error id="events.dispatcher" consequence="true" kind="permanent" signs="Error in dispatching events"
+           means="The dispatcher of an event receiver has ended, so its events are lost and its publishers block"
+           cure="Restart this server"/>
+    <error id="events.unreadable" consequence="true" kind="traffic" signs="Dropping event. Error processing event"
+           means="Events are dropped, because they do not match their stream"
+           lost="Events were lost, because the server could not match them to a stream"
+           cure="Compare the stream's definition on this node with that of the publisher"/>
+    <error id="events.not-processed" consequence="true" until="event-store" kind="traffic" signs="Error processing event"
+           means="Events are lost: they are accepted, but not stored or not indexed"
+           lost="Events were lost: they were accepted, but not stored or not indexed"
            cure="Check that all indexers and the event store run, and read the cause below this line"/>
     <error id="events.queue-full" kind="traffic" signs="Event queue is full"
            means="Events are dropped, because this node cannot pass them on to the address in this line"
+           lost="Events were lost, because this node could not pass them on to the address in this line"
            cure="Start the receiver at that address, and let this node reach it"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-is#7612. -->
     <error id="events.no-receiver" kind="traffic" signs="Cannot borrow client for"

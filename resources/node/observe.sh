@@ -2,10 +2,11 @@
 # owner of the installation folder. model/cluster/clusterstate.cpp and remotelog.cpp read their output.
 
 # To limit the transfer, only this many bytes at the end of a log are sent in full. From the older part, only the lines that
-# contain a text from --log-texts are sent. Each is sent with the preceding line, where its log event may begin.
+# contain a text from --log-texts or --loss-texts are sent. Each is sent with the preceding line, where its log event may begin.
 recent_log_bytes=4194304
 max_log_bytes=2147483648
 max_fact_lines=50000
+max_working_copy_bytes=16777216
 
 # Prints "INODE SIZE TIME PATH" for the log and then for its rotated files, newest first (facts: logs, file).
 list_logs() {
@@ -42,7 +43,9 @@ print_bytes() { # FILE FROM TO
 
 print_log_part() { # FROM RECENT SIZE PATH
     if [ "$2" -gt "$1" ]; then
-        print_bytes "$4" "$1" "$2" | grep -a -n -B 1 -F -e "$log_texts" | tail -n "$max_fact_lines" | sed 's/^/log_fact=/'
+        for texts in "$log_texts" "$loss_texts"; do
+            print_bytes "$4" "$1" "$2" | grep -a -n -B 1 -F -e "$texts" | tail -n "$max_fact_lines"
+        done | sort -n -u | sed 's/^/log_fact=/'
         report log_skipped "$(print_bytes "$4" "$1" "$2" | wc -l)"
     fi
     # The server may still be writing the last log line, so echo adds a line break to terminate it. The reader in DAS Setup removes
@@ -141,6 +144,25 @@ run_keystore() {
     call_as_owner print_keystore
 }
 
+# Reports the heap dump that Java has written since the server's last start (facts: launcher, heap dump).
+print_heap_dump() {
+    for dump in "$server_home/repository/logs/heap-dump.hprof" "$server_home"/java_pid*.hprof; do
+        # shellcheck disable=SC3013 # Every current shell has -nt.
+        if [ -f "$server_home/wso2carbon.pid" ] && [ "$dump" -nt "$server_home/wso2carbon.pid" ]; then report heap_dump "$dump"; fi
+    done
+}
+
+# Prints the database of the synchronizer's working copy, because few hosts have a program that can read it. It is left out if it has
+# not changed since --working-copy, or while the server writes to it.
+print_working_copy() {
+    set -- "$server_home/$artifact_path/.svn/wc.db"
+    [ "$synchronizes" != 0 ] && [ -f "$1" ] && version=$(stat -L -c '%s %y' -- "$1") || return 0
+    report working_copy_version "$version"
+    [ "$version" != "$known_working_copy" ] && [ "${version%% *}" -le "$max_working_copy_bytes" ] && [ ! -s "$1-journal" ] || return 0
+    printf 'working_copy=' && base64 <"$1" | tr -d '\n'
+    echo
+}
+
 print_observations() {
     now=$(date +%s)
     report free_megabytes "$(print_free_megabytes "$server_home")"
@@ -154,5 +176,9 @@ print_observations() {
         print_open_ports "$server"
         print_ended_executors
     fi
+    if [ -d "$server_home/$artifact_path/jaggeryapps/portal" ]; then report portal yes; fi
+    print_heap_dump
+    print_working_copy
+    report log_path "$log_file"
     print_unread_log
 }

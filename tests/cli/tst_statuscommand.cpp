@@ -7,7 +7,9 @@
 #include "support/clirun.h"
 #include "support/fileio.h"
 #include "support/logcluster.h"
+#include "support/serverprocess.h"
 #include "support/standinserver.h"
+#include "support/standinservices.h"
 #include "support/testmain.h"
 
 #include <QDir>
@@ -43,6 +45,7 @@ class TestStatusCommand : public QObject {
 
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<QProcess> m_server;
+    std::optional<test::StandInServices> m_services;
     ClusterPlan m_plan;
     int m_port = 0;
 
@@ -96,6 +99,7 @@ private slots:
         m_folder = std::make_unique<QTemporaryDir>();
         m_plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         m_plan.nodes.resize(1);
+        m_services.emplace().configurePlan(m_plan);
         NodePlan &node = m_plan.nodes[0];
         node.ip = u"127.0.0.1"_s;
         node.roles = Role::Dashboard;
@@ -127,8 +131,91 @@ private slots:
     void running_server_exits_with_0()
     {
         const test::CliRun run = test::runCliCommand({u"status"_s, planFile()});
-        QVERIFY2(run.exitCode == ExitDone && run.out.startsWith("running      "),
-                 (run.out + run.err).constData());
+        QVERIFY2(
+            run.exitCode == ExitDone &&
+                run.out.startsWith("unknown      Dashboards  This product pack has no portal\n") &&
+                run.out.contains("\nrunning      "),
+            (run.out + run.err).constData());
+    }
+
+    void dead_database_exits_with_1()
+    {
+        QVERIFY(QDir().mkpath(
+            pathInInstallation(u"repository/deployment/server/jaggeryapps/portal"_s)));
+        m_services->database.reset();
+        const test::CliRun run = test::runCliCommand({u"status"_s, planFile(), u"--json"_s});
+        QCOMPARE(run.exitCode, ExitIssuesFound);
+        const QJsonDocument status = QJsonDocument::fromJson(run.out);
+        QCOMPARE(status[u"verdicts"_s].toObject(), (QJsonObject{{u"dashboards"_s, u"failing"_s}}));
+        QCOMPARE(status[u"services"_s][0][u"service"_s], u"database"_s);
+        QCOMPARE(status[u"services"_s][0][u"state"_s], u"down"_s);
+        QCOMPARE(errorRuleIds(status.object()), QStringList{u"service.database"_s});
+    }
+
+    void quick_check_notices_errors_and_ended_servers()
+    {
+        const auto monitor = createMonitor();
+        const auto isUnchanged = [&] {
+            return monitor->inspector().areServersUnchanged(monitor->state());
+        };
+        QVERIFY(monitor->poll().isWorking());
+        appendToFile(logFile(),
+                     test::logLine(u"2016-09-21 12:00:00,000"_s, u"INFO"_s, u"a.B"_s, u"Hello"_s));
+        QVERIFY(isUnchanged());
+        appendToFile(logFile(), errorLogLine(u"Too many open files"_s));
+        QVERIFY(monitor->poll().nodes[0].hasIssue("server.files"_L1));
+        QVERIFY(isUnchanged());
+        killServer();
+        QVERIFY(!isUnchanged());
+        QCOMPARE(monitor->poll().nodes[0].state, ServerState::Stopped);
+    }
+
+    void only_a_heap_dump_of_this_run_counts()
+    {
+        QFile dump(pathInInstallation(u"repository/logs/heap-dump.hprof"_s));
+        QVERIFY(dump.open(QIODevice::WriteOnly));
+        for (const int seconds : {-3600, 2}) {
+            QVERIFY(dump.setFileTime(QDateTime::currentDateTime().addSecs(seconds),
+                                     QFile::FileModificationTime));
+            QCOMPARE(createMonitor()->refresh().nodes[0].hasIssue("server.memory"_L1), seconds > 0);
+        }
+    }
+
+    void lost_events_are_counted_behind_a_flood_of_errors()
+    {
+        appendToFile(logFile(), errorLogLine(u"Error processing event."_s).repeated(3) +
+                                    errorLogLine(QString(1000, u'x')).repeated(5000));
+        QCOMPARE(refreshAndGetLogFacts(*createMonitor()).errors.value(0).lostEventCount, 3);
+    }
+
+    void working_copy_has_its_url_revision_and_conflicts()
+    {
+        DAS_NEEDS_PROGRAM("svn");
+        const QString url = u"file://"_s + m_folder->filePath(u"svn/-1234"_s);
+        const QString copy = pathInInstallation(u"repository/deployment/server"_s);
+        const auto svn = [this](const QStringList &arguments) {
+            test::runProgram(u"svn"_s,
+                             QStringList{u"--config-dir"_s, m_folder->filePath(u"settings"_s)} +
+                                 arguments);
+        };
+        test::runProgram(u"svnadmin"_s, {u"create"_s, m_folder->filePath(u"svn"_s)});
+        svn({u"mkdir"_s, u"-mFirst"_s, url});
+        svn({u"checkout"_s, url, copy});
+        QVERIFY(createMonitor()->refresh().nodes[0].hasIssue("sync.other-url"_L1));
+
+        m_plan.deploymentSync.url = url.chopped(5);
+        const auto monitor = createMonitor();
+        for (int i = 0; i < 2; ++i) // The second refresh does not transfer the working copy again.
+            QVERIFY(monitor->refresh().nodes[0].details.contains(u"artifacts at revision 1"_s));
+        QVERIFY(monitor->refresh().isWorking());
+
+        svn({u"mkdir"_s, u"-mSecond"_s, url + u"/carbonapps"_s});
+        appendToFile(copy + u"/carbonapps/own.car"_s, "An application");
+        svn({u"update"_s, copy});
+        QVERIFY(monitor->refresh().nodes[0].hasIssue("sync.conflict"_L1));
+        QCOMPARE(monitor->state().nodes[0].workingCopy->conflictedPaths,
+                 QStringList{u"carbonapps"_s});
+        QVERIFY(!readWorkingCopy("This is not a database."));
     }
 
     void killed_server_is_stopped_although_its_log_is_healthy()
@@ -136,7 +223,7 @@ private slots:
         killServer();
         const test::CliRun run = test::runCliCommand({u"status"_s, planFile(), u"--json"_s});
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
-        const QJsonValue node = QJsonDocument::fromJson(run.out).array().at(0);
+        const QJsonValue node = QJsonDocument::fromJson(run.out)[u"nodes"_s].toArray().at(0);
         QCOMPARE(node[u"state"_s].toString(), u"stopped"_s);
         QCOMPARE(errorRuleIds(node), QStringList{u"start.stopped"_s});
         QVERIFY(QDateTime::fromString(node[u"observedAt"_s].toString(), Qt::ISODate).isValid());
@@ -148,7 +235,7 @@ private slots:
         const test::StandInServer executor(m_plan.nodes[0].home, -1, {},
                                            test::StandInServer::kExecutorClass);
         const test::CliRun run = test::runCliCommand({u"status"_s, planFile()});
-        QVERIFY2(run.out.startsWith("stopped "), (run.out + run.err).constData());
+        QVERIFY2(run.out.contains("\nstopped "), (run.out + run.err).constData());
     }
 
     void copied_log_gives_an_unknown_state_and_exits_with_0()

@@ -39,12 +39,12 @@ private slots:
         m_cluster->startAll();
     }
 
-    void healthy_cluster_prints_one_line_per_node_and_a_summary()
+    void healthy_cluster_prints_the_verdicts_the_nodes_and_a_summary()
     {
         writeLogs();
         const CliRun run = runStatus();
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
-        QCOMPARE(run.out.count('\n'), 8);
+        QCOMPARE(run.out.count('\n'), 5 + 1 + 7 + 1);
         QVERIFY2(run.out.contains("receiver1  sees 6 of 6 peers, started in 42 s, coordinator"),
                  run.out.constData());
         QCOMPARE(run.err, QByteArray());
@@ -69,8 +69,8 @@ private slots:
         writeLogs();
         const CliRun run = runStatus();
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
-        QVERIFY2(run.out.contains("[store.datasource] (3 times)"), run.out.constData());
-        QCOMPARE(reportedIssues(), QStringList{u"error store.datasource indexer1"_s});
+        QVERIFY2(run.out.contains("[store.failed] (3 times)"), run.out.constData());
+        QCOMPARE(reportedIssues(), QStringList{u"error store.failed indexer1"_s});
     }
 
     void warnings_alone_exit_with_0()
@@ -88,7 +88,7 @@ private slots:
         const CliRun run = runStatus({u"--json"_s});
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
         QCOMPARE(run.err, QByteArray());
-        const QJsonArray nodes = QJsonDocument::fromJson(run.out).array();
+        const QJsonArray nodes = QJsonDocument::fromJson(run.out)[u"nodes"_s].toArray();
         QCOMPARE(nodes.size(), 7);
         const QJsonObject firstNode = nodes.at(0).toObject();
         QCOMPARE(firstNode[u"node"_s].toString(), u"receiver1"_s);
@@ -294,7 +294,7 @@ private:
     QStringList reportedIssues(const QStringList &extraArguments = {}) const
     {
         const CliRun run = runStatus(extraArguments + QStringList{u"--json"_s});
-        const QJsonArray nodes = QJsonDocument::fromJson(run.out).array();
+        const QJsonArray nodes = QJsonDocument::fromJson(run.out)[u"nodes"_s].toArray();
         if (nodes.isEmpty())
             return {QString::fromUtf8(run.err)};
         QStringList issues;

@@ -92,6 +92,7 @@ private slots:
         addLogAndStartupFaultRows();
         addClusteringFaultRows();
         addNodeRoleFaultRows();
+        addAftermathFaultRows();
     }
 
     void cluster_started_node_by_node_has_no_issues_data()
@@ -367,7 +368,10 @@ private slots:
         cluster.add(node == "receiver1"_L1 ? u"receiver2"_s : u"receiver1"_s, u"ERROR"_s,
                     u"a.TCPEventPublisher"_s, u"Error on sending to 192.0.2.11:11224"_s);
         const QList<NodeLogAssessment> verdicts = verdictsFromLogs(sevenNodePlan(), cluster);
-        QCOMPARE(errorsAndWarnings(verdicts), QStringList{node + u" member.down"_s});
+        QStringList expected{node + u" member.down"_s};
+        if (node == "receiver1"_L1)
+            expected.append(u"receiver2 events.failover"_s);
+        QCOMPARE(errorsAndWarnings(verdicts), expected);
         for (const NodeLogAssessment &verdict : verdicts)
             QCOMPARE(verdict.members.size(), verdict.node == node ? 0 : 5);
     }
@@ -414,7 +418,7 @@ private slots:
         }
     }
 
-    void outdated_shard_mapping_of_one_node_is_ignored()
+    void outdated_shard_mapping_of_one_node_concerns_only_that_node()
     {
         LogCluster cluster(sevenNodePlan());
         cluster.startAll();
@@ -424,7 +428,8 @@ private slots:
         cluster.advanceClock(1min);
         cluster.logShardMapping();
         cluster.replaceInLog(u"dashboard"_s, cluster.log(u"dashboard"_s), staleLog);
-        QCOMPARE(errorsAndWarnings(verdictsFromLogs(sevenNodePlan(), cluster)), QStringList());
+        QCOMPARE(errorsAndWarnings(verdictsFromLogs(sevenNodePlan(), cluster)),
+                 QStringList{u"dashboard index.outdated"_s});
     }
 
     void dropped_indexer_is_found_in_logs_that_begin_after_the_start()
@@ -524,7 +529,7 @@ private slots:
             cluster.advanceClock(std::chrono::minutes(pause));
         }
         cluster.add(u"dashboard"_s, u"INFO"_s, u"a.DataBridge"_s, u"user admin connected"_s);
-        const QList<Issue> issues = verdictsFromLogs(sevenNodePlan(), cluster).last().issues;
+        const QList<ClusterIssue> issues = verdictsFromLogs(sevenNodePlan(), cluster).last().issues;
         QCOMPARE(issues.size(), 1);
         QCOMPARE(issues[0].severity, severity);
         QVERIFY2(issues[0].detail.contains("at 2016-09-21 11:"_L1), qPrintable(issues[0].detail));
@@ -558,7 +563,7 @@ private slots:
         cluster.add(u"receiver2"_s, u"INFO"_s, u"a.StartupFinalizerServiceComponent"_s,
                     u"WSO2 Carbon started in 42 sec"_s);
         for (int i = 0; i < 2; ++i) {
-            const QList<Issue> issues = verdictsFromLogs(sevenNodePlan(), cluster)[1].issues;
+            const QList<ClusterIssue> issues = verdictsFromLogs(sevenNodePlan(), cluster)[1].issues;
             QCOMPARE(issues.size(), 2);
             QVERIFY(issues[0].id == "port.thrift"_L1 && issues[0].severity == Severity::Error);
             QVERIFY(issues[1].id == "events.dropped"_L1 && issues[1].severity == Severity::Warning);
@@ -681,6 +686,45 @@ private:
                     [](LogCluster &cluster) {
                         cluster.add(u"indexer1"_s, u"INFO"_s, kWkaLogger,
                                     u"Member joined [x]: /10.9.9.9:4000"_s);
+                    });
+    }
+
+    void addAftermathFaultRows()
+    {
+        addFaultRow("failed start", {u"indexer1 start.aborted"_s}, [](LogCluster &cluster) {
+            cluster.replaceInLog(u"indexer1"_s, "WSO2 Carbon started", "-");
+            cluster.add(u"indexer1"_s, u"ERROR"_s, u"a.B"_s,
+                        u"Cannot start User Manager Core bundle"_s);
+        });
+        addFaultRow("failover", {u"receiver2 events.failover"_s},
+                    [](LogCluster &cluster) { cluster.kill(u"receiver1"_s); });
+        addFaultRow("standby has reconnected", {u"receiver2 events.standby"_s},
+                    [](LogCluster &cluster) {
+                        for (const QString &change : {u"disconnected from"_s, u"initiated to"_s}) {
+                            cluster.advanceClock(1min);
+                            cluster.add(u"receiver2"_s, u"INFO"_s, u"a.EventHandler"_s,
+                                        u"CEP sync publisher %1 Member 'a:1'"_s.arg(change));
+                        }
+                    });
+        addFaultRow("merge",
+                    {u"analyzer1 member.rejoined"_s, u"analyzer1 spark.two-leaders"_s,
+                     u"analyzer1 cluster.groups"_s},
+                    [](LogCluster &cluster) {
+                        cluster.add(
+                            u"analyzer1"_s, u"WARN"_s, u"a.B"_s,
+                            u"Exception while executing the check Group Member Removal flow"_s);
+                        cluster.add(u"dashboard"_s, u"INFO"_s, kWkaLogger,
+                                    u"Member joined [new]: /"_s +
+                                        sevenNodePlan().node(u"analyzer1"_s)->endpoint());
+                    });
+        addFaultRow("outdated shard owners", {u"dashboard index.outdated"_s},
+                    [](LogCluster &cluster) {
+                        const QString logger = u"a.IndexNodeCoordinator"_s;
+                        cluster.add(u"dashboard"_s, u"INFO"_s, logger,
+                                    u"Indexing Initialized: CLUSTERED {0={a=null}}"_s);
+                        cluster.advanceClock(1min);
+                        cluster.add(u"indexer1"_s, u"INFO"_s, logger,
+                                    u"Indexing Initialized: CLUSTERED {0={a=Member [b]:1}}"_s);
                     });
     }
 

@@ -79,7 +79,9 @@ private slots:
         QCOMPARE(diagnosis.summary(), u"All 7 nodes are running."_s);
         QCOMPARE(diagnosis.find(u"receiver1"_s)->receiverFailoverState, FailoverState::Active);
         QCOMPARE(diagnosis.find(u"receiver2"_s)->receiverFailoverState, FailoverState::Standby);
-        QCOMPARE(diagnosis.find(u"analyzer1"_s)->sparkFailoverState, FailoverState::Active);
+        // Both analyzers have logged a Spark client, and only the later one leads.
+        QCOMPARE(diagnosis.find(u"analyzer1"_s)->sparkFailoverState, FailoverState::Standby);
+        QCOMPARE(diagnosis.find(u"analyzer2"_s)->sparkFailoverState, FailoverState::Active);
         QCOMPARE(diagnosis.find(u"dashboard"_s)->members.size(), 6);
         QCOMPARE(diagnosis.find(u"dashboard"_s)->observedAt, kNow);
     }

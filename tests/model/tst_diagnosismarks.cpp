@@ -19,7 +19,8 @@ NodeDiagnosis nodeWithState(ServerState state, std::optional<Severity> severity 
 {
     NodeDiagnosis node{.node = u"node1"_s, .state = state};
     if (severity)
-        node.issues.append({.id = u"x"_s, .severity = *severity, .message = u"The cause"_s});
+        node.issues.append(
+            {{.id = u"x"_s, .severity = *severity, .message = u"The cause"_s}, node.node});
     return node;
 }
 

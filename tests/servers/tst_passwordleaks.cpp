@@ -8,6 +8,7 @@
 #include "support/samplehomes.h"
 #include "support/sanitizers.h"
 #include "support/scenario.h"
+#include "support/standinservices.h"
 #include "support/svnservers.h"
 #include "support/testmain.h"
 
@@ -162,7 +163,12 @@ void TestPasswordLeaks::commands_that_need_no_password_leak_none()
     QCOMPARE(run({u"diagram"_s, planFile(), u"--out"_s, path(u"cluster.svg"_s)}).exitCode, 0);
     QCOMPARE(run({u"report"_s, planFile(), u"--out"_s, path(u"cluster.html"_s)}).exitCode, 0);
     QCOMPARE(run({u"ansible"_s, planFile(), u"--out"_s, path(u"rollout"_s)}).exitCode, 0);
-    QCOMPARE(run({u"status"_s, planFile()}).exitCode, 1); // Fails because no node is running.
+    const test::StandInServices services;
+    ClusterPlan observedPlan = m_plan;
+    services.configurePlan(observedPlan);
+    const QString file = path(u"observed.dasplan"_s);
+    QVERIFY_OK(writeFile(file, planToJson(observedPlan), kPublicFileMode));
+    QCOMPARE(run({u"status"_s, file}).exitCode, 1); // Fails because no node is running.
 }
 
 void TestPasswordLeaks::deploy_leaks_no_password()

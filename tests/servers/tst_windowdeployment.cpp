@@ -6,6 +6,7 @@
 #include "plan/sampleplan.h"
 #include "review/nodecomparison.h"
 #include "review/plannedchanges.h"
+#include "support/faultserver.h"
 #include "support/fileio.h"
 #include "support/keyboarduser.h"
 #include "support/mariadbserver.h"
@@ -26,7 +27,6 @@
 #include <QLabel>
 #include <QSettings>
 #include <QTabBar>
-#include <QTcpServer>
 
 #include <array>
 #include <list>
@@ -60,7 +60,7 @@ class TestWindowDeployment : public QObject {
     test::NetworkSandbox m_network;
     test::StandInJava m_java;
     test::MariaDbServer m_mysql{3306};
-    std::array<QTcpServer, kServicePorts.size()> m_serviceListeners;
+    std::list<test::FaultServer> m_serviceListeners;
     QTemporaryDir m_folder;
     std::list<test::SshServer> m_sshServers;
     /// The names of the simulated hosts, by IP address.
@@ -236,12 +236,8 @@ class TestWindowDeployment : public QObject {
     void startServices()
     {
         QVERIFY(test::NetworkSandbox::addLoopbackAddress(m_inputValues.databaseHost.toLatin1()));
-        for (std::size_t i = 0; i < kServicePorts.size(); ++i) {
-            // These listeners never accept a connection, so the listen backlog must be large enough
-            // for the connections of all host checks.
-            m_serviceListeners[i].setListenBacklogSize(1000);
-            QVERIFY(m_serviceListeners[i].listen(QHostAddress::AnyIPv4, kServicePorts[i]));
-        }
+        for (const quint16 port : kServicePorts)
+            m_serviceListeners.emplace_back(test::Fault::ClosesAtOnce, QByteArray(), port);
         QVERIFY2(m_mysql.start({u"--bind-address=0.0.0.0"_s}), m_mysql.output().constData());
         QVERIFY(m_mysql.execute(
             {u"CREATE USER 'wso2'@'%' IDENTIFIED BY '%1'"_s.arg(m_inputValues.databasePassword),

@@ -55,6 +55,9 @@ here=${0%/*}
 while [ $# -gt 0 ] && [ "$1" != -- ]; do shift; done
 [ $# = 3 ] || exit 0
 touch "$here/contacted"
+case $3 in
+*bash*) sed '/^}$/q' >/dev/null && echo das-setup-connected && exit ;; # Each service closes its connection.
+esac
 input=$(sed '/^exit$/ { n; /^}$/q; }') # The shell code ends with these two lines.
 if [ -e "$here/$2.ssh-error" ]; then
     cat "$here/$2.ssh-error" >&2

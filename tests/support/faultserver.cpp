@@ -53,11 +53,13 @@ bool sendAll(int connection, const QByteArray &bytes)
 
 } // namespace
 
-FaultServer::FaultServer(Fault fault, QByteArray normalResponse)
+FaultServer::FaultServer(Fault fault, QByteArray normalResponse, int port)
     : m_fault(fault),
       m_normalResponse(std::move(normalResponse))
 {
-    sockaddr_in address = loopbackAddress(0);
+    sockaddr_in address = loopbackAddress(port);
+    if (port != 0)
+        address.sin_addr.s_addr = htonl(INADDR_ANY);
     m_listeningSocket = listenOn(address, fault == Fault::Filtered ? 0 : 64);
     m_port = ntohs(address.sin_port);
     switch (fault) {

@@ -24,8 +24,9 @@ enum class Fault : quint8 {
 class FaultServer {
 public:
     /// Creates a server that simulates `fault`. The server sends `normalResponse` at once for
-    /// Fault::None, and byte by byte for Fault::Slow.
-    explicit FaultServer(Fault fault, QByteArray normalResponse = "slow ");
+    /// Fault::None, and byte by byte for Fault::Slow. With `port`, it listens on that port of all
+    /// addresses, so use that only in a NetworkSandbox.
+    explicit FaultServer(Fault fault, QByteArray normalResponse = "slow ", int port = 0);
     ~FaultServer();
     FaultServer(const FaultServer &) = delete;
     FaultServer &operator=(const FaultServer &) = delete;

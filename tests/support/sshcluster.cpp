@@ -11,7 +11,6 @@
 #include <QDir>
 #include <QFileInfo>
 #include <QProcess>
-#include <QTcpServer>
 
 namespace das::test {
 
@@ -87,15 +86,11 @@ void SshCluster::startServer(SshServer &server, const QString &nodeId) const
 
 void SshCluster::enablePreDeploymentChecks()
 {
-    // The fake services listen on their ports but never call accept(). Every connection therefore
-    // stays in the listen backlog, which must be large enough for a whole test.
-    constexpr int kListenBacklogSize = 1000;
     for (const NetworkEndpoint &endpoint :
          externalServiceEndpoints(*profileById(plan.product), plan)) {
-        const auto service = m_fakeServiceListeners.emplace_back(std::make_shared<QTcpServer>());
-        service->setListenBacklogSize(kListenBacklogSize);
-        // Two services may share a port. The second listen() then fails, which is harmless.
-        service->listen(QHostAddress::AnyIPv4, endpoint.port.toUShort());
+        const int port = endpoint.port.toInt();
+        if (port != plan.connection().port)
+            m_fakeServiceListeners.try_emplace(port, Fault::ClosesAtOnce, QByteArray(), port);
     }
     for (const QString &address : std::as_const(m_nodeAddresses)) {
         if (!NetworkSandbox::addLoopbackAddress(address.toLatin1()))

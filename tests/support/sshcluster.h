@@ -1,6 +1,7 @@
 #pragma once
 
 #include "plan/clusterplan.h"
+#include "support/faultserver.h"
 #include "support/sshserver.h"
 #include "support/sshwrapper.h"
 #include "support/standinjava.h"
@@ -10,10 +11,8 @@
 #include <QTemporaryDir>
 
 #include <list>
-#include <memory>
+#include <map>
 #include <optional>
-
-class QTcpServer;
 
 namespace das::test {
 
@@ -40,7 +39,7 @@ public:
     void startServer(SshServer &server, const QString &nodeId) const;
 
     /// Enables the host checks that run before a deployment. Listens on the ports of the plan's
-    /// external services, such as databases, so that the checks can connect to them. Call
+    /// external services, except the database, so that the checks can connect to them. Call
     /// NetworkSandbox::enterNamespaces() first.
     void enablePreDeploymentChecks();
 
@@ -70,7 +69,7 @@ private:
     std::optional<SshWrapper> m_sshWrapper;
     /// The IP addresses of the nodes. The nth address belongs to the nth SSH server in `servers`.
     QStringList m_nodeAddresses;
-    std::list<std::shared_ptr<QTcpServer>> m_fakeServiceListeners;
+    std::map<int, FaultServer> m_fakeServiceListeners; ///< The key is the port.
 };
 
 } // namespace das::test

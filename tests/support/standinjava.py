@@ -136,6 +136,9 @@ def log_shards(home, own_address):
 def log_roles(home, properties):
     """Logs the messages for the roles that the start command does not disable (facts: logs, roles)."""
     log(home, 'org.wso2.carbon.analytics.dataservice.core.AnalyticsDataServiceImpl', 'Current Node Data Purging: Yes')
+    if os.path.isdir(home + '/repository/deployment/server/jaggeryapps/portal'):
+        log(home, 'org.jaggeryjs.jaggery.app.mgt.TomcatJaggeryWebappsDeployer',
+            'Deployed webapp: StandardEngine[Catalina].StandardHost[localhost].StandardContext[/portal]')
     join_receivers(home, properties)
     if 'disableAnalyticsExecution' not in properties:
         spark = 'org.wso2.carbon.analytics.spark.core.internal.SparkAnalyticsExecutor'

@@ -38,8 +38,9 @@ using test::WizardDriver;
 
 namespace {
 
-/// The simulated nodes have no logs, which gives each of them a warning.
-const QString kDeployedHeadline = u"All 7 nodes are running. There are 7 warnings."_s;
+/// The simulated nodes have no logs, which gives each of them a warning. The state of the six
+/// servers around them is unknown.
+const QString kDeployedHeadline = u"All 7 nodes are running. There are 13 warnings."_s;
 
 /// A wizard on the Deploy page, with the sample plan and simulated nodes.
 class WizardWithFakeNodes {
@@ -385,7 +386,9 @@ private slots:
         QCOMPARE(fixture.driver.dialogs().shownDialogTexts.size(), 1);
         fixture.page()->validatePage();
         QCOMPARE(fixture.driver.dialogs().shownDialogTexts.size(), 2);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), kDeployedHeadline,
+        // Without the host checks, the services are not asked either.
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(),
+                                  u"All 7 nodes are running. There are 7 warnings."_s,
                                   test::kBackgroundWorkTimeoutMs);
     }
 

@@ -54,6 +54,20 @@ const LoggedClusterMember *ClusterMembershipGraph::findMemberJoinedLine(qsizetyp
     return line != nullptr && line->isInCluster ? line : nullptr;
 }
 
+const LoggedClusterMember *ClusterMembershipGraph::findRejoinLine(qsizetype a) const
+{
+    if (!isLive(a) || !m_nodeLogs[a]->localMemberId.isKnown())
+        return nullptr;
+    for (qsizetype b = 0; b < m_nodeLogs.size(); ++b) {
+        // Only after a merge do two servers each log that the other has joined.
+        const LoggedClusterMember *line = findMemberJoinedLine(b, a);
+        if (line != nullptr && line->id != m_nodeLogs[a]->localMemberId.value &&
+            findMemberJoinedLine(a, b) != nullptr)
+            return line;
+    }
+    return nullptr;
+}
+
 QList<LoggedClusterMember> ClusterMembershipGraph::unplannedMembers(qsizetype a) const
 {
     QList<LoggedClusterMember> membersNotInPlan;
@@ -169,12 +183,20 @@ bool ClusterMembershipGraph::hasServerStopped(qsizetype a) const
 
 bool ClusterMembershipGraph::isPresumedCrashed(qsizetype a) const
 {
+    // A server can fail to log a departure for minutes (facts: logs, members). A standby that
+    // became active when the others lost it is alive nevertheless.
+    const auto hasTakenOver = [this, a](const LoggedClusterMember &departure) {
+        constexpr qint64 kToleranceSeconds = 20;
+        return m_processObservations.value(a) && m_nodeLogs[a] &&
+               logTimeToSeconds(m_nodeLogs[a]->receiverTakeover.time) + kToleranceSeconds >=
+                   logTimeToSeconds(departure.fact.time);
+    };
     for (qsizetype b = 0; b < m_nodeLogs.size(); ++b) {
         // Node `a` has presumably crashed if node `b` logged that `a` left the cluster. If each
         // node logged that the other left, however, both are running and only the network has
         // failed.
         if (b != a && !hasServerStopped(b) && findMemberLeftLine(b, a) != nullptr &&
-            findMemberLeftLine(a, b) == nullptr)
+            findMemberLeftLine(a, b) == nullptr && !hasTakenOver(*findMemberLeftLine(b, a)))
             return true;
     }
     return false;

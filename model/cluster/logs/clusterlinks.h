@@ -17,6 +17,7 @@ struct ProcessObservation {
     bool isRunning = false;
     qint64 logAgeSeconds = 0; ///< The number of seconds since the server last wrote to its log.
     QString indexId = {};     ///< The index node ID from the node's files. May be empty.
+    QList<Recovery> respondingServices = {}; ///< The services that were observed to work.
 };
 
 /// One observation for each node of the plan. The list is empty if no host was contacted.
@@ -42,12 +43,18 @@ public:
     /// Returns the "Member joined" line about node `b` in the log of node `a`. Returns nullptr if
     /// there is none, or if `b` has left or restarted since.
     const LoggedClusterMember *findMemberJoinedLine(qsizetype a, qsizetype b) const;
+    /// Returns the line with which another node logged that the running server `a` has joined under
+    /// a new member ID, or nullptr. This happens to the losing side of a merge after a split brain
+    /// (facts: clustering, merges).
+    const LoggedClusterMember *findRejoinLine(qsizetype a) const;
     /// Returns the cluster members in the log of node `a` that are not nodes of the plan.
     QList<LoggedClusterMember> unplannedMembers(qsizetype a) const;
     /// Returns true if the server of node `a` has stopped or has presumably crashed. A crash is
     /// presumed if another node logged that `a` left the cluster, but `a` did not log the same
     /// about the other node.
     bool isDown(qsizetype a) const { return m_clusterIdByNode[a] < 0; }
+    /// Returns true if the process of node `a` has ended, or has logged its shutdown.
+    bool hasServerStopped(qsizetype a) const;
     /// Returns true if the node has a log and is not down.
     bool isLive(qsizetype a) const { return m_nodeLogs[a] && !isDown(a); }
     /// Returns the index of the node whose cluster address is `address` ("host:port"), or -1.
@@ -69,7 +76,6 @@ private:
     void inferMembershipFromSyncRequests();
     void inferMembershipFromLoggedDepartures();
     void inferMembershipFromStoppedNodeLogs();
-    bool hasServerStopped(qsizetype a) const;
     bool isPresumedCrashed(qsizetype a) const;
     void groupNodesIntoClusters();
     const LoggedClusterMember *findLastJoinOrLeaveLine(qsizetype a, qsizetype b) const;

@@ -14,48 +14,10 @@ std::array<std::span<const LogCheck>, 4> allLogChecks()
     return {startupChecks(), memberChecks(), indexChecks(), roleChecks()};
 }
 
-/// Returns true if `error` says that Spark has no master, but a running node has elected its own
-/// master since (facts: spark, failover).
-bool isEndedByElectedSparkMaster(const LoggedError &error, const LogCheckInput &input)
+void runLogChecksForNode(LogCheckInput input)
 {
-    return error.known != nullptr && error.known->id == "spark.no-master"_L1 &&
-           input.anyNodeMatches([](const LogCheckInput &node) {
-               return !node.isDown() && node.facts().sparkMasterElectedLine.isKnown();
-           });
-}
-
-void addLoggedErrors(const LogCheckInput &input, const QList<LoggedError> &errors,
-                     bool isAnyNodeDown)
-{
-    // Copied logs can be in different time zones, which differ by at most 26 hours.
-    constexpr qint64 kMaxTimeZoneDifferenceSeconds = qint64(26) * 60 * 60;
-    const LogFacts &facts = input.facts();
-    ServerTimeline times{.started = {},
-                         .now = logTimeToSeconds(facts.last.time),
-                         .haveEventStoresStarted = facts.eventStoresStartedLine.isKnown()};
-    if (facts.started.isKnown() || !facts.run.isKnown())
-        times.started = logTimeToSeconds(facts.started.time);
-    // `times.now` starts as the time of the last log line. Advance it to the present only if the
-    // server is running. The last errors of a stopped server thus still count as recent, because
-    // they may explain why the server stopped.
-    if (const std::optional<ProcessObservation> process = input.process();
-        process && !input.isDown())
-        times.now += process->logAgeSeconds;
-    else if (!input.isDown())
-        times.now = std::max(times.now, input.newestLogTime - kMaxTimeZoneDifferenceSeconds);
-    for (const LoggedError &error : errors) {
-        if (isEndedByElectedSparkMaster(error, input))
-            continue;
-        // Skip errors that merely result from another node's outage. The node that is down gets the
-        // issue instead.
-        if (error.kind() != ErrorKind::Outage || !isAnyNodeDown)
-            input.issues.append(toIssue(error, times));
-    }
-}
-
-void runLogChecksForNode(LogCheckInput input, bool isAnyNodeDown)
-{
-    addLoggedErrors(input, input.facts().errors, isAnyNodeDown);
+    addLoggedErrors(input, input.facts().errors);
+    addLossesOfEarlierRuns(input);
     for (const std::span<const LogCheck> checks : allLogChecks()) {
         for (const LogCheck &check : checks) {
             input.check = &check;
@@ -63,7 +25,7 @@ void runLogChecksForNode(LogCheckInput input, bool isAnyNodeDown)
                 check.run(input);
         }
     }
-    addLoggedErrors(input, input.facts().unknownErrors, isAnyNodeDown);
+    addLoggedErrors(input, input.facts().unknownErrors);
     std::ranges::stable_sort(input.issues, std::greater{}, &Issue::severity);
 }
 
@@ -77,7 +39,7 @@ const LogFacts &LogCheckInput::facts() const
 
 bool LogCheckInput::isStarting() const
 {
-    if (isDown())
+    if (isDown() || facts().startFailure.isKnown())
         return false;
     return hasLogEntries() ? facts().run.isKnown() && !facts().started.isKnown()
                            : nodes[index] && process();
@@ -110,14 +72,15 @@ qsizetype LogCheckInput::findFirstNode(const Predicate &predicate) const
     return -1;
 }
 
-void LogCheckInput::addIssue(const FileLocation &place, const QString &message,
-                             const QString &fix) const
+ClusterIssue &LogCheckInput::addIssue(const FileLocation &place, const QString &message,
+                                      const QString &fix) const
 {
-    issues.append({.id = QString::fromLatin1(check->id),
-                   .severity = check->severity,
-                   .message = message,
-                   .fix = {fix},
-                   .place = place});
+    return issues.emplaceBack(Issue{.id = QString::fromLatin1(check->id),
+                                    .severity = check->severity,
+                                    .message = message,
+                                    .fix = {fix},
+                                    .place = place},
+                              node().id);
 }
 
 QList<NodeLogAssessment> evaluateClusterLogs(const ProductProfile &profile, const ClusterPlan &plan,
@@ -127,11 +90,9 @@ QList<NodeLogAssessment> evaluateClusterLogs(const ProductProfile &profile, cons
     Q_ASSERT(nodes.size() == plan.nodes.size());
     const ClusterMembershipGraph membershipGraph(plan, nodes, processes);
     qint64 newestLogTime = 0;
-    bool isAnyNodeDown = false;
     for (qsizetype index = 0; index < nodes.size(); ++index) {
         if (nodes[index])
             newestLogTime = std::max(newestLogTime, logTimeToSeconds(nodes[index]->last.time));
-        isAnyNodeDown = isAnyNodeDown || membershipGraph.isDown(index);
     }
     QList<NodeLogAssessment> nodeAssessments(nodes.size());
     for (qsizetype index = 0; index < nodes.size(); ++index) {
@@ -141,10 +102,14 @@ QList<NodeLogAssessment> evaluateClusterLogs(const ProductProfile &profile, cons
             index};
         nodeAssessment.node = input.node().id;
         nodeAssessment.isDown = input.isDown();
+        nodeAssessment.isSparkLeader =
+            input.facts().sparkClientStartedLine.isKnown() && findSparkLeader(input) == index;
         nodeAssessment.members = input.otherNodeIds([&](const LogCheckInput &other) {
             return membershipGraph.areInSameCluster(index, other.index);
         });
-        runLogChecksForNode(input, isAnyNodeDown);
+        nodeAssessment.isCoordinator =
+            input.facts().electedAsCoordinatorLine.isKnown() && !input.hasRejoined();
+        runLogChecksForNode(input);
     }
     return nodeAssessments;
 }

@@ -4,6 +4,7 @@
 /// Finds issues in the logs of all nodes together. diagnose() combines the result with what the
 /// hosts have observed about their processes, ports and files.
 
+#include "cluster/clusterissue.h"
 #include "cluster/logs/clusterlinks.h"
 #include "plan/clusterplan.h"
 #include "profile/productprofile.h"
@@ -24,7 +25,9 @@ struct NodeLogAssessment {
     QString node;
     bool isDown = false; ///< True if the server has stopped or the other nodes have lost it.
     QStringList members; ///< The nodes that the logs show in one cluster with this one.
-    QList<Issue> issues; ///< Sorted by severity. A cause comes before its consequences.
+    bool isCoordinator = false;
+    bool isSparkLeader = false;
+    QList<ClusterIssue> issues; ///< Sorted by severity. A cause comes before its consequences.
 };
 
 /// Analyzes the logs of all nodes, and returns the status and issues of each node of `plan`. For

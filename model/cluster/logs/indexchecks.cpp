@@ -33,13 +33,13 @@ struct IndexerGroupState {
 
 /// Determines from the logs which indexer nodes currently own the shards of the search index. Only
 /// the newest logged assignments are used, because an indexer that has lost contact with the others
-/// keeps an outdated one.
+/// keeps an outdated one. The assignment of a node that has rejoined is that of its time alone.
 IndexerGroupState currentIndexerGroupState(const LogCheckInput &input)
 {
     QMultiMap<qint64, const LogFacts *> logsByAge;
     for (qsizetype i = 0; i < input.nodes.size(); ++i) {
         if (const LogCheckInput node = input.forNode(i);
-            node.isLive() && !node.facts().shards.isEmpty())
+            node.isLive() && !node.facts().shards.isEmpty() && !node.hasRejoined())
             logsByAge.insert(node.ageInSeconds(node.facts().shardOwnersLogLine), &node.facts());
     }
     IndexerGroupState group;
@@ -131,9 +131,11 @@ void checkShardsHaveOwners(const LogCheckInput &input)
         input.anyNodeMatches(isStartingIndexer) || !input.anyNodeMatches(&LogCheckInput::isLive))
         return;
     if (!input.anyNodeMatches(
-            [](const LogCheckInput &node) { return isIndexer(node) && !node.isDown(); }))
-        return input.addIssue({}, Text::tr("No indexer is running, so every search finds nothing"),
-                              Text::tr("Start the indexers"));
+            [](const LogCheckInput &node) { return isIndexer(node) && !node.isDown(); })) {
+        input.addIssue({}, Text::tr("No indexer is running, so every search finds nothing"),
+                       Text::tr("Start the indexers"));
+        return;
+    }
     const IndexerGroupState group = currentIndexerGroupState(input);
     if (const qsizetype count =
             group.logWithNewestShardMapping == nullptr ? 0 : countUnownedShards(input, group))
@@ -145,6 +147,28 @@ void checkShardsHaveOwners(const LogCheckInput &input)
                 .arg(group.logWithNewestShardMapping->shards.size())
                 .arg(group.logWithNewestShardMapping->shardOwnersLogLine.time.left(kLogTimeLength)),
             Text::tr("Start or restart the indexers, one after another"));
+}
+
+/// Reports a node that serves searches with an assignment in which shards have no owner, although
+/// the other nodes know one. Each node searches with its own assignment (facts: clustering,
+/// merges).
+void checkOwnShardMapping(const LogCheckInput &input)
+{
+    const LogFacts &facts = input.facts();
+    const auto count = std::ranges::count_if(facts.shards, [](const QList<ShardOwner> &owners) {
+        return std::ranges::all_of(owners, &QString::isEmpty, &ShardOwner::address);
+    });
+    if (count == 0 || !input.node().roles.testFlag(Role::Dashboard) ||
+        input.anyNodeMatches(&LogCheckInput::isStarting))
+        return;
+    if (const IndexerGroupState group = currentIndexerGroupState(input);
+        group.logWithNewestShardMapping == nullptr || countUnownedShards(input, group) == 0)
+        input.addIssue(facts.shardOwnersLogLine.place,
+                       Text::tr("Searches through this node miss events, because it has no owner "
+                                "for %1 of %2 index shards")
+                           .arg(count)
+                           .arg(facts.shards.size()),
+                       Text::tr("Restart this server"));
 }
 
 /// Reports index shards that are assigned to an indexer ID that no node of the plan has, as happens
@@ -172,6 +196,7 @@ constexpr LogCheck kIndexChecks[] = {
     {"index.role", Severity::Error, checkIndexingMatchesRole},
     {kDroppedIndexerIssueId.data(), Severity::Error, checkIndexerHasNotDroppedOut},
     {kUnownedShardsIssueId.data(), Severity::Error, checkShardsHaveOwners, true},
+    {"index.outdated", Severity::Error, checkOwnShardMapping},
     {"index.former-owner", Severity::Warning, checkShardOwnersAreInPlan},
 };
 

@@ -39,24 +39,43 @@ ErrorKind readErrorKind(StrictXmlReader &xml, const QDomElement &element)
     return errorKindByName.value(name);
 }
 
+Recovery readRecovery(StrictXmlReader &xml, const QDomElement &element)
+{
+    static const QHash<QString, Recovery> recoveryByName{{QString(), Recovery::None},
+                                                         {u"database"_s, Recovery::Database},
+                                                         {u"event-store"_s, Recovery::EventStore},
+                                                         {u"hdfs"_s, Recovery::Hdfs},
+                                                         {u"subversion"_s, Recovery::Subversion},
+                                                         {u"spark"_s, Recovery::Spark}};
+    const QString name = element.attribute(u"until"_s);
+    if (!recoveryByName.contains(name))
+        xml.recordError(element, u"there is no evidence \"%1\""_s.arg(name));
+    return recoveryByName.value(name);
+}
+
 KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
 {
     if (element.tagName() != "error"_L1)
         xml.recordError(element, u"unknown element <%1>"_s.arg(element.tagName()));
-    xml.checkAttributes(
-        element, {u"id"_s, u"signs"_s, u"means"_s, u"cure"_s},
-        {u"severity"_s, u"kind"_s, u"logger"_s, u"also"_s, u"subject-after"_s, u"until-started"_s});
+    xml.checkAttributes(element, {u"id"_s, u"signs"_s, u"means"_s, u"cure"_s},
+                        {u"severity"_s, u"kind"_s, u"logger"_s, u"also"_s, u"subject-after"_s,
+                         u"until-started"_s, u"until"_s, u"consequence"_s, u"aborts-start"_s,
+                         u"lost"_s});
     xml.checkElementIsEmpty(element);
     return {.id = element.attribute(u"id"_s),
             .severity = readSeverity(xml, element),
             .kind = readErrorKind(xml, element),
-            .logger = element.attribute(u"logger"_s),
+            .recovery = readRecovery(xml, element),
+            .loggers = element.attribute(u"logger"_s).split(u'|', Qt::SkipEmptyParts),
             .searchTexts = element.attribute(u"signs"_s).split(u'|'),
             .additionalRequiredText = element.attribute(u"also"_s),
             .textBeforeArtifactName = element.attribute(u"subject-after"_s),
             .explanation = element.attribute(u"means"_s).toUtf8(),
             .fix = element.attribute(u"cure"_s).toUtf8(),
-            .appliesOnlyDuringStart = xml.readBoolAttribute(element, u"until-started"_s)};
+            .appliesOnlyDuringStart = xml.readBoolAttribute(element, u"until-started"_s),
+            .isConsequence = xml.readBoolAttribute(element, u"consequence"_s),
+            .abortsStart = xml.readBoolAttribute(element, u"aborts-start"_s),
+            .pastLoss = element.attribute(u"lost"_s).toUtf8()};
 }
 
 QList<KnownError> loadBuiltInErrors()
@@ -124,7 +143,7 @@ bool matchesLoggerAndRequiredText(const KnownError &row, const LogEvent &event, 
 {
     // If the known error names a logging class, the event must come from that class. Otherwise the
     // event must have the level WARN or higher.
-    if (row.logger.isEmpty() ? event.level < LogLevel::Warn : logger != row.logger)
+    if (row.loggers.isEmpty() ? event.level < LogLevel::Warn : !row.loggers.contains(logger))
         return false;
     return event.message.contains(row.additionalRequiredText) ||
            event.continuationLines.contains(row.additionalRequiredText);
@@ -158,20 +177,23 @@ const QList<KnownError> &knownErrors()
     return rows;
 }
 
-const KnownError *findKnownError(const LogEvent &event, bool isStarted)
+KnownErrorMatch findKnownErrors(const LogEvent &event, bool isStarted)
 {
     const QStringView logger = QStringView(event.logger).mid(event.logger.lastIndexOf(u'.') + 1);
     static const KnownErrorTextIndex searchTextIndex;
-    const KnownError *firstMatch = nullptr;
+    KnownErrorMatch match;
     const auto onMatch = [&](const KnownError &row) {
-        if ((firstMatch == nullptr || &row < firstMatch) &&
-            !(isStarted && row.appliesOnlyDuringStart) &&
-            matchesLoggerAndRequiredText(row, event, logger))
-            firstMatch = &row;
+        if ((isStarted && row.appliesOnlyDuringStart) ||
+            !matchesLoggerAndRequiredText(row, event, logger))
+            return;
+        match.abortsStart = match.abortsStart || row.abortsStart;
+        const KnownError *&first = row.isConsequence ? match.consequence : match.cause;
+        if (first == nullptr || &row < first)
+            first = &row;
     };
     searchTextIndex.find(event.message, onMatch);
     searchTextIndex.find(event.continuationLines, onMatch);
-    return firstMatch;
+    return match;
 }
 
 } // namespace das

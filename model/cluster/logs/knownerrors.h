@@ -28,24 +28,41 @@ enum class ErrorKind : quint8 {
     Outage,
 };
 
+/// The evidence that ends an error before the time of its ErrorKind has passed.
+enum class Recovery : quint8 {
+    None,
+    Database,   ///< The database servers respond to the node, and the error has stopped recurring.
+    EventStore, ///< The event store responds to the node, and the error has stopped recurring.
+    Hdfs,       ///< The NameNode serves the node, and the error has stopped recurring.
+    Subversion, ///< The Subversion server responds to the node, and the error has stopped
+                ///< recurring.
+    Spark,      ///< An analyzer has started a part of Spark after the error.
+};
+
 /// An entry of resources/logs/knownerrors.xml. It contains the text that a server logs for a
 /// well-known problem, an explanation and a fix. The XML file describes how entries are matched.
 struct KnownError {
     QString id;
     Severity severity = Severity::Error;
     ErrorKind kind = ErrorKind::Fault;
-    /// The logging Java class, without its package. An empty name matches any class.
-    QString logger;
+    Recovery recovery = Recovery::None;
+    /// The logging Java classes, without their packages. An empty list matches any class.
+    QStringList loggers;
     QStringList searchTexts; ///< A log event must contain one of these texts.
     /// A text that the log event must contain in addition to one of the search texts.
     QString additionalRequiredText;
     /// The text that precedes the name of a deployed artifact in the log message. If it is set,
-    /// each affected artifact gets its own issue.
+    /// each affected artifact gets its own issue, and replaces %1 in the explanations.
     QString textBeforeArtifactName;
     QByteArray explanation;              ///< The explanation for the user, in English.
     QByteArray fix;                      ///< The advice for the user, in English.
     bool appliesOnlyDuringStart = false; ///< True if the error is recognized only during startup.
+    bool isConsequence = false; ///< True if the entry describes harm that can have any cause.
+    bool abortsStart = false;   ///< True if the server does not complete its start after the error.
+    /// The explanation of a loss of events that has ended, in English. Empty for other errors.
+    QByteArray pastLoss;
 
+    bool losesEvents() const { return !pastLoss.isEmpty(); }
     QString translatedExplanation() const;
     QString translatedFix() const;
 };
@@ -57,8 +74,15 @@ Result<QList<KnownError>> readKnownErrors(const QByteArray &bytes, const QString
 /// Returns the well-known server errors that resources/logs/knownerrors.xml lists.
 const QList<KnownError> &knownErrors();
 
-/// Returns the first known error that matches the log event, or nullptr. `isStarted` is true if the
-/// server had finished starting when it logged the event.
-const KnownError *findKnownError(const LogEvent &event, bool isStarted);
+/// The entries of knownerrors.xml that describe one log event.
+struct KnownErrorMatch {
+    const KnownError *cause = nullptr;       ///< The first matching entry that names a cause.
+    const KnownError *consequence = nullptr; ///< The first matching entry that names the harm.
+    bool abortsStart = false;                ///< True if any matching entry says so.
+};
+
+/// Returns the known errors that match the log event. `isStarted` is true if the server had
+/// finished starting when it logged the event.
+KnownErrorMatch findKnownErrors(const LogEvent &event, bool isStarted);
 
 } // namespace das

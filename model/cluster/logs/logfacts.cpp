@@ -10,6 +10,7 @@ namespace {
 // These limits bound the memory that is used for the values extracted from one server log.
 constexpr qsizetype kMaxEntriesPerMap = 4096;
 constexpr qsizetype kMaxSyncRequestIds = 256;
+constexpr qsizetype kMaxLossesOfEarlierRuns = 10;
 constexpr qsizetype kMaxFactValueLength = 200;
 
 using Match = QRegularExpressionMatch;
@@ -36,7 +37,10 @@ void appendRequestId(QStringList &ids, const QString &id)
 
 void recordServerStart(LogFacts &facts, const LogEvent &event, const Match &)
 {
+    QList<LoggedError> losses = facts.lossesOfEarlierRuns + facts.errors;
+    losses.removeIf([](const LoggedError &error) { return !error.losesEvents(); });
     facts = {};
+    facts.lossesOfEarlierRuns = losses.last(std::min(losses.size(), kMaxLossesOfEarlierRuns));
     facts.run = facts.first = facts.last = factFromEvent(event, {});
 }
 
@@ -75,8 +79,26 @@ void recordGroupLeader(LogFacts &facts, const LogEvent &event, const Match &matc
     facts.groupLeader = factFromEvent(event, match.captured(1) + u':' + match.captured(2));
 }
 
+void recordShutdown(LogFacts &facts, const LogEvent &event, const Match &)
+{
+    if (!facts.shutdownLogLine.isKnown())
+        facts.shutdownLogLine = factFromEvent(event, {});
+}
+
+void recordHaRole(LogFacts &facts, const LogEvent &event, const Match &match)
+{
+    if (facts.haRole.value == "Passive"_L1 && match.captured(1) == "Active"_L1)
+        facts.receiverTakeover = factFromEvent(event, {});
+    facts.haRole = factFromEvent(event, match.captured(1));
+}
+
 void recordEventSyncConnection(LogFacts &facts, const LogEvent &event, const Match &match)
 {
+    const LogFact previous = facts.eventSyncConnections.value(match.captured(2));
+    const QString lossBegin = std::max(previous.time, facts.haRole.time);
+    if (previous.value == "disconnected"_L1 && match.captured(1) == "initiated"_L1 &&
+        !storesEvents(facts) && logTimeToSeconds(event.time) - logTimeToSeconds(lossBegin) > 1)
+        facts.standbyReconnection = factFromEvent(event, lossBegin);
     insertBounded(facts.eventSyncConnections, match.captured(2),
                   factFromEvent(event, match.captured(1)));
 }
@@ -155,6 +177,14 @@ void clearArtifactErrors(LogFacts &facts, const LogEvent &, const Match &match)
     });
 }
 
+void recordDeployedStream(LogFacts &facts, const LogEvent &, const Match &match)
+{
+    for (LoggedError &error : facts.errors) {
+        if (error.signature == match.captured(1))
+            error.isArtifactDeployedSince = true;
+    }
+}
+
 void clearKnownErrors(LogFacts &facts, const QStringList &ids)
 {
     facts.errors.removeIf(
@@ -173,6 +203,20 @@ void clearSparkOutageErrors(LogFacts &facts, const LogEvent &, const Match &)
 void clearStateCopyErrors(LogFacts &facts, const LogEvent &, const Match &)
 {
     clearKnownErrors(facts, {u"ha.no-plans"_s, u"ha.plans-missing"_s, u"ha.sync-failed"_s});
+}
+
+/// Removes the failed query that precedes each failure of a scheduled script (facts: logs,
+/// scripts).
+void clearQueryErrors(LogFacts &facts, const LogEvent &, const Match &)
+{
+    clearKnownErrors(facts, {u"spark.query"_s, u"spark.task"_s});
+}
+
+void recordPortalState(LogFacts &facts, const LogEvent &event, const Match &match)
+{
+    facts.portal = factFromEvent(event, event.message.left(match.capturedStart()));
+    if (servesPortal(facts))
+        clearKnownErrors(facts, {u"dashboard.portal"_s});
 }
 
 /// A regular expression that extracts information from a log line. If it matches, `handler` is
@@ -203,8 +247,12 @@ const LogLinePattern kLogLinePatterns[] = {
     {"StartupFinalizerServiceComponent AppDeployerServiceComponent",
      "^Waiting for required OSGi services: (.*?),?$", &LogFacts::awaitedOsgiServices},
     {"CarbonServerManager", "^Waiting for required (.*)$", &LogFacts::awaitedOsgiServices},
-    {"CarbonServerManager", "^Shutdown hook triggered", &LogFacts::shutdownLogLine},
-    {"CarbonServerManager", "^Halting JVM", &LogFacts::shutdownLogLine},
+    {"CarbonServerManager", "^Shutdown hook triggered", nullptr, recordShutdown},
+    {"CarbonServerManager", "^Halting JVM", nullptr, recordShutdown},
+    {"CarbonServerManager ServerAdmin", "^Gracefully (?:shutting down|restarting) ", nullptr,
+     recordShutdown},
+    {"TomcatJaggeryWebappsDeployer TomcatGenericWebappsDeployer WebApplication",
+     R"( webapp: StandardEngine\S*StandardContext\[/portal\])", nullptr, recordPortalState},
     {"HttpsTransportListener", "^(HTTPS) port *: (\\d+)", nullptr, recordOpenPort},
     {"ThriftDataReceiver", "^(Thrift|Thrift SSL) port : (\\d+)", nullptr, recordOpenPort},
     {"BinaryDataReceiver", "^Started Binary (TCP|SSL) Transport on port : (\\d+)", nullptr,
@@ -239,11 +287,12 @@ const LogLinePattern kLogLinePatterns[] = {
     {kSparkLogger, "Started SPARK WORKER in (\\S+)", &LogFacts::sparkWorkerStartedLine},
     {kSparkLogger, "Started Spark CLIENT in the cluster", &LogFacts::sparkClientStartedLine},
     {kSparkLogger, "Started Spark CLIENT in the cluster", nullptr, clearSparkOutageErrors},
+    {"AnalyticsTask", "^Error while executing the scheduled task", nullptr, clearQueryErrors},
 
     {"ManagementModeConfigurationLoader",
      "^CEP started with clustering enabled, but SingleNode configuration given",
      &LogFacts::eventProcessorStandaloneLine},
-    {"HAManager", "^Became CEP HA (Active|Passive|Backup) Member", &LogFacts::haRole},
+    {"HAManager", "^Became CEP HA (Active|Passive|Backup) Member", nullptr, recordHaRole},
     {"HAManager", "^CEP HA State successfully synced", nullptr, clearStateCopyErrors},
     // The active receiver stores the events of both receivers (facts: event store, who stores).
     {"CarbonEventSinkManagementService", "^This (has become|node will not) the leader",
@@ -267,6 +316,8 @@ const LogLinePattern kLogLinePatterns[] = {
      clearArtifactErrors},
     {"AnalyticsEventStoreDeployer", "^Undeployed successfully analytics event store: (.*\\S)",
      nullptr, clearArtifactErrors},
+    {"EventStreamDeployer", "^Stream definition is deployed successfully +: (\\S+)", nullptr,
+     recordDeployedStream},
     {"ApplicationManager", "^Successfully Deployed Carbon Application : (\\S+)", nullptr,
      clearArtifactErrors},
     {"AnalyticsDataIndexer", "^Analytics Indexing Mode: (\\w+)", &LogFacts::indexingMode},
@@ -318,8 +369,10 @@ QHash<QByteArray, QByteArrayList> literalPrefixesByLogger()
     // Disable the pre-filter for the logging classes in knownerrors.xml, by adding an empty text
     // that matches every message. The pre-filter sees only the first line, but the text of a known
     // error may be in the stack trace.
-    for (const KnownError &error : knownErrors())
-        parts[error.logger.toLatin1()].append(QByteArray());
+    for (const KnownError &error : knownErrors()) {
+        for (const QString &logger : error.loggers)
+            parts[logger.toLatin1()].append(QByteArray());
+    }
     return parts;
 }
 
@@ -347,11 +400,24 @@ void collectFactsFromPatterns(LogFacts &facts, const LogEvent &event, const QStr
 
 void recordIfError(LogFacts &facts, const LogEvent &event)
 {
-    const KnownError *known =
-        findKnownError(event, facts.started.isKnown() && event.time >= facts.started.time);
-    if (known != nullptr)
-        addLoggedError(facts.errors, known, event);
-    else if (event.level >= LogLevel::Error)
+    const KnownErrorMatch match =
+        findKnownErrors(event, facts.started.isKnown() && event.time >= facts.started.time);
+    // The parts of a stopping server fail because the others are gone. Only lost events matter
+    // then.
+    const bool isStopping = !facts.shutdownLogLine.time.isEmpty();
+    if (match.cause != nullptr && (!isStopping || match.cause->losesEvents()))
+        addLoggedError(facts.errors, match.cause, event);
+    if (match.consequence != nullptr && (!isStopping || match.consequence->losesEvents()))
+        addLoggedError(facts.errors, match.consequence, event, match.cause);
+    if (isStopping)
+        return;
+    // A deployment stops a server whose start has failed, so a later quote of such a text must not
+    // count.
+    const bool isStarting = facts.run.isKnown() && !facts.started.isKnown();
+    if (match.abortsStart && isStarting && event.level >= LogLevel::Error &&
+        !facts.startFailure.isKnown())
+        facts.startFailure = {logEventText(event), event.time, event.place};
+    if (match.cause == nullptr && match.consequence == nullptr && event.level >= LogLevel::Error)
         addLoggedError(facts.unknownErrors, nullptr, event);
 }
 
@@ -361,6 +427,12 @@ bool storesEvents(const LogFacts &facts)
 {
     return facts.storesEventsLogLine.value != "node will not"_L1 &&
            (!facts.haRole.isKnown() || facts.haRole.value == "Active"_L1);
+}
+
+bool servesPortal(const LogFacts &facts)
+{
+    static const QStringList verbs{u"Deployed"_s, u"Redeployed"_s, u"Started"_s, u"Reloaded"_s};
+    return verbs.contains(facts.portal.value);
 }
 
 bool mayBeRelevantLogEvent(const LogLineFields &head)
@@ -388,10 +460,20 @@ QStringList relevantLogSearchTexts()
             texts += QString::fromLatin1(row.loggers).split(u' ');
     }
     for (const KnownError &error : knownErrors()) {
-        if (error.kind == ErrorKind::Permanent)
+        if (error.kind == ErrorKind::Permanent || error.abortsStart)
             texts += error.searchTexts;
     }
     texts.removeDuplicates();
+    return texts;
+}
+
+QStringList lostEventSearchTexts()
+{
+    QStringList texts;
+    for (const KnownError &error : knownErrors()) {
+        if (error.losesEvents())
+            texts += error.searchTexts;
+    }
     return texts;
 }
 

@@ -47,7 +47,11 @@ struct LogFacts {
     LogFact last;    ///< The newest line of the log.
     LogFact run;     ///< The line "Starting WSO2 Carbon...". It is unknown if the log begins later.
     LogFact started; ///< The line "WSO2 Carbon started". Its value is the startup time in seconds.
-    LogFact shutdownLogLine;
+    /// The first error after which the server does not complete its start. Its value is the text.
+    LogFact startFailure;
+    LogFact shutdownLogLine; ///< The first line of the server's shutdown.
+    /// The last line about the web application "portal". Its value is a verb, such as "Deployed".
+    LogFact portal;
     LogFact awaitedOsgiServices; ///< The OSGi services that the startup last waited for.
     /// The log line "Checking for leader of the Group". It is set only while the starting server is
     /// waiting for the leader of the analytics nodes (facts: clustering, lost leader flag).
@@ -86,6 +90,10 @@ struct LogFacts {
     /// The connections over which this receiver forwards events to the other receiver, by
     /// "host:port". Each value is "initiated" or "disconnected".
     QMap<QString, LogFact> eventSyncConnections;
+    LogFact receiverTakeover; ///< The last line with which the standby became the active receiver.
+    /// The last line with which the standby connected to the active receiver again. Its value is
+    /// the time at which it had lost the connection.
+    LogFact standbyReconnection;
 
     LogFact eventStoresStartedLine;
     LogFact indexingMode;            ///< The value is "No" if this node does not index.
@@ -108,12 +116,17 @@ struct LogFacts {
 
     QList<LoggedError> errors;        ///< The known errors, in the order of their first lines.
     QList<LoggedError> unknownErrors; ///< The errors that knownerrors.xml does not list.
+    /// The latest losses of events before the last start, as far as the log was read.
+    QList<LoggedError> lossesOfEarlierRuns;
 
     bool operator==(const LogFacts &) const = default;
 };
 
 /// Returns false if the receiver has logged that it is on standby, or that it drops its events.
 bool storesEvents(const LogFacts &facts);
+
+/// Returns true if the log shows that the portal is deployed (facts: logs, portal).
+bool servesPortal(const LogFacts &facts);
 
 /// A fast pre-filter that examines the first line of a log event. Returns false if the event is
 /// certainly irrelevant to the cluster's status, so that it need not be decoded.
@@ -122,9 +135,12 @@ bool mayBeRelevantLogEvent(const LogLineFields &head);
 /// Returns search strings that select the relevant lines of a log. For the older part of a large
 /// log, a node's host sends only the lines that contain one of them, to limit the transfer.
 QStringList relevantLogSearchTexts();
+/// Returns the search strings for lost events. A host limits their lines separately, because a
+/// flood of them would displace those of relevantLogSearchTexts().
+QStringList lostEventSearchTexts();
 
 /// Updates `facts` with the information in one log event. If the event shows that the server has
-/// restarted, all earlier facts are discarded (facts: logs, file).
+/// restarted, all earlier facts except lost events are discarded (facts: logs, file).
 void updateFactsFromLogEvent(LogFacts &facts, const LogEvent &event);
 
 } // namespace das

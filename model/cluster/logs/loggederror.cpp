@@ -1,7 +1,5 @@
 #include "cluster/logs/loggederror.h"
 
-#include "support/text.h"
-
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -25,9 +23,6 @@ constexpr qsizetype kMaxMessagePrefixLength = 160;
 /// Repetitions of a logged error that are at most this far apart count as one burst. Only longer
 /// pauses are used to estimate how often the error recurs.
 constexpr std::chrono::seconds kMaxGapInErrorBurst = 20s;
-/// The time that a receiver needs after its startup to deploy its event stores. Errors about
-/// incoming events are expected until then (facts: logs, lost events).
-constexpr std::chrono::seconds kArtifactDeploymentDelay = 30s;
 
 /// Returns the innermost exception of an event, such as "PoolExhaustedException: Pool empty". The
 /// result is empty if the event's message already contains that reason.
@@ -63,10 +58,11 @@ QString affectedArtifact(const KnownError &row, const LogEvent &event)
     if (row.textBeforeArtifactName.isEmpty())
         return {};
     const QString text = event.message + u'\n' + event.continuationLines;
+    const QChar end = row.textBeforeArtifactName.endsWith(u'\'') ? u'\'' : u' ';
     return text.section(row.textBeforeArtifactName, 1)
         .left(kMaxMessagePrefixLength)
         .simplified()
-        .section(u' ', 0, 0);
+        .section(end, 0, 0);
 }
 
 /// Makes room for a new error by removing the least frequent one if the list is full. A recurring
@@ -81,65 +77,16 @@ void dropRarestErrorIfFull(QList<LoggedError> &errors)
         }));
 }
 
-/// Returns how much time must pass without a repetition before `error` counts as resolved. The time
-/// is based on the error's interval if the error recurs regularly, as that of a nightly script
-/// does.
-std::chrono::seconds errorFreeTimeUntilResolved(const LoggedError &error)
+/// Returns the number of lost events after `event`, if `previousCount` were lost before it (facts:
+/// logs, lost events).
+qint64 countLostEvents(const LogEvent &event, qint64 previousCount)
 {
-    constexpr int kErrorFreeIntervalsUntilResolved = 3;
-    const bool isOutage = error.kind() == ErrorKind::Outage;
-    const auto [shorter, longer] =
-        std::minmax(error.lastRepeatIntervalSeconds, error.previousRepeatIntervalSeconds);
-    if (shorter == 0 || longer > 2 * shorter)
-        return isOutage ? 2min : 30min;
-    return std::clamp<std::chrono::seconds>(
-        std::chrono::seconds(kErrorFreeIntervalsUntilResolved * longer), isOutage ? 2min : 10min,
-        26h);
-}
-
-/// Returns true if the error has recurred often enough to matter. A user who mistypes a password
-/// twice must not make the cluster appear faulty.
-bool isRecurringError(const LoggedError &error)
-{
-    constexpr int kMinOccurrencesOfRepeatedError = 3;
-    return error.count >= kMinOccurrencesOfRepeatedError ||
-           (error.known == nullptr && error.lastRepeatIntervalSeconds > 0 &&
-            std::chrono::seconds(error.lastRepeatIntervalSeconds) <= 1h);
-}
-
-bool isErrorStillCurrent(const LoggedError &error, const ServerTimeline &times)
-{
-    const qint64 last = logTimeToSeconds(error.last.time);
-    const auto endedSoonAfterStartup = [&](std::chrono::seconds delay) {
-        return !times.started || last <= *times.started + delay.count();
-    };
-    const bool isRecent = times.now - last <= errorFreeTimeUntilResolved(error).count();
-    switch (error.kind()) {
-    case ErrorKind::Fault:
-        return isRecent || endedSoonAfterStartup(0s);
-    case ErrorKind::Connection:
-        return isRecent || (endedSoonAfterStartup(0s) && !times.haveEventStoresStarted);
-    case ErrorKind::Permanent:
-        return true;
-    case ErrorKind::Traffic:
-        return isRecent && !endedSoonAfterStartup(kArtifactDeploymentDelay);
-    case ErrorKind::Sporadic:
-        return isRecent && isRecurringError(error) && !endedSoonAfterStartup(0s);
-    case ErrorKind::Outage:
-        break;
-    }
-    return isRecent;
-}
-
-QString errorDetailText(const LoggedError &error)
-{
-    const QString first = error.firstOccurrenceTime.left(kLogTimeLength);
-    const QString last = error.last.time.left(kLogTimeLength);
-    if (last.isEmpty())
-        return u"\"%1\""_s.arg(error.text());
-    if (first == last)
-        return Text::tr("\"%1\", logged at %2").arg(error.text(), last);
-    return Text::tr("\"%1\", logged first at %2 and last at %3").arg(error.text(), first, last);
+    static const QRegularExpression total(uR"((\d{1,15}) events dropped so far)"_s);
+    static const QRegularExpression bundleSize(uR"(event bundle with events (\d{1,9}))"_s);
+    const QString text = event.message + u'\n' + event.continuationLines;
+    return std::max({previousCount + 1,
+                     previousCount + bundleSize.match(text).captured(1).toLongLong(),
+                     total.match(text).captured(1).toLongLong()});
 }
 
 } // namespace
@@ -164,8 +111,13 @@ QString redactedLogExcerpt(QString text)
 
 QString LoggedError::text() const
 {
-    const QString message = redactedLogExcerpt(last.message);
-    const QString cause = innermostCause(last);
+    return logEventText(last);
+}
+
+QString logEventText(const LogEvent &event)
+{
+    const QString message = redactedLogExcerpt(event.message);
+    const QString cause = innermostCause(event);
     if (cause.isEmpty())
         return message;
     // Truncate a long error message and put its root cause first, so that the cause stays visible.
@@ -175,7 +127,8 @@ QString LoggedError::text() const
                : cause + u": "_s + message.first(kMaxMessagePrefixLength) + u"..."_s;
 }
 
-void addLoggedError(QList<LoggedError> &errors, const KnownError *known, const LogEvent &event)
+void addLoggedError(QList<LoggedError> &errors, const KnownError *known, const LogEvent &event,
+                    const KnownError *cause)
 {
     const QString signature =
         known == nullptr ? errorSignature(event) : affectedArtifact(*known, event);
@@ -190,33 +143,18 @@ void addLoggedError(QList<LoggedError> &errors, const KnownError *known, const L
     }
     const qint64 secondsSinceLastOccurrence =
         logTimeToSeconds(event.time) - logTimeToSeconds(entry->last.time);
-    if (secondsSinceLastOccurrence > kMaxGapInErrorBurst.count())
+    if (secondsSinceLastOccurrence > kMaxGapInErrorBurst.count()) {
         entry->previousRepeatIntervalSeconds =
             std::exchange(entry->lastRepeatIntervalSeconds, secondsSinceLastOccurrence);
+        entry->countSinceLastPause = 0;
+    }
     ++entry->count;
+    ++entry->countSinceLastPause;
     entry->last = event;
-}
-
-Issue toIssue(const LoggedError &error, const ServerTimeline &times)
-{
-    Issue issue{.id = u"log.errors"_s,
-                .message = Text::tr("The log has an error that DAS Setup does not know"),
-                .detail = errorDetailText(error),
-                .fix = {Text::tr("Read the log from this line")},
-                .place = error.place,
-                .count = error.count};
-    if (error.known != nullptr) {
-        issue.id = error.known->id;
-        issue.severity = error.known->severity;
-        issue.message = error.known->translatedExplanation();
-        issue.fix = {error.known->translatedFix()};
-    }
-    if (issue.severity == Severity::Error && !isErrorStillCurrent(error, times)) {
-        issue.severity = Severity::Warning;
-        if (error.kind() != ErrorKind::Sporadic)
-            issue.message = Text::tr("Earlier: %1").arg(issue.message);
-    }
-    return issue;
+    entry->cause = cause;
+    entry->isArtifactDeployedSince = false;
+    if (entry->losesEvents())
+        entry->lostEventCount = countLostEvents(event, entry->lostEventCount);
 }
 
 } // namespace das

@@ -20,9 +20,16 @@ struct LoggedError {
     qint64 lastRepeatIntervalSeconds = 0;
     /// The second most recent pause between two occurrences of the error, in seconds.
     qint64 previousRepeatIntervalSeconds = 0;
+    int countSinceLastPause = 0;
+    /// If `known` is a consequence, the cause that its last occurrence names. May be null.
+    const KnownError *cause = nullptr;
+    /// The least number of events that were lost. One line often stands for a whole batch.
+    qint64 lostEventCount = 0;
+    bool isArtifactDeployedSince = false; ///< True if the log shows the affected artifact since.
 
     ErrorKind kind() const { return known == nullptr ? ErrorKind::Sporadic : known->kind; }
-    /// Returns the last message and its innermost cause in one line, without passwords.
+    bool losesEvents() const { return known != nullptr && known->losesEvents(); }
+    /// Returns the last occurrence as logEventText() does.
     QString text() const;
 
     bool operator==(const LoggedError &) const = default;
@@ -31,24 +38,13 @@ struct LoggedError {
 /// Returns a text from a log as one line of limited length, with its passwords masked.
 QString redactedLogExcerpt(QString text);
 
+/// Returns the message of `event` and its innermost cause in one line, without passwords.
+QString logEventText(const LogEvent &event);
+
 /// Records an occurrence of an error in `errors`, which has one entry for each distinct error.
 /// `known` is the matching entry of knownerrors.xml, or null. Unknown errors count as the same if
 /// their messages differ only in numbers and IDs. If the list is full, the rarest error is dropped.
-void addLoggedError(QList<LoggedError> &errors, const KnownError *known, const LogEvent &event);
-
-/// The times that decide whether a logged error is still current, in seconds as returned by
-/// logTimeToSeconds().
-struct ServerTimeline {
-    /// The time at which the server finished starting. It is 0 if that was before the log begins,
-    /// and empty while the server is still starting.
-    std::optional<qint64> started;
-    qint64 now = 0; ///< The present time, or the time of the last line of a copied log.
-    bool haveEventStoresStarted =
-        false; ///< True if the log shows that the event stores have started.
-};
-
-/// Converts a logged error into an issue for the user, which says when it first and last occurred.
-/// An error that is no longer current (see ErrorKind) is only a warning.
-Issue toIssue(const LoggedError &error, const ServerTimeline &times);
+void addLoggedError(QList<LoggedError> &errors, const KnownError *known, const LogEvent &event,
+                    const KnownError *cause = nullptr);
 
 } // namespace das

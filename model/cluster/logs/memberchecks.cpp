@@ -244,6 +244,49 @@ void checkNodesAgreeOnLeader(const LogCheckInput &input)
                      "Then restart the smaller cluster"));
 }
 
+/// Reports the losing side of a merge. A receiver still stores events then, but an indexer or an
+/// analyzer no longer does its work (facts: clustering, merges).
+void checkNodeHasNotRejoined(const LogCheckInput &input)
+{
+    const LoggedClusterMember *line = input.membershipGraph.findRejoinLine(input.index);
+    if (line == nullptr)
+        return;
+    ClusterIssue &issue =
+        input.addIssue(line->fact.place,
+                       Text::tr("It has rejoined the cluster at %1 after a split brain, but not "
+                                "the groups for searches and Spark")
+                           .arg(line->fact.time.left(kLogTimeLength)),
+                       Text::tr("Restart this server"));
+    if (!input.node().roles.testFlag(Role::Indexer) && !input.node().roles.testFlag(Role::Analyzer))
+        issue.severity = Severity::Warning;
+    const auto hasElectedMaster = [](const LogCheckInput &node) {
+        return node.isLive() && node.facts().sparkMasterElectedLine.isKnown();
+    };
+    if (hasElectedMaster(input) && !input.otherNodeIds(hasElectedMaster).isEmpty())
+        issue.fix = {Text::tr("Stop all nodes, then start them. A restart of only this node can "
+                              "end the other analyzer")};
+}
+
+/// Reports damaged lists of the analytics groups. They show in a failed change of a group on the
+/// losing side of a merge, or in a start that keeps failing to join one (facts: clustering,
+/// merges).
+void checkGroupListsAreIntact(const LogCheckInput &input)
+{
+    constexpr int kMinRetriesOfStuckStart = 10;
+    const bool isJoining = input.isStarting() && !input.facts().eventStoresStartedLine.isKnown();
+    for (const LoggedError &error : input.facts().errors) {
+        if (error.known->id != "cluster.member-retry"_L1 ||
+            !(input.hasRejoined() || (isJoining && error.count >= kMinRetriesOfStuckStart)))
+            continue;
+        ClusterIssue &issue = input.addIssue(
+            error.place,
+            Text::tr("A change of the groups for searches and Spark has failed, which can damage "
+                     "their member lists"),
+            Text::tr("Stop all nodes, then start them. Restarting only this node does not help"));
+        issue.doubtfulFunctions = ClusterFunction::Searching | ClusterFunction::Summaries;
+    }
+}
+
 constexpr LogCheck kMemberChecks[] = {
     {"cluster.off", Severity::Error, checkClusteringIsOn},
     {"cluster.configuration", Severity::Error, checkHazelcastConfiguration},
@@ -256,6 +299,8 @@ constexpr LogCheck kMemberChecks[] = {
     {"member.down", Severity::Error, checkNodeLeftClusterUnexpectedly, true},
     {"member.left", Severity::Error, checkNetworkPartition},
     {"member.missing", Severity::Error, checkMissingMembers},
+    {"cluster.groups", Severity::Error, checkGroupListsAreIntact},
+    {"member.rejoined", Severity::Error, checkNodeHasNotRejoined},
     {"member.stranger", Severity::Warning, checkUnplannedMembers},
 };
 

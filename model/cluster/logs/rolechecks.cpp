@@ -82,6 +82,21 @@ void checkSparkAddress(const LogCheckInput &input)
                 : Text::tr("Remove the network interface that was added last, such as docker0"));
 }
 
+/// Reports an analyzer that has kept its own Spark client after a split brain. The two clients
+/// compete for the executors, and queries can hang (facts: clustering, merges).
+void checkSingleSparkLeader(const LogCheckInput &input)
+{
+    const LogFacts &facts = input.facts();
+    if (!facts.sparkClientStartedLine.isKnown() || !input.hasRejoined())
+        return;
+    if (const qsizetype leader = findSparkLeader(input); leader >= 0)
+        input.addIssue(
+            facts.sparkClientStartedLine.place,
+            Text::tr("Its Spark client competes with that of the leader %1, so queries can hang")
+                .arg(input.plan.nodes[leader].id),
+            Text::tr("Restart this server"));
+}
+
 void checkSparkOnlyOnAnalyzers(const LogCheckInput &input)
 {
     if (!isAnalyzer(input) && input.facts().sparkMasterStartedLine.isKnown())
@@ -153,15 +168,71 @@ void checkHaPeerConnected(const LogCheckInput &input)
         input.anyNodeMatches(isReceiverDownOrStarting)) // The absent receiver is reported instead.
         return;
     for (const auto &[peer, fact] : input.facts().eventSyncConnections.asKeyValueRange()) {
-        if (fact.value == "disconnected"_L1)
-            input.addIssue(
+        if (fact.value != "disconnected"_L1)
+            continue;
+        if (storesEvents(input.facts())) {
+            ClusterIssue &issue = input.addIssue(
                 fact.place,
                 Text::tr("This receiver no longer passes its events to %1. While it is the "
                          "standby, those events are lost")
                     .arg(peer),
-                Text::tr("Start or restart any node. The receivers connect again when a node "
-                         "joins the cluster"));
+                Text::tr("Restart the standby receiver"));
+            issue.severity = Severity::Warning;
+        } else {
+            input.addIssue(
+                fact.place,
+                Text::tr("The standby loses all events that it gets, because it has not passed "
+                         "them to %1 since %2")
+                    .arg(peer, std::max(fact.time, input.facts().haRole.time).left(kLogTimeLength)),
+                Text::tr("Restart the standby receiver"));
+        }
     }
+}
+
+/// Reports the period in which this receiver was the standby and had no connection to the active
+/// one.
+void checkPastLossOfStandby(const LogCheckInput &input)
+{
+    const LogFact &reconnection = input.facts().standbyReconnection;
+    if (!reconnection.isKnown())
+        return;
+    ClusterIssue &issue = input.addIssue(
+        reconnection.place,
+        Text::tr("The events that the standby got from %1 to %2 were lost. The log does not show "
+                 "their number")
+            .arg(reconnection.value.left(kLogTimeLength), reconnection.time.left(kLogTimeLength)),
+        Text::tr("The loss has ended. Send those events again if you need them"));
+    issue.isPast = true;
+}
+
+/// Reports that this receiver has taken over from one that did not shut down (facts: event
+/// processing, lost events). Once that receiver has restarted, its log no longer shows how it
+/// ended.
+void checkFailoverWasOrderly(const LogCheckInput &input)
+{
+    const LogFact &takeover = input.facts().receiverTakeover;
+    const auto mayHaveShutDown = [&](const LogCheckInput &peer) {
+        const LogFacts &facts = peer.facts();
+        // The receiver may have started again before this one noticed that it had left.
+        constexpr qint64 kToleranceSeconds = 5;
+        return isHaWorker(peer) &&
+               (facts.shutdownLogLine.isKnown() || peer.isStarting() ||
+                (facts.run.isKnown() &&
+                 peer.ageInSeconds(facts.run) <= input.ageInSeconds(takeover) + kToleranceSeconds));
+    };
+    if (!takeover.isKnown() || !input.otherNodeIds(mayHaveShutDown).isEmpty())
+        return;
+    ClusterIssue &issue =
+        input.addIssue(takeover.place,
+                       Text::tr("Events may have been lost from the failure of the active receiver "
+                                "until this one took over at %1")
+                           .arg(takeover.time.left(kLogTimeLength)),
+                       Text::tr("Send the events of that time again if you need them"));
+    issue.isPast = true;
+    if (const int seconds = input.plan.cluster.failoverSeconds; seconds > 0)
+        issue.detail = Text::tr("With this plan, a failover takes up to about %1 s. The log does "
+                                "not show the number of events")
+                           .arg(seconds);
 }
 
 void checkEventStoresStarted(const LogCheckInput &input)
@@ -206,13 +277,16 @@ constexpr LogCheck kRoleChecks[] = {
     {"spark.alone", Severity::Error, checkSparkIsClustered},
     {"spark.missing", Severity::Error, checkSparkStarted},
     {"spark.unusable", Severity::Error, checkSparkClientRuns},
+    {"spark.two-leaders", Severity::Error, checkSingleSparkLeader},
     {"spark.address", Severity::Error, checkSparkAddress},
     {"spark.elsewhere", Severity::Warning, checkSparkOnlyOnAnalyzers},
     {"ha.single", Severity::Error, checkHaModeIsOn},
     {"ha.missing", Severity::Error, checkHighAvailabilityStarted},
     {"ha.two-active", Severity::Error, checkSingleActiveReceiver},
     {"ha.none-stores", Severity::Error, checkActiveReceiverExists},
-    {"ha.disconnected", Severity::Warning, checkHaPeerConnected},
+    {"ha.disconnected", Severity::Error, checkHaPeerConnected},
+    {"events.standby", Severity::Warning, checkPastLossOfStandby},
+    {"events.failover", Severity::Warning, checkFailoverWasOrderly},
     {"store.not-shown", Severity::Warning, checkEventStoresStarted},
     {"registry.not-mounted", Severity::Warning, checkRegistryMounted},
     {"sync.other-committer", Severity::Error, checkOnlyPlannedNodeCommitsToSvn},
@@ -223,6 +297,18 @@ constexpr LogCheck kRoleChecks[] = {
 std::span<const LogCheck> roleChecks()
 {
     return kRoleChecks;
+}
+
+qsizetype findSparkLeader(const LogCheckInput &input)
+{
+    QMultiMap<qint64, qsizetype> leadersByAge;
+    for (qsizetype index = 0; index < input.nodes.size(); ++index) {
+        const LogCheckInput node = input.forNode(index);
+        if (const LogFact &line = node.facts().sparkClientStartedLine;
+            line.isKnown() && node.isLive() && !node.hasRejoined())
+            leadersByAge.insert(node.ageInSeconds(line), index);
+    }
+    return leadersByAge.isEmpty() ? -1 : leadersByAge.first();
 }
 
 } // namespace das

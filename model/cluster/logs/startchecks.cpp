@@ -66,6 +66,19 @@ void checkServerNotStopped(const LogCheckInput &input)
                      "server"));
 }
 
+void checkStartNotAborted(const LogCheckInput &input)
+{
+    const LogFact &failure = input.facts().startFailure;
+    if (!failure.isKnown())
+        return;
+    ClusterIssue &issue = input.addIssue(
+        failure.place,
+        Text::tr("The start has failed, and the server does not try again until it is restarted"),
+        Text::tr("Restart it: das-setup start"));
+    issue.detail =
+        Text::tr("\"%1\", logged at %2").arg(failure.value, failure.time.left(kLogTimeLength));
+}
+
 bool isStuckWaitingForGroupLeader(const LogCheckInput &input)
 {
     return input.isStarting() && input.facts().waitingForLeaderLogLine.isKnown() &&
@@ -133,6 +146,7 @@ constexpr LogCheck kStartChecks[] = {
     {"log.empty", Severity::Warning, checkLogHasMessages},
     {"log.cut", Severity::Warning, checkLogIncludesStart},
     {"start.stopped", Severity::Error, checkServerNotStopped, true},
+    {"start.aborted", Severity::Error, checkStartNotAborted},
     {"start.stuck", Severity::Error, checkStartNotStuck},
     {"start.unfinished", Severity::Warning, checkStartFinished},
 };

@@ -26,7 +26,7 @@ struct LogCheckInput {
     const ProcessObservations &processes;
     const ClusterMembershipGraph &membershipGraph;
     qint64 newestLogTime; ///< The time of the newest line of any log; see logTimeToSeconds().
-    QList<Issue> &issues; ///< The list to which the checks add this node's issues.
+    QList<ClusterIssue> &issues; ///< The list to which the checks add this node's issues.
     qsizetype index = 0;
     const LogCheck *check = nullptr; ///< The running check, whose ID and severity addIssue() uses.
 
@@ -38,6 +38,7 @@ struct LogCheckInput {
     bool hasLogEntries() const { return facts().first.isKnown(); }
     bool isDown() const { return membershipGraph.isDown(index); }
     bool isLive() const { return membershipGraph.isLive(index); }
+    bool hasRejoined() const { return membershipGraph.findRejoinLine(index) != nullptr; }
     bool isStarting() const;
     /// Returns true if the log covers the server's startup from beginning to end. Only then does a
     /// missing log line prove that a component did not start.
@@ -60,7 +61,9 @@ struct LogCheckInput {
     /// Returns the index of the first node for which `predicate` is true, or -1.
     qsizetype findFirstNode(const Predicate &predicate) const;
     bool anyNodeMatches(const Predicate &predicate) const { return findFirstNode(predicate) >= 0; }
-    void addIssue(const FileLocation &place, const QString &message, const QString &fix) const;
+    /// Adds an issue of the running check, and returns it for further changes.
+    ClusterIssue &addIssue(const FileLocation &place, const QString &message,
+                           const QString &fix) const;
 };
 
 /// Returns the checks that a node's log exists and is complete, and that its server has finished
@@ -74,6 +77,17 @@ std::span<const LogCheck> indexChecks();
 /// Returns the log checks for the components that a node's roles require: Spark, the event
 /// processor, the event stores and the deployment synchronizer (facts: logs, roles).
 std::span<const LogCheck> roleChecks();
+
+/// Adds an issue for each of the node's `errors`. An error that has ended becomes a warning. With
+/// evidence of recovery it is left out, unless it has lost events.
+void addLoggedErrors(const LogCheckInput &input, const QList<LoggedError> &errors);
+
+/// Adds a warning for each loss of events in the last day that preceded the start of the server.
+void addLossesOfEarlierRuns(const LogCheckInput &input);
+
+/// Returns the index of the live analyzer that runs Spark's queries, or -1. A former leader does
+/// not log that it was replaced, so the latest one counts (facts: spark, failover).
+qsizetype findSparkLeader(const LogCheckInput &input);
 
 /// Returns the issue to report if a server cannot finish starting because too few nodes have
 /// registered to run scheduled tasks (facts: clustering, task servers). `facts.awaitedTaskTypes`

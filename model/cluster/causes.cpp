@@ -1,0 +1,191 @@
+#include "cluster/causes.h"
+
+#include "support/text.h"
+
+#include <algorithm>
+#include <numeric>
+
+namespace das {
+
+namespace {
+
+using CauseCondition = bool (*)(const ClusterIssue &cause, const ClusterIssue &consequence,
+                                const ClusterPlan &plan);
+
+bool isOnAnyNode(const ClusterIssue &, const ClusterIssue &, const ClusterPlan &)
+{
+    return true;
+}
+
+bool isOnSameNode(const ClusterIssue &cause, const ClusterIssue &consequence, const ClusterPlan &)
+{
+    return cause.node == consequence.node;
+}
+
+bool isSameIssue(const ClusterIssue &cause, const ClusterIssue &consequence, const ClusterPlan &)
+{
+    return cause.id == consequence.id;
+}
+
+bool isInSameLogEvent(const ClusterIssue &cause, const ClusterIssue &consequence,
+                      const ClusterPlan &)
+{
+    return cause.node == consequence.node && cause.id == consequence.loggedCauseId;
+}
+
+template <ClusterFunction Function>
+bool stopsFunction(const ClusterIssue &cause, const ClusterIssue &, const ClusterPlan &)
+{
+    return cause.failingFunctions.testFlag(Function);
+}
+
+template <Role NodeRole>
+bool isOnNodeWithRole(const ClusterIssue &cause, const ClusterIssue &, const ClusterPlan &plan)
+{
+    return plan.node(cause.node)->roles.testFlag(NodeRole);
+}
+
+/// Says that errors explain other issues. Both are patterns for ClusterIssue::matches().
+struct Explanation {
+    QLatin1StringView causes;
+    QLatin1StringView consequences;
+    CauseCondition condition;
+};
+
+constexpr auto kAbsentServerIssues = "start.stopped start.aborted start.suspended member.down"_L1;
+constexpr auto kDatabaseOutageIssues =
+    "database.unreachable database.pool registry.transaction store.database-lookup users.store metrics.refused"_L1;
+constexpr auto kSplitBrainSigns = "member.left member.missing cluster.two-*"_L1;
+
+/// An issue gets the first cause that this table has for it.
+constexpr Explanation kExplanations[] = {
+    {"*"_L1, "events.not-processed spark.script"_L1, isInSameLogEvent},
+    {"spark.script"_L1, "spark.no-table"_L1, isOnSameNode},
+
+    {"service.database"_L1, kDatabaseOutageIssues, isOnAnyNode},
+    {"service.subversion"_L1,
+     "sync.unreachable sync.checkout sync.commit sync.cycle sync.directory sync.behind"_L1,
+     isOnAnyNode},
+    {"service.hdfs"_L1, "service.hbase-* store.hdfs* store.safe-mode"_L1, isOnAnyNode},
+    {"service.zookeeper service.hbase-*"_L1, "store.hbase store.hbase-starting"_L1, isOnAnyNode},
+    {"service.*"_L1, "events.not-processed log.errors"_L1, stopsFunction<ClusterFunction::Storing>},
+    {"service.*"_L1, "events.denied log.errors"_L1, stopsFunction<ClusterFunction::Receiving>},
+    {"service.*"_L1, "spark.script spark.query spark.no-table spark.executors spark.meta-table"_L1,
+     stopsFunction<ClusterFunction::Summaries>},
+    {"service.unreachable"_L1, kDatabaseOutageIssues, isOnSameNode},
+    {"service.unreachable"_L1, "sync.unreachable store.hbase store.hdfs events.not-processed"_L1,
+     isOnSameNode},
+
+    {"server.memory"_L1, "start.stopped member.down port.closed log.errors"_L1, isOnSameNode},
+    {"server.spark-worker"_L1, "start.stopped"_L1, isOnSameNode},
+    {"server.disk"_L1, "host.disk log.errors"_L1, isOnSameNode},
+    {"node.unreachable start.suspended"_L1, "member.down"_L1, isOnSameNode},
+    {"server.* database.* datasource.* store.* registry.* users.* port.* tls.* cluster.failed cluster.scheme start.failed start.finalizer"_L1,
+     "start.aborted"_L1, isOnSameNode},
+    {"start.aborted"_L1, "spark.missing spark.unusable ha.missing store.not-shown log.errors"_L1,
+     isOnSameNode},
+    {"sync.other-url database.unreachable database.denied database.read-only database.connections"_L1,
+     "*"_L1, isSameIssue},
+    {"sync.conflict"_L1, "sync.checkout sync.cycle"_L1, isOnSameNode},
+
+    {"cluster.off cluster.configuration cluster.not-wka cluster.domain cluster.host cluster.loopback server.memory"_L1,
+     "cluster.split"_L1, isOnAnyNode},
+    {"cluster.split"_L1,
+     "cluster.groups member.rejoined index.outdated spark.two-leaders ha.two-active ha.disconnected ha.connection ha.sync-failed index.dropped index.shards index.unreachable cluster.member-* spark.no-master spark.stopped spark.unusable spark.heartbeat spark.peer-lost events.not-processed log.errors"_L1,
+     isOnAnyNode},
+    {"cluster.groups"_L1,
+     "cluster.groups cluster.member-* member.rejoined index.* start.unfinished start.stuck log.errors"_L1,
+     isOnAnyNode},
+    {"member.rejoined"_L1,
+     "index.dropped index.outdated spark.* ha.disconnected events.not-processed"_L1, isOnSameNode},
+    {"member.rejoined"_L1, "cluster.member-* index.shards log.errors"_L1, isOnAnyNode},
+    {"index.dropped"_L1, "index.shards"_L1, isOnAnyNode},
+    {kAbsentServerIssues, "index.shards"_L1, isOnNodeWithRole<Role::Indexer>},
+    {kAbsentServerIssues, "spark.no-master spark.unusable"_L1, isOnNodeWithRole<Role::Analyzer>},
+    {kAbsentServerIssues, "ha.none-stores"_L1, isOnNodeWithRole<Role::Receiver>},
+    {"spark.no-master spark.stopped spark.unusable spark.executors"_L1,
+     "spark.stopped spark.unusable spark.script spark.context"_L1, isOnAnyNode},
+};
+
+/// Replaces the signs of a split brain in `issues` with one error that names the parts.
+void mergeSignsOfSplitBrain(QList<ClusterIssue> &issues, const ClusterDiagnosis &diagnosis)
+{
+    const auto isSign = [](const ClusterIssue &issue) { return issue.matches(kSplitBrainSigns); };
+    const auto firstSign = std::ranges::find_if(issues, isSign);
+    if (firstSign == issues.end())
+        return;
+    QStringList parts;
+    for (const ClusterIssue &issue : std::as_const(issues)) {
+        if (!isSign(issue) && issue.id != "ha.two-active"_L1)
+            continue;
+        QStringList members = QStringList(issue.node) + diagnosis.find(issue.node)->members;
+        members.sort();
+        parts.append(members.join(u", "_s));
+    }
+    parts.removeDuplicates();
+    ClusterIssue split(
+        {.id = u"cluster.split"_s,
+         .message = Text::tr("Split brain: the nodes form separate clusters (%1)")
+                        .arg(parts.join(u" | "_s)),
+         .detail = firstSign->messageWithNode(),
+         .fix = {Text::tr("Open the cluster port in both directions, and compare the members with "
+                          "das-setup diff. If the parts do not merge, restart the smaller one")},
+         .place = firstSign->place},
+        {});
+    split.doubtfulFunctions =
+        ClusterFunction::Storing | ClusterFunction::Searching | ClusterFunction::Summaries;
+    issues.removeIf(isSign);
+    issues.append(split);
+}
+
+/// Returns, for each of `issues`, the index of its root cause. That may be its own index.
+QList<qsizetype> findRootCauses(const QList<ClusterIssue> &issues, const ClusterPlan &plan)
+{
+    QList<qsizetype> roots(issues.size());
+    std::iota(roots.begin(), roots.end(), 0);
+    for (const Explanation &row : kExplanations) {
+        for (qsizetype cause = 0; cause < issues.size(); ++cause) {
+            if (!issues[cause].isError() || !issues[cause].matches(row.causes))
+                continue;
+            const qsizetype root = roots[cause];
+            for (qsizetype i = 0; i < issues.size(); ++i) {
+                if (roots[i] == i && !issues[i].isPast && issues[i].matches(row.consequences) &&
+                    row.condition(issues[cause], issues[i], plan))
+                    std::ranges::replace(roots, i, root);
+            }
+        }
+    }
+    return roots;
+}
+
+} // namespace
+
+void groupIssuesByCause(ClusterDiagnosis &diagnosis, const ClusterPlan &plan)
+{
+    QList<ClusterIssue> issues = std::exchange(diagnosis.issues, {});
+    for (NodeDiagnosis &node : diagnosis.nodes)
+        issues += std::exchange(node.issues, {});
+    mergeSignsOfSplitBrain(issues, diagnosis);
+    const QList<qsizetype> roots = findRootCauses(issues, plan);
+    QList<ClusterIssue> causes;
+    for (qsizetype root = 0; root < issues.size(); ++root) {
+        if (roots[root] != root)
+            continue;
+        ClusterIssue &cause = causes.emplaceBack(issues[root]);
+        for (qsizetype i = 0; i < issues.size(); ++i) {
+            if (roots[i] != root || i == root)
+                continue;
+            cause.consequences.append(issues[i]);
+            cause.failingFunctions |= issues[i].failingFunctions;
+            cause.doubtfulFunctions |= issues[i].doubtfulFunctions;
+        }
+        sortByHarm(cause.consequences);
+    }
+    sortByHarm(causes);
+    for (const ClusterIssue &cause : std::as_const(causes)) {
+        const auto node = std::ranges::find(diagnosis.nodes, cause.node, &NodeDiagnosis::node);
+        (node == diagnosis.nodes.end() ? diagnosis.issues : node->issues).append(cause);
+    }
+}
+
+} // namespace das

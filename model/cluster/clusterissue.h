@@ -1,0 +1,52 @@
+#pragma once
+
+#include "plan/issue.h"
+
+#include <QFlags>
+#include <QList>
+
+namespace das {
+
+/// A job of a cluster, about which a diagnosis has a verdict. The failure of a higher value does
+/// more harm: publishers notice a receiver that is down, but not events that are never stored.
+enum class ClusterFunction : quint8 {
+    Dashboards = 0x01,
+    Summaries = 0x02,
+    Searching = 0x04,
+    Receiving = 0x08,
+    Storing = 0x10
+};
+using ClusterFunctions = QFlags<ClusterFunction>;
+Q_DECLARE_OPERATORS_FOR_FLAGS(ClusterFunctions)
+
+/// An issue of a running cluster.
+struct ClusterIssue : Issue {
+    ClusterIssue() = default;
+    ClusterIssue(const Issue &issue, QString nodeId) : Issue(issue), node(std::move(nodeId)) {}
+
+    QString node;        ///< Empty if the issue belongs to no single node.
+    bool isPast = false; ///< True if the issue describes something that has ended.
+    /// The ID of the node's other issue that the same log event names as the cause, if any.
+    QString loggedCauseId;
+    /// The jobs that fail because of this issue or its consequences.
+    ClusterFunctions failingFunctions;
+    /// The jobs that may or may not work because of this issue or its consequences.
+    ClusterFunctions doubtfulFunctions;
+    QList<ClusterIssue> consequences; ///< These issues have no consequences of their own.
+
+    bool isError() const { return severity == Severity::Error; }
+    /// Returns true if the ID is among `patterns`, which spaces separate. A pattern that ends with
+    /// an asterisk is a prefix.
+    bool matches(QLatin1StringView patterns) const;
+    /// Returns the message, after the name of the node if there is one.
+    QString messageWithNode() const;
+};
+
+/// Sorts `issues` by their severity, and then by the jobs that they stop.
+void sortByHarm(QList<ClusterIssue> &issues);
+
+/// Returns the consequences of `cause` for display. Those with the same message become one, whose
+/// `node` lists all their nodes. Lost events stay apart, because each node has its own number.
+QList<ClusterIssue> distinctConsequences(const ClusterIssue &cause);
+
+} // namespace das

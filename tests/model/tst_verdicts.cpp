@@ -1,0 +1,418 @@
+#include "cluster/diagnosis.h"
+#include "deploy/schedule.h"
+#include "plan/sampleplan.h"
+#include "profile/ports.h"
+#include "profile/profilecatalog.h"
+#include "support/logcluster.h"
+#include "support/testmain.h"
+
+#include <QTest>
+
+namespace das::tst_verdicts {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr const char *kLostBatch = "Error processing event. Communications link failure";
+constexpr const char *kFailedScript =
+    "Error while executing the scheduled task for the script: Totals";
+constexpr const char *kFailedStart =
+    "Cannot start User Manager Core bundle: Communications link failure";
+
+/// Seven nodes that have worked for an hour, and whose services are up.
+struct ObservedCluster {
+    ObservedCluster()
+    {
+        logs.startAll();
+        logs.logShardMapping();
+        log("dashboard", "TomcatJaggeryWebappsDeployer",
+            "Deployed webapp: "
+            "StandardEngine[Catalina].StandardHost[localhost].StandardContext[/portal].File[/a]",
+            "INFO");
+        logs.advanceClock(1h);
+        for (const ServiceKind kind :
+             {ServiceKind::Database, ServiceKind::ZooKeeper, ServiceKind::ZooKeeper,
+              ServiceKind::HBaseMaster, ServiceKind::RegionServer, ServiceKind::Hdfs,
+              ServiceKind::Subversion})
+            services.append({.kind = kind,
+                             .title = serviceKindName(kind),
+                             .host = u"host"_s,
+                             .port = int(services.size()),
+                             .health = ServiceHealth::Up});
+        services[0].purposes = {u"users"_s, u"registry"_s, u"processedData"_s};
+    }
+
+    void log(const char *node, const char *logger, const char *message, const char *level = "ERROR")
+    {
+        logs.add(QString::fromLatin1(node), QString::fromLatin1(level),
+                 "a."_L1 + QString::fromLatin1(logger), QString::fromLatin1(message));
+    }
+    ServiceState &service(ServiceKind kind)
+    {
+        return *std::ranges::find(services, kind, &ServiceState::kind);
+    }
+    void stop(ServiceKind kind) { service(kind).health = ServiceHealth::Down; }
+
+    void failStartOfDashboard()
+    {
+        logs.replaceInLog(u"dashboard"_s, "WSO2 Carbon started", "-");
+        log("dashboard", "B", kFailedStart);
+    }
+
+    /// Lets `node` rejoin the dashboard node under a new member ID, as after a long pause.
+    void rejoin(const QString &node)
+    {
+        const QString logger = u"a.WKABasedMembershipScheme"_s;
+        logs.add(u"dashboard"_s, u"INFO"_s, logger,
+                 u"Member joined [new]: /"_s + plan.node(node)->endpoint());
+        logs.add(
+            node, u"INFO"_s, u"a.IndexNodeCoordinator"_s,
+            u"Indexing node left, current shard mapping: {0={index-indexer1=null, index-indexer2=null}}"_s);
+    }
+
+    ClusterState state()
+    {
+        for (const NodePlan &node : std::as_const(plan.nodes)) // All logs end at the present time.
+            logs.add(node.id, u"INFO"_s, u"a.B"_s, u"An ordinary line"_s);
+        const QList<Result<LogFacts>> parsed = logs.parsedLogs();
+        ClusterState cluster{{}, services};
+        for (const NodePlan &node : std::as_const(plan.nodes)) {
+            QList<int> ports;
+            for (const EffectivePort &port : effectivePorts(*profileById(plan.product), plan, node))
+                ports.append(port.number);
+            cluster.nodes.append({.node = node.id,
+                                  .observedAt = QDateTime::currentDateTimeUtc(),
+                                  .isInstalled = true,
+                                  .server = stoppedNodes.contains(node.id) ? QString() : u"1:2"_s,
+                                  .log = parsed[cluster.nodes.size()],
+                                  .serverUptimeSeconds = 86400,
+                                  .openPorts = ports,
+                                  .hasPortal = true});
+        }
+        return cluster;
+    }
+    ClusterDiagnosis diagnose(const ClusterState &observed) const
+    {
+        return das::diagnose(*profileById(plan.product), plan, observed);
+    }
+    ClusterDiagnosis diagnose() { return diagnose(state()); }
+
+    ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
+    test::LogCluster logs{plan};
+    QList<ServiceState> services;
+    QStringList stoppedNodes;
+};
+
+using Incident = void (*)(ObservedCluster &cluster);
+
+QString verdictNames(const ClusterDiagnosis &diagnosis)
+{
+    QStringList names;
+    for (const FunctionVerdict &job : diagnosis.verdicts)
+        names.append(verdictName(job.verdict));
+    return names.join(u' ');
+}
+
+/// Returns "SEVERITY ID" for each cause, followed by "+ID" for each distinct consequence.
+QString causeNames(const ClusterDiagnosis &diagnosis)
+{
+    QStringList causes;
+    for (const ClusterIssue &cause : diagnosis.causes()) {
+        QStringList words{severityName(cause.severity), cause.id};
+        for (const ClusterIssue &consequence : cause.consequences)
+            words.append(u'+' + consequence.id);
+        words.removeDuplicates();
+        causes.append(words.join(u' '));
+    }
+    return causes.join(u", "_s);
+}
+
+void addIncident(const char *name, const char *verdicts, const char *causes, Incident incident)
+{
+    QTest::newRow(name) << incident << QString::fromLatin1(verdicts) << QString::fromLatin1(causes);
+}
+
+void addIncidentsOfServices()
+{
+    addIncident("region server", "ok failing failing failing ok",
+                "error service.hbase-region-server +events.not-processed",
+                [](ObservedCluster &cluster) {
+                    cluster.stop(ServiceKind::RegionServer);
+                    cluster.log("receiver1", "AnalyticsEventQueueWorker",
+                                "Error processing event. AnalyticsTableNotAvailableException");
+                });
+    addIncident("HBase master", "ok unknown unknown unknown ok", "error service.hbase-master",
+                [](ObservedCluster &cluster) { cluster.stop(ServiceKind::HBaseMaster); });
+    addIncident(
+        "another outage revives no error", "ok unknown unknown unknown ok",
+        "error service.hdfs, warning events.not-processed, warning log.errors",
+        [](ObservedCluster &cluster) {
+            for (const char *message : {"Error processing event.", "Unknown", "Unknown", "Unknown"})
+                cluster.log("receiver1", "B", message);
+            cluster.logs.advanceClock(1min);
+            cluster.stop(ServiceKind::Hdfs);
+        });
+    addIncident("one ZooKeeper server", "ok ok ok ok ok", "error service.zookeeper",
+                [](ObservedCluster &cluster) { cluster.stop(ServiceKind::ZooKeeper); });
+    addIncident("all of ZooKeeper", "ok failing failing failing ok", "error service.zookeeper",
+                [](ObservedCluster &cluster) {
+                    cluster.services[1].health = cluster.services[2].health = ServiceHealth::Down;
+                });
+    addIncident(
+        "the worst comes first", "failing failing failing failing failing",
+        "error service.hbase-region-server, error service.database, error service.subversion",
+        [](ObservedCluster &cluster) {
+            for (const ServiceKind kind :
+                 {ServiceKind::Database, ServiceKind::RegionServer, ServiceKind::Subversion})
+                cluster.stop(kind);
+        });
+    addIncident("unknown database", "unknown ok ok unknown unknown", "warning service.unknown",
+                [](ObservedCluster &cluster) {
+                    cluster.services[0].health = ServiceHealth::Unknown;
+                    cluster.services[0].remedy = u"Sign in"_s;
+                });
+    addIncident("database is back", "ok ok ok ok ok", "warning events.not-processed",
+                [](ObservedCluster &cluster) {
+                    cluster.log("receiver1", "B", kLostBatch);
+                    cluster.logs.advanceClock(30s);
+                });
+    addIncident("database responds, but writes fail", "unknown failing ok ok ok",
+                "error database.unreachable +events.not-processed",
+                [](ObservedCluster &cluster) { cluster.log("receiver1", "B", kLostBatch); });
+    addIncident("database responds only to others", "unknown failing unknown unknown unknown",
+                "error service.unreachable +events.not-processed +database.unreachable",
+                [](ObservedCluster &cluster) {
+                    cluster.log("receiver1", "B", kLostBatch);
+                    cluster.logs.advanceClock(30s);
+                    cluster.services[0].disconnectedNodes = {u"receiver1"_s};
+                });
+    addIncident("a ping does not disprove a wrong password", "unknown failing ok ok ok",
+                "error database.denied +events.not-processed", [](ObservedCluster &cluster) {
+                    cluster.log("receiver1", "B",
+                                "Error processing event. Access denied for user 'das'");
+                    cluster.logs.advanceClock(2min);
+                });
+}
+
+void addIncidentsOfNodes()
+{
+    addIncident("none", "ok ok ok ok ok", "", [](ObservedCluster &) {});
+    addIncident("failed start", "ok ok ok ok failing", "error start.aborted",
+                [](ObservedCluster &cluster) { cluster.failStartOfDashboard(); });
+    addIncident("no indexer", "ok ok failing ok ok",
+                "error start.stopped +index.shards, error start.stopped",
+                [](ObservedCluster &cluster) {
+                    cluster.stoppedNodes = {u"indexer1"_s, u"indexer2"_s};
+                });
+    addIncident("killed receiver", "ok ok ok ok ok", "error start.stopped, warning events.failover",
+                [](ObservedCluster &cluster) {
+                    cluster.logs.kill(u"receiver1"_s);
+                    cluster.stoppedNodes = {u"receiver1"_s};
+                });
+    addIncident("errors of a shutdown", "ok ok ok ok ok", "error start.stopped",
+                [](ObservedCluster &cluster) {
+                    cluster.logs.stop(u"receiver1"_s);
+                    cluster.log("receiver1", "B", "SparkContext has been shutdown");
+                    cluster.log("receiver1", "B", "Something unknown");
+                });
+    addIncident("split brain", "ok unknown unknown unknown ok", "error cluster.split",
+                [](ObservedCluster &cluster) {
+                    cluster.logs.partitionNetwork({u"dashboard"_s, u"indexer2"_s});
+                });
+    addIncident("split brain that one side has not logged", "ok unknown unknown unknown ok",
+                "error cluster.split +ha.two-active, warning events.failover",
+                [](ObservedCluster &cluster) {
+                    cluster.log("receiver2", "HAManager", "Became CEP HA Active Member", "INFO");
+                    cluster.logs.kill(u"receiver2"_s);
+                });
+    addIncident("receiver after a pause", "ok ok ok ok ok", "warning member.rejoined",
+                [](ObservedCluster &cluster) { cluster.rejoin(u"receiver2"_s); });
+    addIncident("analyzer after a pause", "ok ok ok unknown ok",
+                "error member.rejoined +spark.two-leaders",
+                [](ObservedCluster &cluster) { cluster.rejoin(u"analyzer2"_s); });
+    addIncident("standby drops events", "ok failing ok ok ok", "error ha.disconnected",
+                [](ObservedCluster &cluster) {
+                    cluster.log("receiver2", "EventHandler",
+                                "CEP sync publisher disconnected from Member 'a:1'", "INFO");
+                });
+    addIncident("dispatcher", "failing failing ok ok ok", "error events.dispatcher",
+                [](ObservedCluster &cluster) {
+                    cluster.log("receiver1", "B", "Error in dispatching events:null");
+                    cluster.logs.advanceClock(2h);
+                });
+    addIncident("script", "ok ok ok failing ok", "error spark.script",
+                [](ObservedCluster &cluster) {
+                    cluster.log("analyzer1", "CarbonAnalyticsProcessorService",
+                                "Error while executing query : SELECT 1");
+                    cluster.log("analyzer1", "AnalyticsTask", kFailedScript);
+                });
+    addIncident("script during a restart", "ok ok ok ok ok", "", [](ObservedCluster &cluster) {
+        cluster.logs.stop(u"analyzer2"_s);
+        cluster.log("analyzer1", "AnalyticsTask", kFailedScript);
+        cluster.log("analyzer1", "B", "Cannot call methods on a stopped SparkContext");
+        cluster.logs.start(u"analyzer2"_s);
+    });
+    addIncident("portal", "ok ok ok ok unknown", "", [](ObservedCluster &cluster) {
+        cluster.log("dashboard", "WebApplication",
+                    "Unloaded webapp: StandardEngine[Catalina].StandardContext[/portal]", "INFO");
+    });
+}
+
+} // namespace
+
+class TestVerdicts : public QObject {
+    Q_OBJECT
+
+private slots:
+    /// The verdicts are those of Receiving, Storing, Searching, Summaries and Dashboards.
+    void each_incident_has_its_verdicts_and_causes_data()
+    {
+        QTest::addColumn<Incident>("incident");
+        QTest::addColumn<QString>("verdicts");
+        QTest::addColumn<QString>("causes");
+        addIncidentsOfNodes();
+        addIncidentsOfServices();
+    }
+    void each_incident_has_its_verdicts_and_causes()
+    {
+        QFETCH(const Incident, incident);
+        QFETCH(const QString, causes);
+        ObservedCluster cluster;
+        incident(cluster);
+        const ClusterDiagnosis diagnosis = cluster.diagnose();
+        QCOMPARE(causeNames(diagnosis), causes);
+        QTEST(verdictNames(diagnosis), "verdicts");
+        QCOMPARE(diagnosis.isWorking(), !causes.startsWith("error"_L1));
+    }
+
+    void nothing_is_ok_unless_the_services_were_asked()
+    {
+        ObservedCluster cluster;
+        QCOMPARE(verdictNames(cluster.diagnose({cluster.state().nodes})),
+                 u"unknown unknown unknown unknown unknown"_s);
+    }
+
+    void started_server_never_counts_as_a_failed_start()
+    {
+        ObservedCluster cluster;
+        cluster.log("dashboard", "B", kFailedStart);
+        QCOMPARE(serverStateOf(cluster.state().nodes.last()), ServerState::Running);
+    }
+
+    void restart_erases_neither_lost_events_nor_a_faulty_script()
+    {
+        ObservedCluster cluster;
+        for (int i = 0; i < 3; ++i)
+            cluster.log("analyzer1", "AnalyticsTask", kFailedScript);
+        cluster.log("analyzer2", "B", kLostBatch);
+        cluster.logs.stop(u"analyzer2"_s);
+        cluster.logs.start(u"analyzer2"_s);
+        QCOMPARE(causeNames(cluster.diagnose()),
+                 u"error spark.script, warning events.not-processed"_s);
+    }
+
+    void hourly_script_fails_between_its_runs_but_one_dropped_event_is_past()
+    {
+        ObservedCluster cluster;
+        for (const std::chrono::minutes pause : {60min, 45min}) {
+            cluster.log("analyzer1", "AnalyticsTask", kFailedScript);
+            cluster.logs.advanceClock(pause);
+        }
+        cluster.log("receiver1", "QueueWorker", "Dropping wrongly formatted event");
+        cluster.logs.advanceClock(3min);
+        QCOMPARE(causeNames(cluster.diagnose()), u"error spark.script, warning events.dropped"_s);
+    }
+
+    void two_elected_spark_masters_need_a_stop_of_all_nodes()
+    {
+        ObservedCluster cluster;
+        cluster.log("analyzer2", "SparkAnalyticsExecutor", "Elected as the Spark Leader", "INFO");
+        cluster.rejoin(u"analyzer2"_s);
+        QCOMPARE(cluster.diagnose().causes().first().fix.label, u"Restart this server"_s);
+        cluster.log("analyzer1", "SparkAnalyticsExecutor", "Elected as the Spark Leader", "INFO");
+        QVERIFY(cluster.diagnose().causes().first().fix.label.startsWith("Stop all nodes"_L1));
+    }
+
+    void job_without_a_node_has_no_verdict()
+    {
+        ObservedCluster cluster;
+        cluster.plan.nodes.removeLast();
+        QCOMPARE(cluster.diagnose().verdicts.last().name(), u"summaries"_s);
+    }
+
+    void headline_names_the_failure_and_not_the_running_nodes()
+    {
+        ObservedCluster cluster;
+        cluster.stop(ServiceKind::RegionServer);
+        QCOMPARE(cluster.diagnose().summary(), u"Events are not being stored. There is 1 error."_s);
+    }
+
+    void lost_events_are_counted_and_end_with_their_stream()
+    {
+        ObservedCluster cluster;
+        for (int i = 0; i < 2; ++i)
+            cluster.log("receiver1", "QueueWorker",
+                        "Dropping wrongly formatted event: event bundle with events 40: No "
+                        "StreamDefinition for streamId orders:1.0.0 present");
+        cluster.log("receiver1", "EventStreamDeployer",
+                    "Stream definition is deployed successfully  : orders:2.0.0", "INFO");
+        QCOMPARE(causeNames(cluster.diagnose()), u"error events.no-stream"_s);
+        cluster.log("receiver1", "EventStreamDeployer",
+                    "Stream definition is deployed successfully  : orders:1.0.0", "INFO");
+        QCOMPARE(causeNames(cluster.diagnose()), u"warning events.no-stream"_s);
+        const ClusterIssue loss = cluster.diagnose().causes().first();
+        QVERIFY2(loss.detail.startsWith("At least 80 events from 2016-"_L1),
+                 qPrintable(loss.detail));
+        QVERIFY(loss.fix.label.startsWith("Nothing is left to do"_L1));
+    }
+
+    void heap_dump_explains_a_server_that_the_others_have_lost()
+    {
+        ObservedCluster cluster;
+        cluster.logs.kill(u"indexer2"_s);
+        ClusterState state = cluster.state();
+        std::ranges::find(state.nodes, u"indexer2"_s, &NodeState::node)->heapDump = u"/a.hprof"_s;
+        QCOMPARE(causeNames(cluster.diagnose(state)), u"error server.memory +member.down"_s);
+    }
+
+    void working_copy_is_behind_only_after_it_has_had_time()
+    {
+        ObservedCluster cluster;
+        ClusterState state = cluster.state();
+        const QString url = cluster.plan.deploymentSync.url + u"/-1234"_s;
+        state.nodes[0].workingCopy = {url, 7, 7, state.nodes[1].observedAt};
+        state.nodes[1].workingCopy = {url, 6, 6};
+        QCOMPARE(causeNames(cluster.diagnose(state)), QString());
+        state.nodes[1].observedAt = state.nodes[1].observedAt.addSecs(600);
+        QCOMPARE(causeNames(cluster.diagnose(state)), u"warning sync.behind"_s);
+    }
+
+    void start_and_deployment_restart_a_server_whose_start_has_failed()
+    {
+        ObservedCluster cluster;
+        cluster.failStartOfDashboard();
+        const ClusterState state = cluster.state();
+        QCOMPARE(serverStateOf(state.nodes.last()), ServerState::Failed);
+        for (const Schedule &steps :
+             {scheduleStart(cluster.plan, state, {u"receiver1"_s, u"dashboard"_s}),
+              schedule(cluster.plan, state, {}).value()}) {
+            QStringList actions;
+            for (const StepBatch &batch : steps.batches) {
+                for (const NodeStep &step : batch) {
+                    if (std::holds_alternative<StopServer>(step.action))
+                        actions.append(u"stop "_s + step.node);
+                    if (std::holds_alternative<StartServer>(step.action))
+                        actions.append(u"start "_s + step.node);
+                }
+            }
+            QCOMPARE(actions, (QStringList{u"stop dashboard"_s, u"start dashboard"_s}));
+        }
+    }
+};
+
+const test::Registration<TestVerdicts> registration;
+
+} // namespace das::tst_verdicts
+
+#include "tst_verdicts.moc"
