@@ -1,11 +1,11 @@
 #include "cluster/eventclient.h"
 
-#include "network/http.h"
 #include "support/oneline.h"
 #include "support/text.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QXmlStreamReader>
 #include <QtEndian>
 
 #include <algorithm>
@@ -108,6 +108,28 @@ QJsonValue parseJsonValue(const QByteArray &json)
     return QJsonDocument::fromJson('[' + json + ']').array().at(0);
 }
 
+/// The SOAP request that reads the event with the token %2 from the table %1. Spark's temporary
+/// table is only a name for that table.
+constexpr QLatin1StringView kSparkRequest{
+    R"xml(<Envelope xmlns="http://schemas.xmlsoap.org/soap/envelope/"><Body>
+<execute xmlns="http://admin.spark.analytics.carbon.wso2.org"><scriptContent>
+CREATE TEMPORARY TABLE dasSetupTestEvents USING CarbonAnalytics OPTIONS (tableName "%1");
+SELECT token FROM dasSetupTestEvents WHERE token = '%2'</scriptContent></execute>
+</Body></Envelope>)xml"};
+
+/// Returns the texts of the elements `name` in a SOAP response, which may be wrapped in a MIME
+/// part.
+QStringList soapValues(const QByteArray &body, const QString &name)
+{
+    QStringList values;
+    QXmlStreamReader xml(body.mid(body.indexOf("<?xml")));
+    while (!xml.atEnd()) {
+        if (xml.readNext() == QXmlStreamReader::StartElement && xml.name() == name)
+            values.append(xml.readElementText());
+    }
+    return values;
+}
+
 } // namespace
 
 EventClient::EventClient(ServerIdentity server, QList<EffectivePort> ports,
@@ -181,10 +203,34 @@ NodeResult<bool> EventClient::isEventIndexed(const QString &token) const
         .map([](const QJsonValue &count) { return count.toDouble() > 0; });
 }
 
-ServerConnection EventClient::connectionTo(QLatin1StringView portId) const
+NodeResult<SparkAnswer> EventClient::queryWithSpark(const QString &token) const
+{
+    // The first query after a start also starts the executors, which took 36 s on a busy host.
+    constexpr std::chrono::seconds kQueryTimeLimit{120};
+    ServerConnection connection = connectionTo("https"_L1, kQueryTimeLimit);
+    const NodeResult<HttpResponse> response =
+        sendHttpRequest(connection, "POST /services/AnalyticsProcessorAdminService",
+                        {"Content-Type: text/xml; charset=UTF-8", R"(SOAPAction: "urn:execute")"},
+                        kSparkRequest.arg(kTestStreamName, token).toUtf8());
+    if (!response)
+        return tl::unexpected(response.error());
+    const QString fault = soapValues(response->body, u"faultstring"_s).value(0);
+    if (response->status == 404 || fault.startsWith("The service cannot be found"_L1))
+        return SparkAnswer::NotOffered;
+    if (response->status == 200)
+        return soapValues(response->body, u"columnValues"_s).contains(token)
+                   ? SparkAnswer::Found
+                   : SparkAnswer::NotFound;
+    return tl::unexpected(NodeFailure{Text::tr("The Spark query has failed (HTTP status %1): %2")
+                                          .arg(QString::number(response->status), redacted(fault)),
+                                      Text::tr("Read the log of the analyzer that leads Spark")});
+}
+
+ServerConnection EventClient::connectionTo(QLatin1StringView portId,
+                                           std::chrono::seconds timeLimit) const
 {
     const auto port = std::ranges::find(m_ports, QString(portId), &EffectivePort::id);
-    return {m_server, port == m_ports.end() ? 0 : port->number, m_isCancelled};
+    return {m_server, port == m_ports.end() ? 0 : port->number, m_isCancelled, timeLimit};
 }
 
 NodeResult<QByteArray> EventClient::signIn(ServerConnection &connection) const
@@ -208,19 +254,20 @@ NodeResult<QByteArray> EventClient::signIn(ServerConnection &connection) const
                     Text::tr("Read the server's log, and test its connection to the user store")});
 }
 
-NodeResult<QJsonValue> EventClient::request(const QByteArray &methodAndPath, const QByteArray &body,
-                                            QJsonValue::Type type) const
+NodeResult<HttpResponse> EventClient::sendHttpRequest(ServerConnection &connection,
+                                                      const QByteArray &methodAndPath,
+                                                      const QByteArrayList &headers,
+                                                      const QByteArray &body) const
 {
-    ServerConnection connection = connectionTo("https"_L1);
     const NodeResult<QByteArray> responseBytes = connection.openEncrypted().and_then([&] {
         const QString credentials = m_credentials.user + u':' + m_credentials.password;
-        connection.write(
-            formatHttpRequest(methodAndPath + " HTTP/1.0",
-                              {"Host: " + connection.endpoint().toUtf8(),
-                               "Authorization: Basic " + credentials.toUtf8().toBase64(),
-                               "Accept: application/json", "Content-Type: application/json",
-                               "Content-Length: " + QByteArray::number(body.size())},
-                              body));
+        connection.write(formatHttpRequest(
+            methodAndPath + " HTTP/1.0",
+            headers + QByteArrayList{"Host: " + connection.endpoint().toUtf8(),
+                                     "Authorization: Basic " + credentials.toUtf8().toBase64(),
+
+                                     "Content-Length: " + QByteArray::number(body.size())},
+            body));
         return connection.readToEnd();
     });
     if (!responseBytes)
@@ -228,6 +275,18 @@ NodeResult<QJsonValue> EventClient::request(const QByteArray &methodAndPath, con
     const std::optional<HttpResponse> response = parseHttpResponse(*responseBytes);
     if (!response)
         return tl::unexpected(connection.unexpectedResponseFailure());
+    return *response;
+}
+
+NodeResult<QJsonValue> EventClient::request(const QByteArray &methodAndPath, const QByteArray &body,
+                                            QJsonValue::Type type) const
+{
+    ServerConnection connection = connectionTo("https"_L1);
+    const NodeResult<HttpResponse> response =
+        sendHttpRequest(connection, methodAndPath,
+                        {"Accept: application/json", "Content-Type: application/json"}, body);
+    if (!response)
+        return tl::unexpected(response.error());
     const QJsonValue value = parseJsonValue(response->body);
     if (response->status == 200 && value.type() == type)
         return value;

@@ -6,6 +6,7 @@
 /// over the REST API (facts: clients, rest api).
 
 #include "cluster/serverconnection.h"
+#include "network/http.h"
 #include "profile/ports.h"
 
 #include <QJsonValue>
@@ -21,6 +22,12 @@ inline constexpr QLatin1StringView kDefaultAdminPassword{"admin"};
 struct AdminCredentials {
     QString user;
     QString password;
+};
+
+enum class SparkAnswer : quint8 {
+    Found,
+    NotFound,
+    NotOffered, ///< The server lacks the admin service of Spark's console.
 };
 
 /// Sends test events to one server, and reads them back from it. Each call blocks and opens new
@@ -47,9 +54,20 @@ public:
     /// Returns whether the search index contains the test event that was sent with `token`. Fails
     /// if the request fails or its response is not understood.
     NodeResult<bool> isEventIndexed(const QString &token) const;
+    /// Lets Spark's executors look for the stored test event with `token`, through the admin
+    /// service of the management console (facts: spark, queries). Fails if the request or the query
+    /// fails, or takes more than two minutes.
+    NodeResult<SparkAnswer> queryWithSpark(const QString &token) const;
 
 private:
-    ServerConnection connectionTo(QLatin1StringView portId) const;
+    ServerConnection
+    connectionTo(QLatin1StringView portId,
+                 std::chrono::seconds timeLimit = ServerConnection::kDefaultTimeLimit) const;
+    /// Sends an HTTPS request as the administrator. Fails unless an HTTP response arrives.
+    NodeResult<HttpResponse> sendHttpRequest(ServerConnection &connection,
+                                             const QByteArray &methodAndPath,
+                                             const QByteArrayList &headers,
+                                             const QByteArray &body) const;
     /// Returns the session ID, or an empty one if the server refuses the credentials.
     NodeResult<QByteArray> signIn(ServerConnection &connection) const;
     /// Sends a request to the server's REST API and returns the JSON value of the response. Fails

@@ -12,15 +12,16 @@ namespace das {
 
 namespace {
 
-constexpr std::chrono::seconds kConnectionLifetimeLimit{30};
 constexpr qint64 kMaxResponseBytes = 1 << 20;
 
 } // namespace
 
-ServerConnection::ServerConnection(ServerIdentity server, int port, CancelCheck isCancelled)
+ServerConnection::ServerConnection(ServerIdentity server, int port, CancelCheck isCancelled,
+                                   std::chrono::seconds timeLimit)
     : m_server(std::move(server)),
       m_port(port),
-      m_socket(kConnectionLifetimeLimit, std::move(isCancelled), /*willUseTls=*/true)
+      m_timeLimit(timeLimit),
+      m_socket(timeLimit, std::move(isCancelled), /*willUseTls=*/true)
 {
 }
 
@@ -130,7 +131,7 @@ NodeFailure ServerConnection::noResponseFailure() const
     return {!m_socket.isConnected()
                 ? Text::tr("%1 has closed the connection without a response").arg(endpoint())
                 : Text::tr("%1 has not responded within %2 s")
-                      .arg(endpoint(), QString::number(kConnectionLifetimeLimit.count())),
+                      .arg(endpoint(), QString::number(m_timeLimit.count())),
             Text::tr("Read the server's log, and check the load of its host")};
 }
 

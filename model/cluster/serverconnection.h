@@ -28,11 +28,14 @@ struct ServerIdentity {
 };
 
 /// A connection for one short exchange, whose failures have advice about the node. Its functions
-/// fail 30 seconds after the object was created, or when the constructor's `isCancelled` callback
-/// returns true.
+/// fail when `timeLimit` has passed since its creation, or when the constructor's `isCancelled`
+/// callback returns true.
 class ServerConnection {
 public:
-    ServerConnection(ServerIdentity server, int port, CancelCheck isCancelled);
+    static constexpr std::chrono::seconds kDefaultTimeLimit{30};
+
+    ServerConnection(ServerIdentity server, int port, CancelCheck isCancelled,
+                     std::chrono::seconds timeLimit = kDefaultTimeLimit);
     ~ServerConnection();
     Q_DISABLE_COPY_MOVE(ServerConnection)
 
@@ -63,6 +66,7 @@ private:
 
     ServerIdentity m_server;
     int m_port;
+    std::chrono::seconds m_timeLimit;
     BlockingSocket m_socket;
 };
 

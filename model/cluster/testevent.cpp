@@ -1,6 +1,7 @@
 #include "cluster/testevent.h"
 
 #include "cluster/eventclient.h"
+#include "cluster/servicechecks.h"
 #include "cluster/teststream.h"
 #include "pack/packfiles.h"
 #include "support/text.h"
@@ -29,6 +30,7 @@ public:
     TestEventResult run();
 
 private:
+    bool checkServices();
     QStringList signInAtReceivers();
     void readAdministratorName(const QString &node);
     NodeResult<bool> signIn(const QString &receiver);
@@ -37,6 +39,7 @@ private:
     void sendAndTraceEvent(const QString &receiver);
     bool waitUntilEventIsStored(const TestEventStep &eventStep, const QString &eventToken);
     void waitUntilEventIsIndexed(const TestEventStep &eventStep, const QString &eventToken);
+    void queryWithSpark();
     NodeResult<bool> pollForEvent(std::chrono::seconds timeout,
                                   const std::function<NodeResult<bool>()> &hasArrived) const;
 
@@ -48,11 +51,14 @@ private:
     const TestEventOptions &m_options;
     AdminCredentials m_credentials;
     bool m_usesDefaultPassword;
+    QString m_storedEventToken; ///< The token of the last event that the event store has returned.
     TestEventRecorder m_recorder{m_options};
 };
 
 TestEventResult TestEventRun::run()
 {
+    if (!checkServices())
+        return m_recorder.result();
     const QStringList signedInReceivers = signInAtReceivers();
     TestStream stream(m_monitor, runningNodesWithRole(Role::Receiver), m_options, m_recorder);
     if (!signedInReceivers.isEmpty() && !m_recorder.isCancelled() &&
@@ -62,9 +68,34 @@ TestEventResult TestEventRun::run()
             if (isDeployed && !m_recorder.isCancelled())
                 sendAndTraceEvent(receiver);
         }
+        if (!m_storedEventToken.isEmpty() && !m_recorder.isCancelled())
+            queryWithSpark();
         stream.cleanUp();
     }
     return m_recorder.result();
+}
+
+/// Records a failure and returns false if a service is down without which the test would only run
+/// into its time limits. Creating the test table needs all of HBase, and Subversion distributes the
+/// test stream.
+bool TestEventRun::checkServices()
+{
+    QList<ClusterIssue> outages =
+        findServiceIssues(m_monitor.state().services.value_or(QList<ServiceState>()));
+    outages.removeIf([](const ClusterIssue &issue) {
+        return !issue.failingFunctions.testAnyFlags(ClusterFunction::Receiving |
+                                                    ClusterFunction::Storing) &&
+               !issue.matches("service.hbase-master service.hdfs service.subversion"_L1);
+    });
+    sortByHarm(outages);
+    const QList<NodePlan> receivers = m_plan.nodesWith(Role::Receiver);
+    if (outages.isEmpty() || receivers.isEmpty())
+        return true;
+    m_recorder.restartStepTimer();
+    m_recorder.end({TestEventStepKind::Services, receivers.first().id},
+                   TestEventStepOutcome::Failed,
+                   {outages.first().message, outages.first().fix.label});
+    return false;
 }
 
 /// Signs in to the receiver nodes as the administrator, and returns the IDs of those that accept
@@ -185,6 +216,8 @@ bool TestEventRun::waitUntilEventIsStored(const TestEventStep &eventStep, const 
              Text::tr("Read the logs of the receivers, test their connection to the event store, "
                       "and check that %1 uses the same event store")
                  .arg(eventStep.node)});
+    if (isEventStored.value_or(false))
+        m_storedEventToken = eventToken;
     return isEventStored.value_or(false);
 }
 
@@ -217,6 +250,30 @@ void TestEventRun::waitUntilEventIsIndexed(const TestEventStep &eventStep,
                             ? startIndexersAdvice
                             : Text::tr("Restart an indexer that has dropped out of its group. If "
                                        "the indexers have a backlog, test again later")});
+}
+
+void TestEventRun::queryWithSpark()
+{
+    const QList<NodePlan> analyzers = m_plan.nodesWith(Role::Analyzer);
+    if (analyzers.isEmpty())
+        return;
+    const QStringList running = runningNodesWithRole(Role::Analyzer);
+    const TestEventStep step{TestEventStepKind::Query, running.value(0, analyzers.first().id)};
+    m_recorder.restartStepTimer();
+    if (running.isEmpty())
+        return m_recorder.end(
+            step, TestEventStepOutcome::Skipped,
+            {Text::tr("No analyzer was seen running"), Text::tr("Start the analyzers")});
+    m_recorder.begin(step, Text::tr("Reading the event with Spark"));
+    const NodeResult<SparkAnswer> answer = clientFor(step.node).queryWithSpark(m_storedEventToken);
+    if (!answer)
+        m_recorder.end(step, TestEventStepOutcome::Failed, answer.error());
+    else if (*answer == SparkAnswer::Found)
+        m_recorder.recordPassedStep(step, Text::tr("A Spark query returns the event"));
+    else if (*answer == SparkAnswer::NotFound)
+        m_recorder.end(step, TestEventStepOutcome::Failed,
+                       {Text::tr("The event is stored, but a Spark query does not return it"),
+                        Text::tr("Compare the node's files with the plan: das-setup diff")});
 }
 
 /// Polls `hasArrived` until it returns true or `timeout` passes. A failure ends the wait at once,

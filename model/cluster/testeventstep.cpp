@@ -17,6 +17,11 @@ QString describeFailedEventStep(const TestEventStep &eventStep)
     if (eventStep.outcome == TestEventStepOutcome::Skipped)
         return Text::tr("The test is incomplete, because the step \"%1\" on %2 was skipped")
             .arg(eventStepTitle(eventStep.kind), eventStep.node);
+    if (eventStep.kind == TestEventStepKind::Services)
+        return Text::tr("No test event was sent: %1").arg(eventStep.message);
+    if (eventStep.kind == TestEventStepKind::Store)
+        return Text::tr("The test event that was sent to %1 was not stored")
+            .arg(eventStep.receiver);
     if (eventStep.kind == TestEventStepKind::CleanUp)
         return Text::tr("The test stream could not be removed from %1").arg(eventStep.node);
     return Text::tr("The test event stopped at the step \"%1\" on %2")
@@ -28,6 +33,8 @@ QString describeFailedEventStep(const TestEventStep &eventStep)
 QString eventStepKindName(TestEventStepKind kind)
 {
     switch (kind) {
+    case TestEventStepKind::Services:
+        return u"services"_s;
     case TestEventStepKind::SignIn:
         return u"sign-in"_s;
     case TestEventStepKind::DeployStream:
@@ -38,6 +45,8 @@ QString eventStepKindName(TestEventStepKind kind)
         return u"store"_s;
     case TestEventStepKind::Index:
         return u"index"_s;
+    case TestEventStepKind::Query:
+        return u"query"_s;
     case TestEventStepKind::CleanUp:
         return u"clean-up"_s;
     }
@@ -64,6 +73,8 @@ QString eventStepOutcomeName(TestEventStepOutcome outcome)
 QString eventStepTitle(TestEventStepKind kind)
 {
     switch (kind) {
+    case TestEventStepKind::Services:
+        return Text::tr("Services");
     case TestEventStepKind::SignIn:
         return Text::tr("Sign in");
     case TestEventStepKind::DeployStream:
@@ -74,6 +85,8 @@ QString eventStepTitle(TestEventStepKind kind)
         return Text::tr("Store");
     case TestEventStepKind::Index:
         return Text::tr("Index");
+    case TestEventStepKind::Query:
+        return Text::tr("Spark query");
     case TestEventStepKind::CleanUp:
         return Text::tr("Clean up");
     }

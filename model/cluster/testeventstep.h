@@ -10,12 +10,14 @@ namespace das {
 
 /// The steps of a test event, in the order in which they happen.
 enum class TestEventStepKind : quint8 {
-    SignIn, ///< DAS Setup signs in at a receiver, as a publisher does.
+    Services, ///< A service that the event needs is down. This step is listed only if it fails.
+    SignIn,   ///< DAS Setup signs in at a receiver, as a publisher does.
     /// Deploys the temporary event stream to a node, either directly or through Subversion.
     DeployStream,
     Send,    ///< A receiver acknowledges the event.
     Store,   ///< The REST API returns the event from the event store.
     Index,   ///< A search through the REST API finds the event.
+    Query,   ///< A Spark query returns the event. A pack without Spark's console lacks this step.
     CleanUp, ///< The files of the test stream are removed from a node.
 };
 
@@ -35,7 +37,7 @@ struct TestEventStep {
     /// The ID of the node on which the step ran. For the steps Store and Index, it is the node
     /// whose REST API was queried for the event.
     QString node = {};
-    /// The receiver to which the event was sent. Empty for DeployStream and CleanUp.
+    /// The receiver to which the event was sent. Empty for the steps that run only once.
     QString receiver = {};
     TestEventStepOutcome outcome = TestEventStepOutcome::Running;
     /// The duration of the step. For the steps Store and Index, it is measured from the moment the

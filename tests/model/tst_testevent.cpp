@@ -4,6 +4,7 @@
 #include "support/clirun.h"
 #include "support/samplehomes.h"
 #include "support/standinreceiver.h"
+#include "support/standinservices.h"
 #include "support/testmain.h"
 
 #include <QJsonArray>
@@ -56,6 +57,7 @@ struct FakeClusterFixture {
         const QStringList ids{u"receiver1"_s, u"receiver2"_s, u"indexer1"_s, u"dashboard"_s};
         plan.nodes.removeIf([&](const NodePlan &node) { return !ids.contains(node.id); });
         plan.deploymentSync.autoCommitNodeId = ids.first();
+        services.configurePlan(plan);
         const QString addressPrefix = u"127.77.%1."_s.arg(QRandomGenerator::global()->bounded(256));
         for (NodePlan &node : plan.nodes) {
             node.ip = addressPrefix + QString::number(servers.size() + 1);
@@ -103,6 +105,7 @@ struct FakeClusterFixture {
 
     QTemporaryDir folder;
     ClusterPlan plan = test::samplePlanWithHomes(folder.path());
+    test::StandInServices services;
     test::FakeClusterState sharedServerState;
     std::map<QString, std::unique_ptr<test::StandInReceiver>> servers;
     TestEventOptions options;
@@ -135,6 +138,45 @@ private slots:
         QCOMPARE(cluster.remainingArtifactFiles(), QStringList());
         QCOMPARE(cluster.sharedServerState.openSessionCount, 0);
         QVERIFY(!cluster.sharedServerState.unencryptedBytes.contains(kPassword.toUtf8()));
+    }
+
+    void nothing_is_sent_while_the_database_is_down()
+    {
+        FakeClusterFixture cluster(m_localhostTls);
+        cluster.services.database.reset();
+        const TestEventResult result = cluster.send();
+        QCOMPARE(stepSummaries(result), QStringList{u"services receiver1 failed"_s});
+        QVERIFY2(result.summary.contains("MySQL is down"_L1), qPrintable(result.summary));
+        QCOMPARE(cluster.sharedServerState.signInCount, 0);
+    }
+
+    void spark_reads_the_stored_event_data()
+    {
+        QTest::addColumn<QByteArray>("response");
+        QTest::addColumn<QString>("step");
+        const auto fault = [](const QByteArray &text) {
+            return test::soapResponse("500",
+                                      "<s:Fault><faultstring>" + text + "</faultstring></s:Fault>");
+        };
+        QTest::newRow("found") << QByteArray() << u"query dashboard passed"_s;
+        QTest::newRow("no rows") << test::soapResponse("200", {}) << u"query dashboard failed"_s;
+        QTest::newRow("fault") << fault("Exception in executing query")
+                               << u"query dashboard failed"_s;
+        QTest::newRow("no admin service")
+            << fault("The service cannot be found for the endpoint") << QString();
+    }
+    void spark_reads_the_stored_event()
+    {
+        QFETCH(const QByteArray, response);
+        QFETCH(const QString, step);
+        FakeClusterFixture cluster(m_localhostTls);
+        cluster.plan.nodes.last().roles |= Role::Analyzer;
+        if (!response.isEmpty())
+            cluster.sharedServerState.httpResponses.insert("POST /services", response);
+        const TestEventResult result = cluster.send();
+        QCOMPARE(stepSummaries(result).filter(u"query"_s).join(u' '), step);
+        QCOMPARE(result.hasPassed, !step.endsWith("failed"_L1));
+        QCOMPARE(cluster.remainingArtifactFiles(), QStringList());
     }
 
     void without_subversion_the_test_artifacts_are_copied_to_each_receiver()
@@ -407,7 +449,7 @@ private slots:
         const test::CliRun run =
             test::runCliCommand({u"status"_s, planFile, u"--event"_s, u"--json"_s});
         QCOMPARE(run.exitCode, 1);
-        const QJsonValue steps = QJsonDocument::fromJson(run.out)[0][u"event"_s];
+        const QJsonValue steps = QJsonDocument::fromJson(run.out)[u"nodes"_s][0][u"event"_s];
         QCOMPARE(steps[0][u"step"_s].toString(), u"sign-in"_s);
         QCOMPARE(steps[0][u"outcome"_s].toString(), u"passed"_s);
         QCOMPARE(steps[1][u"outcome"_s].toString(), u"skipped"_s);

@@ -65,6 +65,15 @@ QByteArray httpResponse(const QByteArray &status, const QByteArray &body)
 
 } // namespace
 
+QByteArray soapResponse(const QByteArray &status, const QByteArray &content)
+{
+    return "HTTP/1.1 " + status +
+           " \r\nContent-Type: multipart/related; boundary=part\r\n\r\n"
+           "--part\r\nContent-ID: <0@apache.org>\r\n\r\n<?xml version='1.0' encoding='UTF-8'?>"
+           "<s:Envelope xmlns:s='http://schemas.xmlsoap.org/soap/envelope/'><s:Body>" +
+           content + "</s:Body></s:Envelope>\r\n--part--\r\n";
+}
+
 QSslConfiguration selfSignedConfiguration(const QString &commonName)
 {
     QProcess openssl;
@@ -225,7 +234,8 @@ QByteArray StandInReceiver::respondToBinaryProtocol(const QByteArray &request)
 
 QByteArray StandInReceiver::respondToHttp(const QByteArray &request)
 {
-    if (!request.endsWith(request.startsWith("POST") ? "}" : "\r\n\r\n"))
+    if (!request.endsWith(request.startsWith("POST") ? "}" : "\r\n\r\n") &&
+        !request.endsWith("</Envelope>"))
         return {};
     for (const auto &[start, response] : m_clusterState.httpResponses.asKeyValueRange()) {
         if (request.startsWith(start))
@@ -236,6 +246,7 @@ QByteArray StandInReceiver::respondToHttp(const QByteArray &request)
         return httpResponse("500", {});
     QJsonArray records;
     int matchingEventCount = 0;
+    QByteArray sparkRows;
     for (const auto &[receiver, token] :
          m_clusterState.eventTokenByReceiverName.asKeyValueRange()) {
         const QJsonObject values{{u"receiver"_s, QString::fromUtf8(receiver)},
@@ -243,7 +254,13 @@ QByteArray StandInReceiver::respondToHttp(const QByteArray &request)
         records.append(QJsonObject{{u"tableName"_s, u"DAS_SETUP_TEST"_s}, {u"values"_s, values}});
         if (m_clusterState.indexesEvents && request.contains(R"("query":"token:)" + token + '"'))
             ++matchingEventCount;
+        if (request.contains("WHERE token = '" + token + '\''))
+            sparkRows +=
+                "<a:rowsResults><a:columnValues>" + token + "</a:columnValues></a:rowsResults>";
     }
+    if (request.startsWith("POST /services/AnalyticsProcessorAdminService "))
+        return soapResponse("200", "<a:executeResponse xmlns:a='urn:a'><a:return>" + sparkRows +
+                                       "</a:return></a:executeResponse>");
     if (request.startsWith("GET /analytics/tables/DAS_SETUP_TEST "))
         return httpResponse("200", QJsonDocument(records).toJson(QJsonDocument::Compact));
     if (request.startsWith("POST /analytics/search_count "))

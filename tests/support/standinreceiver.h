@@ -9,6 +9,9 @@
 
 namespace das::test {
 
+/// Returns the HTTP response of an admin service, with `content` in its SOAP body.
+QByteArray soapResponse(const QByteArray &status, const QByteArray &content);
+
 /// Creates a key and a self-signed certificate for the name `commonName`.
 QSslConfiguration selfSignedConfiguration(const QString &commonName);
 
