@@ -108,6 +108,7 @@ add_library(das_wizard STATIC
     cluster/clusterpage.cpp
     cluster/clusterpanel.cpp
     cluster/livecluster.cpp
+    cluster/verdictbar.cpp
     widgets/celldelegate.cpp
     widgets/chevronbutton.cpp
     widgets/choicecard.cpp

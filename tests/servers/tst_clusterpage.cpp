@@ -15,8 +15,10 @@
 #include "support/samplehomes.h"
 #include "support/scenario.h"
 #include "support/serverprocess.h"
+#include "support/standinhbase.h"
 #include "support/standinjava.h"
 #include "support/standinreceiver.h"
+#include "support/standinservices.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
 #include "widgets/elidedlabel.h"
@@ -106,6 +108,8 @@ class TestClusterPage : public QObject {
     test::NetworkSandbox m_network;
     QTemporaryDir m_folder;
     test::StandInJava m_java;
+    std::optional<test::StandInServices> m_services;
+    std::optional<test::StandInHBase> m_hbase;
     ClusterPlan m_plan;
 
     Result<> startServer(const QString &node) const
@@ -248,6 +252,8 @@ private slots:
         QFETCH(const bool, isPasswordRight);
         const QTemporaryDir folder;
         ClusterPlan plan = test::samplePlanWithHomes(folder.path());
+        const test::StandInServices services;
+        services.configurePlan(plan);
         const QSslConfiguration tls = test::selfSignedConfiguration(u"localhost"_s);
         test::FakeClusterState backend;
         backend.password = "other";
@@ -273,8 +279,9 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(title->text().startsWith("Test event at"_L1), kCheckTimeoutMs);
         page.driver.saveScreenshot(isPasswordRight ? u"cluster-event"_s
                                                    : u"cluster-event-denied"_s);
-        QVERIFY2(page.firstIssueTitle().startsWith(isPasswordRight ? "Index"_L1 : "Sign in"_L1),
-                 qPrintable(page.firstIssueTitle()));
+        QVERIFY2(
+            page.firstIssueTitle().startsWith(isPasswordRight ? "Spark query"_L1 : "Sign in"_L1),
+            qPrintable(page.firstIssueTitle()));
         QCOMPARE(page.arrowColour(kPublisherToReceiverArrowId),
                  isPasswordRight ? ColourRole::Passed : ColourRole::Error);
         QCOMPARE(page.arrowColour(kStoreToIndexerArrowId),
@@ -303,10 +310,14 @@ private slots:
 
     void page_follows_a_running_cluster()
     {
+        DAS_NEEDS_ZOOKEEPER();
+        m_services.emplace().configurePlan(m_plan);
+        QVERIFY(m_hbase.emplace().start(m_plan));
         DAS_RUN_STEP(running_cluster_is_green_only_while_it_is_watched());
         DAS_RUN_STEP(killed_node_turns_red_shows_its_log_and_can_be_started());
         DAS_RUN_STEP(restart_asks_for_confirmation());
         DAS_RUN_STEP(log_is_limited_to_its_last_lines());
+        DAS_RUN_STEP(dead_region_server_turns_its_card_and_the_verdicts_red());
         DAS_RUN_STEP(no_status_is_green_when_all_servers_are_down());
     }
 
@@ -315,6 +326,8 @@ private:
 
     void running_cluster_is_green_only_while_it_is_watched()
     {
+        QVERIFY(QDir(m_plan.node(u"dashboard")->home)
+                    .mkpath(u"repository/deployment/server/jaggeryapps/portal"_s));
         for (const NodePlan &node : std::as_const(m_plan.nodes)) {
             const Result<> startResult = startServer(node.id);
             QVERIFY2(startResult, qPrintable(startResult.error().text()));
@@ -395,8 +408,26 @@ private:
                  qPrintable(*log));
     }
 
+    void dead_region_server_turns_its_card_and_the_verdicts_red()
+    {
+        ClusterPageFixture page(m_plan);
+        const auto storing = [&page] {
+            return page.driver.find<ElidedLabel>(u"storingVerdict"_s)->text();
+        };
+        QTRY_COMPARE_WITH_TIMEOUT(storing(), u"Working"_s, kCheckTimeoutMs);
+        m_hbase->regionServer.reset();
+        QTRY_COMPARE_WITH_TIMEOUT(storing(), u"Failing"_s, kCheckTimeoutMs);
+        QVERIFY(page.headline().startsWith("Events are not being stored."_L1));
+        QCOMPARE(page.view->card(kHBaseCardId).fill, ColourRole::ErrorTint);
+        QVERIFY(page.firstIssueTitle().startsWith("HBase region server is down"_L1));
+        QVERIFY(page.status().state == StepState::Error);
+        page.driver.saveScreenshot(u"cluster-hbase-down"_s);
+    }
+
     void no_status_is_green_when_all_servers_are_down()
     {
+        m_services.reset();
+        m_hbase.reset();
         ClusterPageFixture page(m_plan);
         QVERIFY(page.waitForNodeState(u"receiver1"_s, u"Running"_s));
         for (const NodePlan &node : std::as_const(m_plan.nodes))

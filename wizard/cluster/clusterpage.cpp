@@ -4,6 +4,8 @@
 #include "cluster/clusterpanel.h"
 #include "cluster/diagnosismarks.h"
 #include "cluster/livecluster.h"
+#include "cluster/verdictbar.h"
+#include "cluster/verdicts.h"
 #include "diagram/diagramview.h"
 #include "drawing/primitives.h"
 #include "drawing/topologylayout.h"
@@ -174,6 +176,8 @@ void ClusterPage::addSummaryRow()
     row->addWidget(m_summaryDetail, 1);
     row->addWidget(m_checkStatusButton);
     body()->addLayout(row);
+    m_verdictBar = new VerdictBar;
+    body()->addWidget(m_verdictBar);
     connect(m_checkStatusButton, &QPushButton::clicked, m_cluster, &LiveCluster::checkStatusNow);
 }
 
@@ -206,6 +210,8 @@ void ClusterPage::showClusterSummary()
     }
     m_summaryIcon->setIcon(statusMarkIconName(mark));
     m_summaryDetail->setText(detail);
+    m_verdictBar->setVerdicts(diagnosis.nodes.isEmpty() ? judgeFunctions({}, plan(), {})
+                                                        : diagnosis.verdicts);
     if (headline != m_summaryHeadline->text()) {
         m_summaryHeadline->setText(headline);
         announce(*m_summaryHeadline, headline);

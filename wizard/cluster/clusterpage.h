@@ -13,6 +13,7 @@ class DiagramView;
 class ElidedLabel;
 class LiveCluster;
 class StateIcon;
+class VerdictBar;
 
 /// The wizard's last page. It shows the live state of each node in a diagram of the cluster.
 class ClusterPage : public PlanPage {
@@ -50,6 +51,7 @@ private:
     QLabel *m_summaryHeadline = nullptr;
     ElidedLabel *m_summaryDetail = nullptr;
     QPushButton *m_checkStatusButton = nullptr;
+    VerdictBar *m_verdictBar = nullptr;
     DiagramView *m_diagramView;
     ClusterPanel *m_detailsPanel = nullptr;
     StepStatus m_lastEmittedStepStatus;

@@ -32,11 +32,31 @@ IssueRow createIssueRow(const QString &icon, const QString &title, const QString
             .clipboardText = (title + u' ' + detail).trimmed()};
 }
 
-QList<IssueRow> nodeDiagnosisRows(const NodeDiagnosis &node)
+/// Returns a row for `cause`, which has the remedy, and a row for each of its consequences. The
+/// rows name their node unless it is `shownNode`.
+QList<IssueRow> rowsForCause(const ClusterIssue &cause, const QString &shownNode)
+{
+    const auto titleOf = [&shownNode](const ClusterIssue &issue) {
+        return issue.node == shownNode ? issue.message : issue.messageWithNode();
+    };
+    QList<IssueRow> rows{toIssueRow(cause)};
+    rows.first().title = titleOf(cause);
+    for (const ClusterIssue &consequence : distinctConsequences(cause))
+        rows.append(createIssueRow(u"hint"_s,
+                                   ClusterPanel::tr("Consequence: %1").arg(titleOf(consequence)),
+                                   consequence.detail));
+    return rows;
+}
+
+/// Returns the rows for all causes that affect `node`, including those outside it.
+QList<IssueRow> nodeDiagnosisRows(const NodeDiagnosis &node, const ClusterDiagnosis &cluster)
 {
     QList<IssueRow> rows;
-    for (const Issue &issue : node.issues)
-        rows.append(toIssueRow(issue));
+    for (const ClusterIssue &cause : cluster.causes()) {
+        if (cause.node == node.node || (cause.node.isEmpty() && cause.isError()) ||
+            std::ranges::count(cause.consequences, node.node, &ClusterIssue::node) > 0)
+            rows += rowsForCause(cause, node.node);
+    }
     if (node.state == ServerState::Unknown && rows.isEmpty())
         return {createIssueRow(statusMarkIconName(StatusMark::Unknown),
                                ClusterPanel::tr("The state is not known"))};
@@ -142,7 +162,7 @@ void ClusterPanel::showNode(const QString &node)
     m_titleLabel->setText(tr("%1 (%2): %3")
                               .arg(node, m_session.plan().node(node)->ip,
                                    diagramStateForDiagnosis(diagnosis).status));
-    m_issuesView->setRows(nodeDiagnosisRows(diagnosis));
+    m_issuesView->setRows(nodeDiagnosisRows(diagnosis, m_cluster.diagnosis()));
     m_startButtonCommand = m_cluster.runningCommands().value(
         node, hasNodeResponded && diagnosis.state != ServerState::Stopped ? DeploymentKind::Restart
                                                                           : DeploymentKind::Start);
@@ -159,9 +179,13 @@ void ClusterPanel::showClusterOverview()
 {
     const bool canShowClusterUrls = m_cluster.canConnect();
     QList<IssueRow> rows;
-    QString title = tr("Addresses");
+    for (const ClusterIssue &cause : m_cluster.diagnosis().causes()) {
+        if (cause.severity != Severity::Hint)
+            rows += rowsForCause(cause, {});
+    }
+    QString title = rows.isEmpty() ? tr("Addresses") : tr("Issues");
     if (const std::optional<TestEventState> &event = m_cluster.latestEventTest()) {
-        rows = rowsForTestEventSteps(event->result.eventSteps);
+        rows = rowsForTestEventSteps(event->result.eventSteps) + rows;
         title = event->isRunning
                     ? tr("Sending a test event...")
                     : tr("Test event at %1: %2")

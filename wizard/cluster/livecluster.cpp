@@ -12,7 +12,6 @@ namespace das {
 
 namespace {
 
-constexpr std::chrono::milliseconds kStatusPollInterval = 3s;
 /// The status of the nodes counts as outdated if no newer status arrives within this time, for
 /// example because a host hangs.
 constexpr std::chrono::milliseconds kMaxNodeStatusAge = 30s;
@@ -20,9 +19,11 @@ constexpr int kShownLogLines = 1000;
 
 bool haveSameServerStates(const ClusterDiagnosis &a, const ClusterDiagnosis &b)
 {
-    return std::ranges::equal(a.nodes, b.nodes, [](const NodeDiagnosis &x, const NodeDiagnosis &y) {
-        return x.state == y.state;
-    });
+    return std::ranges::equal(
+               a.nodes, b.nodes,
+               [](const NodeDiagnosis &x, const NodeDiagnosis &y) { return x.state == y.state; }) &&
+           std::ranges::equal(a.services, b.services, {}, &ServiceState::health,
+                              &ServiceState::health);
 }
 
 } // namespace
@@ -167,8 +168,8 @@ void LiveCluster::restartPolling()
                 ClusterMonitor monitor(work, options);
                 while (!task.isCancelled()) {
                     task.postToGuiThread(
-                        [this, diagnosis = monitor.refresh()] { storeDiagnosis(diagnosis); });
-                    task.sleepUnlessCancelled(kStatusPollInterval);
+                        [this, diagnosis = monitor.poll()] { storeDiagnosis(diagnosis); });
+                    task.sleepUnlessCancelled(kClusterPollInterval);
                 }
             });
     }

@@ -1,0 +1,60 @@
+#include "cluster/verdictbar.h"
+
+#include "cluster/diagnosismarks.h"
+#include "drawing/primitives.h"
+#include "widgets/controls.h"
+#include "widgets/elidedlabel.h"
+#include "widgets/panel.h"
+#include "widgets/stateicon.h"
+
+#include <QGridLayout>
+#include <QHBoxLayout>
+
+namespace das {
+
+VerdictBar::VerdictBar()
+{
+    setObjectName(u"verdictBar"_s);
+    newLayout<QHBoxLayout>(this);
+}
+
+void VerdictBar::setVerdicts(const QList<FunctionVerdict> &verdicts)
+{
+    while (m_cards.size() > verdicts.size())
+        delete m_cards.takeLast().panel;
+    while (m_cards.size() < verdicts.size())
+        m_cards.append(addCard());
+    for (qsizetype i = 0; i < verdicts.size(); ++i) {
+        const DiagramElementState state = diagramStateForVerdict(verdicts[i]);
+        const Card &card = m_cards.at(i);
+        card.icon->setIcon(statusMarkIconName(state.mark));
+        card.title->setText(verdicts[i].title());
+        card.state->setText(state.status, state.issue);
+        card.state->setObjectName(verdicts[i].name() + u"Verdict"_s);
+        card.panel->setAccessibleName(verdicts[i].title());
+        card.panel->setAccessibleDescription(state.issue);
+    }
+}
+
+VerdictBar::Card VerdictBar::addCard()
+{
+    const Card card{new Panel, new StateIcon,
+                    new ElidedLabel(1, ElidedLabel::TextColour::Text, QFont::DemiBold),
+                    new ElidedLabel(1, ElidedLabel::TextColour::Secondary)};
+    const Grid grid(this);
+    card.panel->setContentsMargins(grid.lines(0.5), grid.lines(0.25), grid.lines(0.25),
+                                   grid.lines(0.25));
+    card.icon->setAlignedToFirstLine(false);
+    card.title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    card.state->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    auto *cells = newLayout<QGridLayout>(card.panel, 1.0 / 3);
+    cells->setVerticalSpacing(0);
+    cells->addWidget(card.icon, 0, 0);
+    cells->addWidget(card.title, 0, 1);
+    cells->addWidget(card.state, 1, 1);
+    cells->setColumnStretch(1, 1);
+    layout()->addWidget(card.panel);
+    return card;
+}
+
+} // namespace das

@@ -1,0 +1,32 @@
+#pragma once
+
+#include "cluster/diagnosis.h"
+
+#include <QWidget>
+
+namespace das {
+
+class ElidedLabel;
+class StateIcon;
+
+/// A row of cards, one for each verdict of a diagnosis.
+class VerdictBar : public QWidget {
+public:
+    VerdictBar();
+
+    void setVerdicts(const QList<FunctionVerdict> &verdicts);
+
+private:
+    struct Card {
+        QWidget *panel;
+        StateIcon *icon;
+        ElidedLabel *title;
+        ElidedLabel *state;
+    };
+
+    Card addCard();
+
+    QList<Card> m_cards;
+};
+
+} // namespace das
