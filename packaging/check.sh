@@ -21,7 +21,7 @@ cluster() { sh packaging/testcluster.sh seven; }
 
 # Runs the real-server scenarios that the step "cluster" does not cover.
 more_clusters() {
-    for scenario in pair seven-one-folder keys update imported-pair first-hour sandbox administrator; do
+    for scenario in pair seven-one-folder keys update imported-pair first-hour sandbox administrator states-pair states-seven; do
         sh packaging/testcluster.sh "$scenario"
     done
 }

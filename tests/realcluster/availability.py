@@ -153,8 +153,7 @@ class Availability(EventPair):
 
     def event_count(self):
         """Returns the size of the largest table of records. It asks MySQL, because no server may respond during a failover."""
-        tables = self.database.execute("SELECT CONCAT(table_schema, '.', table_name) FROM information_schema.tables WHERE table_name LIKE 'ANX%'")
-        return max(map(int, self.database.execute(';'.join(f'SELECT COUNT(*) FROM {table}' for table in tables.split())).split()))
+        return max(map(int, self.database.execute(';'.join(f'SELECT COUNT(*) FROM {table}' for table in self.record_tables())).split()))
 
     def incomplete_shard_count(self):
         """Returns the number of shards that have an absent owner or fewer than two owners, according to the newest line of any log."""

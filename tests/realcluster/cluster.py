@@ -22,17 +22,43 @@ class Outcome:
         return f'exit code {self.exit_code}\n{self.output}'
 
 
+def with_consequences(issue):
+    """Returns the issue, followed by its direct and indirect consequences."""
+    return [issue, *(nested for consequence in issue.get('consequences', []) for nested in with_consequences(consequence))]
+
+
 class Status(Outcome):
     """The outcome of `das-setup status --json`. The JSON follows the messages of the standard error output."""
 
     @property
+    def document(self):
+        start = re.search(r'(?m)^\{', self.output)
+        if not start:
+            raise Failure(f'Expected: das-setup status prints a JSON object\nObserved: {self}')
+        return json.JSONDecoder().raw_decode(self.output, start.start())[0]
+
+    @property
+    def verdicts(self):
+        return self.document['verdicts']
+
+    @property
     def nodes(self):
-        return json.loads(self.output[re.search(r'(?m)^\[', self.output).start():])
+        return self.document['nodes']
+
+    @property
+    def causes(self):
+        """Returns pairs of a node ID and an issue that is not a consequence. The ID is None for an issue of no single node."""
+        return [(None, issue) for issue in self.document['issues']] + [(node['node'], issue) for node in self.nodes for issue in node['issues']]
 
     @property
     def issues(self):
-        """Returns pairs of a node ID and an issue."""
-        return [(node['node'], issue) for node in self.nodes for issue in node['issues']]
+        """Like `causes`, but includes the consequences, each with the node ID of its cause."""
+        return [(node, issue) for node, cause in self.causes for issue in with_consequences(cause)]
+
+    @property
+    def errors(self):
+        """Returns the rules of the causes that are errors."""
+        return [issue['rule'] for _, issue in self.causes if issue['severity'] == 'error']
 
     @property
     def event_steps(self):
@@ -40,8 +66,19 @@ class Status(Outcome):
 
     @property
     def failed_steps(self):
-        """Returns the names of the steps of the test event that have not passed."""
-        return {step['step'] for step in self.event_steps if step['outcome'] != 'passed'}
+        """Returns the names of the steps of the test event that have not passed. The test pack may skip the Spark query."""
+        return {step['step'] for step in self.event_steps if step['outcome'] != 'passed' and (step['step'], step['outcome']) != ('query', 'skipped')}
+
+    def severities(self, rule):
+        """Returns the severities of all causes and consequences with that rule."""
+        return {issue['severity'] for _, issue in self.issues if issue['rule'] == rule}
+
+    def consequences_of(self, rule):
+        """Returns the rules of the consequences of all causes with that rule."""
+        return {issue['rule'] for _, cause in self.causes if cause['rule'] == rule for issue in with_consequences(cause)[1:]}
+
+    def services_in_state(self, state):
+        return {service['service'] for service in self.document['services'] if service['state'] == state}
 
     def have_joined(self, nodes):
         """Returns whether each of the nodes with these IDs sees all the others, and no further node."""
@@ -102,12 +139,16 @@ class Cluster:
         self.plan_file.write_text(json.dumps(self.plan, indent=1))
         return self.plan_file
 
-    def try_das_setup(self, *arguments):
-        result = subprocess.run([self.program, *map(str, arguments)], cwd=self.folder, text=True, check=False,
-                                stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+    def start_das_setup(self, *arguments, output=subprocess.PIPE):
+        return subprocess.Popen([self.program, *map(str, arguments)], cwd=self.folder, text=True,
+                                stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.STDOUT,
                                 env={'PATH': f'{self.folder}/programs:{os.environ["PATH"]}', 'LC_ALL': 'C.UTF-8', 'HOME': str(self.folder),
                                      'DAS_SETUP_MYSQL_PASSWORD': self.password, 'DAS_SETUP_SVN_PASSWORD': SVN_PASSWORD})
-        return Outcome(result.returncode, result.stdout)
+
+    def try_das_setup(self, *arguments):
+        process = self.start_das_setup(*arguments)
+        output, _ = process.communicate()
+        return Outcome(process.returncode, output)
 
     def das_setup(self, *arguments, exit_code=0):
         """Runs das-setup and returns its output. Fails if it ends with another exit code."""
@@ -116,13 +157,19 @@ class Cluster:
             raise Failure(f'Expected: das-setup {" ".join(map(str, arguments))} exits with {exit_code}\nObserved: {outcome}')
         return outcome.output
 
-    def deploy(self, *options, exit_code=0, command='deploy'):
+    def deploy_arguments(self, command):
+        """Saves the plan, and returns the arguments for a command that changes the nodes, such as deploy or restart."""
         confirmation = [] if command == 'start' else ['--yes']
-        return self.das_setup(command, self.save_plan(), '--user', 'root', '--owner', self.owner, '--new-keys', *confirmation, *options,
-                              exit_code=exit_code)
+        return command, self.save_plan(), '--user', 'root', '--owner', self.owner, '--new-keys', *confirmation
+
+    def deploy(self, *options, exit_code=0, command='deploy'):
+        return self.das_setup(*self.deploy_arguments(command), *options, exit_code=exit_code)
+
+    def status_arguments(self):
+        return 'status', self.plan_file, '--json', '--user', 'root', '--owner', self.owner
 
     def status(self, *options):
-        outcome = self.try_das_setup('status', self.plan_file, '--json', '--user', 'root', '--owner', self.owner, *options)
+        outcome = self.try_das_setup(*self.status_arguments(), *options)
         return Status(outcome.exit_code, outcome.output)
 
     def status_from_logs(self, nodes):

@@ -51,11 +51,11 @@ class EventCluster(Cluster):
     def records(self, table):
         return [record['values'] for record in self.call_rest_api(f'tables/{table}')]
 
-    def call_rest_api(self, path, body=None):
-        """Sends a request to java/events/RestApi.java on the node REST_NODE, and returns the result."""
+    def call_rest_api(self, path, body=None, node=None, timeout=TIME_LIMIT):
+        """Sends a request to java/events/RestApi.java on the node, by default REST_NODE, and returns the result."""
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
-        with contextlib.closing(http.client.HTTPSConnection(self.hosts[self.REST_NODE].address, 9443, timeout=TIME_LIMIT, context=context)) as server:
+        with contextlib.closing(http.client.HTTPSConnection(self.hosts[node or self.REST_NODE].address, 9443, timeout=timeout, context=context)) as server:
             server.request('POST' if body else 'GET', f'/analytics/{path}', body and json.dumps(body),
                            {'Authorization': 'Basic ' + base64.b64encode(f'admin:{self.admin_password()}'.encode()).decode()})
             response = server.getresponse()
@@ -92,6 +92,10 @@ class EventPair(EventCluster):
         with self.publisher('thrift', f'tcp://{self.hosts[node].address}:7611') as send:
             send(batch, size)
             expect_eventually(f'the {size} events of the batch {batch} are stored', lambda: len(self.stored_numbers(batch)), lambda count: count >= size)
+
+    def record_tables(self):
+        """Returns the qualified names of the MySQL tables that contain records."""
+        return self.database.execute("SELECT CONCAT(table_schema, '.', table_name) FROM information_schema.tables WHERE table_name LIKE 'ANX%'").split()
 
     def search_count(self, batch):
         """Returns the number of events of the batch that the index finds."""

@@ -77,12 +77,24 @@ class Host:
         self.use_installation_folder(installation_folder)
         self._create_files(folder / 'key.pub')
         self._connect_to_bridge()
+        self.java = java
+        self._boot()
+
+    def _boot(self):
         sshd_log = self.root / 'sshd.log'
         with sshd_log.open('w') as log:
-            subprocess.Popen(['ip', 'netns', 'exec', self.name, 'unshare', '--mount', '--pid', '--fork', '--uts', '--kill-child',
-                              'sh', '-euc', BOOT_SCRIPT, 'sh', self.name, self.root, java, ' '.join(PRIVATE_FOLDERS)],
-                             stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+            self.first_process = subprocess.Popen(
+                ['ip', 'netns', 'exec', self.name, 'unshare', '--mount', '--pid', '--fork', '--uts', '--kill-child',
+                 'sh', '-euc', BOOT_SCRIPT, 'sh', self.name, self.root, self.java, ' '.join(PRIVATE_FOLDERS)],
+                stdin=subprocess.DEVNULL, stdout=log, stderr=log)
         wait_for(f'the SSH server of {self.name} starts', lambda: read_log(sshd_log), lambda text: 'Server listening' in text)
+
+    def reboot(self):
+        """Kills all processes of the host, as a power cut does, and starts only its SSH server again."""
+        self.first_process.kill()
+        self.first_process.wait()
+        wait_for(f'all processes of {self.name} end', lambda: not run('ip', 'netns', 'pids', self.name))
+        self._boot()
 
     def use_installation_folder(self, installation_folder):
         self.installation_folder = installation_folder
@@ -131,6 +143,9 @@ class Host:
     def server_process(self):
         """Returns the process ID of the host's WSO2 server, or None if it is not running."""
         return next(iter(self.find_processes('org.wso2.carbon.bootstrap.Bootstrap')), None)
+
+    def start_server_by_hand(self):
+        self.run(f'cd {self.installation_folder} && setsid su -s /bin/sh {SERVER_USER} -c "sh bin/wso2server.sh start" >/dev/null 2>&1 </dev/null')
 
     def start_count(self):
         return read_log(self.log).count(SERVER_START_MESSAGE)

@@ -89,7 +89,7 @@ class SmallCluster(Cluster):
         # Wait until the servers have given up connecting to stopped cluster members. Until then, they do not log which members
         # have joined (facts: logs, members).
         outcome = wait_for('no server waits for a member', lambda: self.status_from_logs(nodes),
-                           lambda outcome: 'member.missing' not in outcome.output or 'cluster.member-retry' not in outcome.output, interval=4)
+                           lambda outcome: 'cluster.split' not in outcome.output or 'cluster.member-retry' not in outcome.output, interval=4)
         expect('the logs show that each node sees the others', outcome.have_joined(nodes), outcome)
         # Once a third node has run, also tolerate errors about the index: when a node leaves such a cluster, another indexer
         # can drop out at random (facts: clustering, analytics groups).
@@ -353,7 +353,7 @@ class ImportedPair(SmallCluster):
                 with (host.home / 'repository/conf' / name).open('ab') as file:
                     file.write(b'<!-- <password>%s</password> -->' % CUSTOM_SECRET)
             host.run(f'chown -R {SERVER_USER}: {home} && chmod 700 {home} && ln -sfn {home} {SPARK_LINK}')
-            host.run(f'cd {home} && setsid su -s /bin/sh {SERVER_USER} -c "sh bin/wso2server.sh start" >/dev/null 2>&1 </dev/null')
+            host.start_server_by_hand()
 
     def expect_password_change(self, old, new, command='deploy'):
         expected = [{path: content.replace(old.encode(), new.encode()) for path, content in files.items()} for files in self.configurations()]

@@ -19,10 +19,12 @@ from packages import Store
 from pair import DeployedPair, FirstHour, ImportedPair
 from sandbox import Sandbox
 from seven import SevenNodes, SevenNodesInOneFolder
+from statespair import PairStates
+from statesseven import SevenStates
 from update import UpdatedPair
 
 SCENARIOS = {'seven': SevenNodes, 'seven-one-folder': SevenNodesInOneFolder, 'keys': SecuredPair, 'update': UpdatedPair,
-             'administrator': AdministratorPassword, 'availability': Availability,
+             'administrator': AdministratorPassword, 'availability': Availability, 'states-pair': PairStates, 'states-seven': SevenStates,
              'pair': DeployedPair, 'imported-pair': ImportedPair, 'first-hour': FirstHour, 'sandbox': Sandbox}
 # The logs of MySQL and the publisher, of Hadoop, of the servers, and of Spark's executors.
 LOG_PATTERNS = ('*.log', 'node*/opt/*.log', 'node*/opt/**/logs/wso2carbon.log', 'node*/opt/**/work/app-*/*/std*',

@@ -41,7 +41,7 @@ class Sandbox:
         expect_eventually('node2 has started', lambda: self.log('node2'), lambda log: 'WSO2 Carbon started in' in log)
         status = subprocess.run([self.program, 'status', self.folder / 'sandbox.dasplan', '--json'], env=self.environment,
                                 check=False, text=True, capture_output=True).stdout
-        expect('das-setup status reports two running nodes', [node['state'] for node in json.loads(status)] == ['running'] * 2, status)
+        expect('das-setup status reports two running nodes', [node['state'] for node in json.loads(status)['nodes']] == ['running'] * 2, status)
 
     def kill_program(self):
         self.process.kill()

@@ -1,5 +1,7 @@
 """The servers that a cluster depends on. They end together with the test's process namespace."""
+import os
 import shutil
+import signal
 import subprocess
 
 from checks import wait_for
@@ -9,16 +11,27 @@ from hosts import GATEWAY, JAVA_OPTIONS, Host, read_log, run
 class Database:
     """A MySQL server on this computer."""
 
+    PORT = 3306
+    MAX_CONNECTIONS = 1000
+
     def __init__(self, folder, package):
         options = ('--no-defaults', '--user=root', f'--datadir={folder}/data', f'--lc-messages-dir={package}/share/mysql')
         socket = folder / 'socket'
         run(package / 'bin/mysqld', *options, '--initialize-insecure')
         self.client = (package / 'bin/mysql', '--no-defaults', '--user=root', f'--socket={socket}')
         self.log = folder / 'mysqld.log'
+        self.command = (package / 'bin/mysqld', *options, f'--bind-address={GATEWAY}', f'--socket={socket}',
+                        '--innodb-flush-log-at-trx-commit=0', f'--max-connections={self.MAX_CONNECTIONS}')
+        self.start()
+
+    def start(self):
         with self.log.open('w') as log:
-            subprocess.Popen([package / 'bin/mysqld', *options, f'--bind-address={GATEWAY}', f'--socket={socket}',
-                              '--innodb-flush-log-at-trx-commit=0', '--max-connections=1000'], stdout=log, stderr=log)
+            self.process = subprocess.Popen(self.command, stdout=log, stderr=log)
         wait_for('MySQL starts', lambda: read_log(self.log), lambda text: 'ready for connections' in text)
+
+    def stop(self):
+        self.process.terminate()
+        self.process.wait()
 
     def execute(self, statements):
         """Runs SQL statements, and returns the rows of their results without headings."""
@@ -28,13 +41,24 @@ class Database:
 class Subversion:
     """A Subversion server on this computer. `url` is a folder in its repository, which is empty at first."""
 
+    PORT = 3690
+
     def __init__(self, folder, user, password):
         self.url = f'svn://{GATEWAY}/das'
         self.repository = folder / 'repository'
         run('svnadmin', 'create', self.repository)
         (self.repository / 'conf/svnserve.conf').write_text('[general]\nanon-access = none\npassword-db = passwd\n')
         (self.repository / 'conf/passwd').write_text(f'[users]\n{user} = {password}\n')
-        run('svnserve', '--daemon', '--root', self.repository, '--listen-host', GATEWAY)
+        self.start()
+
+    def start(self):
+        self.process = subprocess.Popen(['svnserve', '--daemon', '--foreground', '--root', self.repository, '--listen-host', GATEWAY],
+                                        stdin=subprocess.DEVNULL, start_new_session=True)
+        wait_for('Subversion starts', lambda: run('ss', '-Hltn', f'sport = {self.PORT}'))
+
+    def kill(self):
+        os.killpg(self.process.pid, signal.SIGKILL)  # Each connection has a process of its own.
+        self.process.wait()
 
     def delay_large_commits(self, seconds):
         """Makes each commit of more than 1,000 files take that much longer, as on a slow server."""
@@ -47,24 +71,46 @@ class HBase:
     """ZooKeeper, HDFS and HBase on a host of their own, with their usual ports."""
 
     MASTER_PORT = 16000
+    # The main class and the arguments of each server. ZooKeeper's last argument sets its tick time to 10 seconds. That permits
+    # long session timeouts, so sessions survive the pauses of a busy computer.
+    SERVERS = {'zookeeper': 'org.apache.zookeeper.server.ZooKeeperServerMain 2181 data/zookeeper 10000',
+               'namenode': 'org.apache.hadoop.hdfs.server.namenode.NameNode',
+               'datanode': 'org.apache.hadoop.hdfs.server.datanode.DataNode',
+               'master': 'org.apache.hadoop.hbase.master.HMaster start',
+               'regionserver': 'org.apache.hadoop.hbase.regionserver.HRegionServer start'}
 
     def __init__(self, folder, store):
         self.host = Host(folder, 20, store.java)
         self.folder = self.host.root / 'opt'
+        self.hdfs_url = f'hdfs://{self.host.name}:9000'
         shutil.copytree(store.hadoop, self.folder / 'jars')
         self._write_configuration()
-        name_node = 'org.apache.hadoop.hdfs.server.namenode.NameNode'
-        self.host.run(self._java_command(f'{name_node} -format -nonInteractive'))
-        # The last argument sets ZooKeeper's tick time to 10 seconds. That permits long session timeouts, so sessions survive
-        # the pauses of a busy computer.
-        self._start('zookeeper', 'org.apache.zookeeper.server.ZooKeeperServerMain 2181 data/zookeeper 10000')
-        self._start('namenode', name_node)
-        self._start('datanode', 'org.apache.hadoop.hdfs.server.datanode.DataNode')
+        self.host.run(self._java_command(f'{self.SERVERS["namenode"]} -format -nonInteractive'))
+        self.start('zookeeper', 'namenode', 'datanode')
         self._wait_for_log('zookeeper', 'binding to port')
         self._wait_for_log('datanode', 'uccessfully sent block report')
-        self._start('master', 'org.apache.hadoop.hbase.master.HMaster start')
-        self._start('regionserver', 'org.apache.hadoop.hbase.regionserver.HRegionServer start')
+        self.start('master', 'regionserver')
         self._wait_for_log('master', 'Master has completed initialization')
+
+    def start(self, *names):
+        """Starts the processes of these SERVERS. It does not wait until they respond."""
+        for name in names:
+            self.host.run(self._java_command(f'{self.SERVERS[name]} >>{name}.log 2>&1 </dev/null &'))
+            wait_for(f'the {name} has a process', lambda: self._processes(name))
+
+    def kill(self, name):
+        for process in self._processes(name):
+            os.kill(process, signal.SIGKILL)
+        wait_for(f'the {name} ends', lambda: not self._processes(name))
+
+    def dead_servers(self):
+        return [name for name in self.SERVERS if not self._processes(name)]
+
+    def set_safe_mode(self, is_on):
+        self.host.run(self._java_command(f'org.apache.hadoop.hdfs.tools.DFSAdmin -safemode {"enter" if is_on else "leave"}'))
+
+    def _processes(self, name):
+        return self.host.find_processes(self.SERVERS[name].split()[0])
 
     def _write_configuration(self):
         name = self.host.name
@@ -76,9 +122,9 @@ class HBase:
         (conf / 'log4j.properties').write_text(
             'log4j.rootLogger=INFO,out\nlog4j.appender.out=org.apache.log4j.ConsoleAppender\nlog4j.appender.out.layout=org.apache.log4j.TTCCLayout\n')
         settings_by_file = {
-            'core-site.xml': {'fs.defaultFS': f'hdfs://{name}:9000', 'hadoop.tmp.dir': '/opt/data'},
+            'core-site.xml': {'fs.defaultFS': self.hdfs_url, 'hadoop.tmp.dir': '/opt/data'},
             'hdfs-site.xml': {'dfs.replication': 1},
-            'hbase-site.xml': {'hbase.rootdir': f'hdfs://{name}:9000/hbase', 'hbase.cluster.distributed': 'true',
+            'hbase-site.xml': {'hbase.rootdir': f'{self.hdfs_url}/hbase', 'hbase.cluster.distributed': 'true',
                                'hbase.zookeeper.quorum': name, 'zookeeper.session.timeout': 200_000, 'hbase.master.info.port': -1,
                                'hbase.regionserver.info.port': -1, 'hbase.regionserver.handler.count': 8}}
         for file, settings in settings_by_file.items():
@@ -88,9 +134,6 @@ class HBase:
     @staticmethod
     def _java_command(arguments):
         return f"cd /opt; /opt/java/bin/java {JAVA_OPTIONS} -Xmx300m -cp 'conf:jars/*' {arguments}"
-
-    def _start(self, name, arguments):
-        self.host.run(self._java_command(f'{arguments} >{name}.log 2>&1 </dev/null &'))
 
     def _wait_for_log(self, name, text):
         wait_for(f'{name}.log contains "{text}"', lambda: text in read_log(self.folder / f'{name}.log'))

@@ -36,10 +36,11 @@ class SevenNodes(EventCluster):
     def __init__(self, program, store, pack, folder):
         super().__init__(program, store, pack, folder, 'fully-distributed')
         # This test must show that the built-in sample plan works, so change only its addresses, users and paths.
-        hbase = HBase(folder, store).host
+        self.hbase = HBase(folder, store)
+        hbase = self.hbase.host
         self.plan['eventStore'].update(hbaseMaster=f'{hbase.name}:{HBase.MASTER_PORT}', zookeeperQuorum=[hbase.name])
         self.plan['hosts'] = {hbase.name: hbase.address}
-        self.use_subversion()
+        self.subversion = self.use_subversion()
         for number, node in enumerate(self.plan['nodes'], 1):
             host = self.hosts[node['id']] = Host(folder, number, store.java, self.installation_folder(node['id']))
             node.update(ip=host.address, home=host.installation_folder)
@@ -128,7 +129,7 @@ class SevenNodes(EventCluster):
         status = self.status()
         expect(f'the next status reports {leader} as stopped', status.exit_code == 1 and status.nodes_in_state('stopped') == [leader], status)
         names = (leader, self.hosts[leader].address)
-        reporters = [node for node, issue in status.issues
+        reporters = [node for node, issue in status.causes
                      if issue['severity'] == 'error' and (node == leader or any(name in issue['message'] for name in names))]
         expect('it reports this once, and not for each peer', reporters == [leader], status)
         expect_eventually(f'{standby} takes over from {leader}', lambda: self.hosts[standby].has_logged(LEADER_MESSAGE))
