@@ -14,18 +14,19 @@ import pathlib
 import signal
 import subprocess
 import sys
+import time
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'hosts'))
 import lab
 
 ANSIBLE_TIMEOUT_SECONDS = 120  # How long SSH and sudo may take to respond on a loaded computer.
-REFRESH_COUNT = 5
+WATCH_SECONDS = 60
 MAX_WATCHED_HOSTS = 10  # The first refresh searches the whole large log on every host, which takes seconds for each.
 LOG_PATH = 'repository/logs/wso2carbon.log'
 LOG_LINE = b'TID: [-1234] [] [2026-01-01 12:00:00,000]  INFO {org.example} -  An ordinary line of a busy server {org.example}\n'
-SMALL_LOG_TASK = 'a refresh of `status --watch`, 1 MB of log'
-LARGE_LOG_TASK = 'a refresh of `status --watch`, 1 GB of log'
+SMALL_LOG_TASK = 'a minute of `status --watch`, 1 MB of log'
+LARGE_LOG_TASK = 'a minute of `status --watch`, 1 GB of log'
 
 
 def cpu_seconds(is_on_hosts):
@@ -108,20 +109,26 @@ def share_log(computer, megabytes):
     return log
 
 
-def measure_refresh(computer, plan, log):
-    """Returns the mean CPU seconds of a refresh after the first one. The log grows by a hundred lines before each."""
+def measure_watch(computer, plan, log):
+    """Returns the CPU seconds of a minute after the first refresh. The log grows by a hundred lines before each refresh."""
     words = computer.command_line('status', plan, '--watch', '--json')
     with subprocess.Popen(words, env=computer.environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True) as watch:
 
-        def await_refreshes(count):
-            for _ in range(count):
-                require_running_nodes(computer, ''.join(itertools.takewhile(lambda line: line != ']\n', watch.stdout)))
-                with open(log, 'ab') as file:
-                    file.write(LOG_LINE * 100)
+        def await_refresh():
+            # Version 2.0 prints an array instead of an object.
+            require_running_nodes(computer, ''.join(itertools.takewhile(lambda line: line not in ('}\n', ']\n'), watch.stdout)))
+            with open(log, 'ab') as file:
+                file.write(LOG_LINE * 100)
+
+        def await_refreshes_until(end):
+            while time.monotonic() < end:
+                await_refresh()
 
         try:
-            await_refreshes(1)
-            return [seconds / REFRESH_COUNT for seconds in cpu_seconds_of(lambda: await_refreshes(REFRESH_COUNT))]
+            await_refresh()
+            begin = time.monotonic()
+            cpu = cpu_seconds_of(lambda: await_refreshes_until(begin + WATCH_SECONDS))
+            return [seconds * WATCH_SECONDS / (time.monotonic() - begin) for seconds in cpu]
         finally:
             watch.send_signal(signal.SIGINT)
 
@@ -134,8 +141,8 @@ def measure(program, host_count):
     results['`status`'] = cpu_seconds_of(lambda: require_running_nodes(computer, computer.run_setup('status', plan, '--json').stdout))
     results['`deploy --local`'] = measure_local_deployment(computer, plan)
     if host_count <= MAX_WATCHED_HOSTS:
-        results[SMALL_LOG_TASK] = measure_refresh(computer, plan, share_log(computer, megabytes=1))
-        results[LARGE_LOG_TASK] = measure_refresh(computer, plan, share_log(computer, megabytes=1000))
+        results[SMALL_LOG_TASK] = measure_watch(computer, plan, share_log(computer, megabytes=1))
+        results[LARGE_LOG_TASK] = measure_watch(computer, plan, share_log(computer, megabytes=1000))
     return results
 
 
