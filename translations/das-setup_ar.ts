@@ -3359,20 +3359,8 @@
         <translation>المخزن الأساسي المذكور في analytics-config.xml غير موجود</translation>
     </message>
     <message>
-        <source>The datasource of a record store is missing</source>
-        <translation>مصدر البيانات لأحد مخازن سجلات البيانات مفقود</translation>
-    </message>
-    <message>
-        <source>Compare the names in analytics-config.xml and analytics-datasources.xml</source>
-        <translation>قارن الأسماء في analytics-config.xml وanalytics-datasources.xml</translation>
-    </message>
-    <message>
         <source>The event stores failed to start</source>
         <translation>فشل تشغيل مخازن الأحداث</translation>
-    </message>
-    <message>
-        <source>Read the reason at the end of this line, then restart the node</source>
-        <translation>اقرأ السبب في نهاية هذا السطر، ثم أعد تشغيل العقدة</translation>
     </message>
     <message>
         <source>The datasource in registry.xml does not exist</source>
@@ -3413,10 +3401,6 @@
     <message>
         <source>The user store failed to start</source>
         <translation>فشل تشغيل مخزن المستخدمين</translation>
-    </message>
-    <message>
-        <source>Check the user database, its user, tables and driver</source>
-        <translation>تحقق من قاعدة بيانات المستخدمين ومستخدمها وجداولها وبرنامج تشغيلها</translation>
     </message>
     <message>
         <source>This node announces itself to the others as 127.0.0.1</source>
@@ -6939,10 +6923,6 @@
         <translation>اختبر الاتصال باستخدام das-setup test. قارن مصدر البيانات بالملف cipher-text.properties</translation>
     </message>
     <message>
-        <source>Test the user with das-setup test. After a conflict, empty deployment/server and restart the server</source>
-        <translation>اختبر المستخدم باستخدام das-setup test. بعد حدوث تعارض، أفرغ deployment/server وأعد تشغيل الخادم</translation>
-    </message>
-    <message>
         <source>The bundles are ready. Continue with %1</source>
         <translation>الرزم جاهزة. تابع بالاطلاع على %1</translation>
     </message>
@@ -7085,10 +7065,6 @@
     <message>
         <source>Shows whether the cluster is working, and if not, why not</source>
         <translation>يعرض ما إذا كان العنقود يعمل، والسبب إن لم يكن يعمل</translation>
-    </message>
-    <message>
-        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. Exit code 1: a node is not running, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
-        <translation>يستعلم كل عقدة عبر SSH، أو مباشرة إذا كانت كل مجلدات التثبيت على هذا الحاسوب ولم يُحدَّد مستخدم SSH. رمز الخروج 1: إحدى العقد لا تعمل، أو يوجد خطأ، أو لم ينجح حدث الاختبار. مع --logs لا يُعتدّ إلا بالأخطاء الواردة في السجلات.</translation>
     </message>
     <message>
         <source>No event was sent. Use --yes to deploy the test stream</source>
@@ -8030,10 +8006,6 @@
     <message>
         <source>A stream was removed before its event receiver</source>
         <translation>أُزيل دفق قبل مستقبِل أحداثه</translation>
-    </message>
-    <message>
-        <source>Accepted events were not stored, or not indexed</source>
-        <translation>لم تُخزَّن أحداث مقبولة، أو لم تُفهرس</translation>
     </message>
     <message>
         <source>Add that name to the certificate, or set the hostname in portal/configs/designer.json to a name that it has</source>
@@ -9220,10 +9192,6 @@
     <message>
         <source>This receiver no longer passes its events to %1. While it is the standby, those events are lost</source>
         <translation>لم يعد هذا المستقبِل يمرر أحداثه إلى %1. وما دام هو الاحتياطي، تُفقد تلك الأحداث</translation>
-    </message>
-    <message>
-        <source>Start or restart any node. The receivers connect again when a node joins the cluster</source>
-        <translation>شغّل أي عقدة أو أعد تشغيلها. تعاود المستقبِلات الاتصال عندما تنضم عقدة إلى العنقود</translation>
     </message>
     <message>
         <source>%1 would lack the user stores of %2 (%3). Choose the node whose settings it takes (&quot;like&quot;)</source>
@@ -10430,6 +10398,451 @@
         <source>stops and leaves the cluster; the passwords and the key that DAS Setup wrote are deleted</source>
         <translation>تتوقف وتغادر العنقود؛ وتُحذف كلمات المرور والمفتاح التي كتبها DAS Setup</translation>
     </message>
+    <message>
+        <source>Prints a JSON object with these keys: %1</source>
+        <translation>يطبع كائن JSON بهذه المفاتيح: %1</translation>
+    </message>
+    <message>
+        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. The databases and the other services are asked from the nodes, without a password. Exit code 1: a node or a service is down, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
+        <translation>يستعلم من كل عقدة عبر SSH، أو مباشرة إذا كانت كل مجلدات التثبيت على هذا الحاسوب ولم يُحدَّد مستخدم SSH. يجري الاستعلام عن قواعد البيانات والخدمات الأخرى من العقد، دون كلمة مرور. رمز الخروج 1: توقفت عقدة أو خدمة، أو يوجد خطأ، أو لم ينجح حدث الاختبار. مع --logs، لا يُحتسب إلا خطأ في السجلات.</translation>
+    </message>
+    <message>
+        <source>Split brain: the nodes form separate clusters (%1)</source>
+        <translation>انقسام العنقود: تشكّل العقد عناقيد منفصلة (%1)</translation>
+    </message>
+    <message>
+        <source>Open the cluster port in both directions, and compare the members with das-setup diff. If the parts do not merge, restart the smaller one</source>
+        <translation>افتح منفذ العنقود في الاتجاهين، وقارن الأعضاء باستخدام das-setup diff. إذا لم تندمج الأجزاء، فأعد تشغيل أصغرها</translation>
+    </message>
+    <message>
+        <source>Spark has stopped</source>
+        <translation>توقف Spark</translation>
+    </message>
+    <message>
+        <source>artifacts at revision %1</source>
+        <translation>العناصر البرمجية عند المراجعة %1</translation>
+    </message>
+    <message>
+        <source>Responds</source>
+        <translation>يستجيب</translation>
+    </message>
+    <message>
+        <source>Partly down</source>
+        <translation>متوقف جزئيًا</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>متوقف</translation>
+    </message>
+    <message>
+        <source>Start failed</source>
+        <translation>فشل التشغيل</translation>
+    </message>
+    <message>
+        <source>Working</source>
+        <translation>يعمل</translation>
+    </message>
+    <message>
+        <source>Failing</source>
+        <translation>متعطل</translation>
+    </message>
+    <message>
+        <source>The Spark query has failed (HTTP status %1): %2</source>
+        <translation>فشل استعلام Spark (حالة HTTP %1): %2</translation>
+    </message>
+    <message>
+        <source>Read the log of the analyzer that leads Spark</source>
+        <translation>اقرأ سجل المحلل الذي يقود Spark</translation>
+    </message>
+    <message>
+        <source>Java has written the heap dump %1</source>
+        <translation>كتبت Java تفريغ الكومة %1</translation>
+    </message>
+    <message>
+        <source>Increase the heap size of this node in the plan, then deploy. Move the dump away, because Java does not replace it</source>
+        <translation>زد حجم الكومة لهذه العقدة في الخطة، ثم انشر. انقل التفريغ إلى مكان آخر، لأن Java لا تستبدله</translation>
+    </message>
+    <message>
+        <source>The synchronizer uses %1, the URL of its working copy, and not that of the plan</source>
+        <translation>يستخدم المُزامِن %1، وهو عنوان URL لنسخة عمله، وليس عنوان الخطة</translation>
+    </message>
+    <message>
+        <source>If the repository has moved, stop the server and run svn relocate in repository/deployment/server. Otherwise enter the former URL in the plan again</source>
+        <translation>إذا نُقل المستودع، فأوقف الخادم وشغّل svn relocate في repository/deployment/server. وإلا فأعد إدخال عنوان URL السابق في الخطة</translation>
+    </message>
+    <message>
+        <source>The working copy has conflicts, so these paths get no updates: %1</source>
+        <translation>في نسخة العمل تعارضات، لذا لا تُحدَّث هذه المسارات: %1</translation>
+    </message>
+    <message>
+        <source>The artifacts are at revision %1, but %2 has committed revision %3</source>
+        <translation>العناصر البرمجية عند المراجعة %1، لكن %2 أودعت المراجعة %3</translation>
+    </message>
+    <message>
+        <source>Wait for the next commit, or restart this server</source>
+        <translation>انتظر الإيداع التالي، أو أعد تشغيل هذا الخادم</translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %n events from %1 to %2: &quot;%3&quot;</source>
+        <translation>
+            <numerusform>%n حدث على الأقل من %1 إلى %2: &quot;%3&quot;</numerusform>
+            <numerusform>حدث واحد على الأقل من %1 إلى %2: &quot;%3&quot;</numerusform>
+            <numerusform>حدثان على الأقل من %1 إلى %2: &quot;%3&quot;</numerusform>
+            <numerusform>%n أحداث على الأقل من %1 إلى %2: &quot;%3&quot;</numerusform>
+            <numerusform>%n حدثًا على الأقل من %1 إلى %2: &quot;%3&quot;</numerusform>
+            <numerusform>%n حدث على الأقل من %1 إلى %2: &quot;%3&quot;</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing is left to do. The events arrived during the start, and the stream is there now</source>
+        <translation>لا يلزم أي إجراء آخر. وصلت الأحداث أثناء بدء التشغيل، والدفق موجود الآن</translation>
+    </message>
+    <message>
+        <source>Nothing is left to do. The stream is there now</source>
+        <translation>لا يلزم أي إجراء آخر. الدفق موجود الآن</translation>
+    </message>
+    <message>
+        <source>This happened while the server stopped. Send those events again if you need them</source>
+        <translation>حدث هذا أثناء إيقاف الخادم. أعد إرسال تلك الأحداث إذا كنت تحتاج إليها</translation>
+    </message>
+    <message>
+        <source>This happened during the start. Send those events again if you need them</source>
+        <translation>حدث هذا أثناء بدء التشغيل. أعد إرسال تلك الأحداث إذا كنت تحتاج إليها</translation>
+    </message>
+    <message>
+        <source>The loss has ended. Send those events again if you need them</source>
+        <translation>انتهى الفقدان. أعد إرسال تلك الأحداث إذا كنت تحتاج إليها</translation>
+    </message>
+    <message>
+        <source>Searches through this node miss events, because it has no owner for %1 of %2 index shards</source>
+        <translation>تُغفل عمليات البحث عبر هذه العقدة أحداثًا، لأنها لا تعرف مالكًا لـ %1 من أصل %2 من أجزاء الفهرس</translation>
+    </message>
+    <message>
+        <source>It has rejoined the cluster at %1 after a split brain, but not the groups for searches and Spark</source>
+        <translation>عادت للانضمام إلى العنقود في %1 بعد انقسامه، لكن ليس إلى مجموعات البحث وSpark</translation>
+    </message>
+    <message>
+        <source>Its Spark client competes with that of the leader %1, so queries can hang</source>
+        <translation>يتنافس عميل Spark لديها مع عميل القائد %1، لذا قد تعلق الاستعلامات</translation>
+    </message>
+    <message>
+        <source>Restart the standby receiver</source>
+        <translation>أعد تشغيل المستقبِل الاحتياطي</translation>
+    </message>
+    <message>
+        <source>The standby loses all events that it gets, because it has not passed them to %1 since %2</source>
+        <translation>يفقد المستقبِل الاحتياطي كل الأحداث التي تصله، لأنه لم يمررها إلى %1 منذ %2</translation>
+    </message>
+    <message>
+        <source>The events that the standby got from %1 to %2 were lost. The log does not show their number</source>
+        <translation>فُقدت الأحداث التي تلقاها المستقبِل الاحتياطي من %1 إلى %2. لا يُظهر السجل عددها</translation>
+    </message>
+    <message>
+        <source>Events may have been lost from the failure of the active receiver until this one took over at %1</source>
+        <translation>ربما فُقدت أحداث منذ تعطل المستقبِل النشط حتى حلّ هذا المستقبِل محله في %1</translation>
+    </message>
+    <message>
+        <source>Send the events of that time again if you need them</source>
+        <translation>أعد إرسال أحداث تلك الفترة إذا كنت تحتاج إليها</translation>
+    </message>
+    <message>
+        <source>With this plan, a failover takes up to about %1 s. The log does not show the number of events</source>
+        <translation>مع هذه الخطة، يستغرق تجاوز الفشل حتى نحو %1 ث. لا يُظهر السجل عدد الأحداث</translation>
+    </message>
+    <message>
+        <source>The start has failed, and the server does not try again until it is restarted</source>
+        <translation>فشل التشغيل، ولن يحاول الخادم مجددًا حتى يعاد تشغيله</translation>
+    </message>
+    <message>
+        <source>Restart it: das-setup start</source>
+        <translation>أعد تشغيله: das-setup start</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>توقف %1</translation>
+    </message>
+    <message>
+        <source>%1 is down at %2</source>
+        <translation>توقف %1 على %2</translation>
+    </message>
+    <message>
+        <source>%1 responds to other nodes, but not to this one</source>
+        <translation>يستجيب %1 لعقد أخرى، لكن ليس لهذه العقدة</translation>
+    </message>
+    <message>
+        <source>It is unknown whether %1 works</source>
+        <translation>لا يُعرف ما إذا كان %1 يعمل</translation>
+    </message>
+    <message>
+        <source>No analyzer was seen running</source>
+        <translation>لم يُرصد أي محلل قيد التشغيل</translation>
+    </message>
+    <message>
+        <source>Start the analyzers</source>
+        <translation>شغّل المحللات</translation>
+    </message>
+    <message>
+        <source>Reading the event with Spark</source>
+        <translation>جارٍ قراءة الحدث باستخدام Spark</translation>
+    </message>
+    <message>
+        <source>A Spark query returns the event</source>
+        <translation>يُرجع استعلام Spark الحدث</translation>
+    </message>
+    <message>
+        <source>The event is stored, but a Spark query does not return it</source>
+        <translation>الحدث مخزَّن، لكن استعلام Spark لا يُرجعه</translation>
+    </message>
+    <message>
+        <source>No test event was sent: %1</source>
+        <translation>لم يُرسل أي حدث اختبار: %1</translation>
+    </message>
+    <message>
+        <source>The test event that was sent to %1 was not stored</source>
+        <translation>لم يُخزَّن حدث الاختبار المرسل إلى %1</translation>
+    </message>
+    <message>
+        <source>Services</source>
+        <translation>الخدمات</translation>
+    </message>
+    <message>
+        <source>Spark query</source>
+        <translation>استعلام Spark</translation>
+    </message>
+    <message>
+        <source>Receiving</source>
+        <translation>الاستقبال</translation>
+    </message>
+    <message>
+        <source>Storing</source>
+        <translation>التخزين</translation>
+    </message>
+    <message>
+        <source>Events are not being stored.</source>
+        <translation>لا يجري تخزين الأحداث.</translation>
+    </message>
+    <message>
+        <source>Searching</source>
+        <translation>البحث</translation>
+    </message>
+    <message>
+        <source>Searches miss events.</source>
+        <translation>تُغفل عمليات البحث أحداثًا.</translation>
+    </message>
+    <message>
+        <source>Summaries</source>
+        <translation>الملخصات</translation>
+    </message>
+    <message>
+        <source>Summaries are not being updated.</source>
+        <translation>لا يجري تحديث الملخصات.</translation>
+    </message>
+    <message>
+        <source>Dashboards</source>
+        <translation>لوحات المعلومات</translation>
+    </message>
+    <message>
+        <source>Dashboards are not working.</source>
+        <translation>لوحات المعلومات لا تعمل.</translation>
+    </message>
+    <message>
+        <source>This product pack has no portal</source>
+        <translation>لا تتضمن حزمة المنتج هذه بوابة</translation>
+    </message>
+    <message>
+        <source>No running server was observed to do this</source>
+        <translation>لم يُرصد خادم قيد التشغيل يؤدي هذه المهمة</translation>
+    </message>
+    <message>
+        <source>The services were not asked</source>
+        <translation>لم يُستعلم عن الخدمات</translation>
+    </message>
+    <message>
+        <source>restarts, because its start has failed</source>
+        <translation>يعاد تشغيلها لأن بدء تشغيلها فشل</translation>
+    </message>
+    <message>
+        <source>After a start, wait until the DataNodes have reported. If safe mode was entered by hand, run: hdfs dfsadmin -safemode leave</source>
+        <translation>بعد التشغيل، انتظر حتى ترسل عقد DataNode تقاريرها. إذا فُعّل الوضع الآمن يدويًا، فشغّل: hdfs dfsadmin -safemode leave</translation>
+    </message>
+    <message>
+        <source>Check that the database user may connect from that host</source>
+        <translation>تحقق من السماح لمستخدم قاعدة البيانات بالاتصال من ذلك المضيف</translation>
+    </message>
+    <message>
+        <source>The server responds with the HTTP status %1</source>
+        <translation>يستجيب الخادم بحالة HTTP %1</translation>
+    </message>
+    <message>
+        <source>Start ZooKeeper. Then check HBase, whose servers stop after a long outage of the quorum</source>
+        <translation>شغّل ZooKeeper. ثم تحقق من HBase، إذ تتوقف خوادمه بعد انقطاع طويل للنصاب</translation>
+    </message>
+    <message>
+        <source>Start it: bin/hbase-daemon.sh start regionserver</source>
+        <translation>شغّله: bin/hbase-daemon.sh start regionserver</translation>
+    </message>
+    <message>
+        <source>Start that server. If it runs, check its load, its address and the firewall</source>
+        <translation>شغّل ذلك الخادم. إذا كان يعمل، فتحقق من حمله وعنوانه وجدار الحماية</translation>
+    </message>
+    <message>
+        <source>HBase region server</source>
+        <translation>خادم مناطق HBase</translation>
+    </message>
+    <message>
+        <source>No running region server has the catalog of HBase</source>
+        <translation>لا يوجد كتالوج HBase على أي خادم مناطق قيد التشغيل</translation>
+    </message>
+    <message>
+        <source>Wait until the master has assigned it. If that takes minutes, read the master&apos;s log</source>
+        <translation>انتظر حتى يسنده الخادم الرئيسي. إذا استغرق ذلك دقائق، فاقرأ سجل الخادم الرئيسي</translation>
+    </message>
+    <message>
+        <source>DAS Setup cannot ask the server of this JDBC URL</source>
+        <translation>يتعذر على DAS Setup الاستعلام عن خادم عنوان JDBC هذا</translation>
+    </message>
+    <message>
+        <source>The plan does not have the host and port of the NameNode (eventStore/hdfs)</source>
+        <translation>لا تتضمن الخطة مضيف NameNode ومنفذه (eventStore/hdfs)</translation>
+    </message>
+    <message>
+        <source>It cannot be found without ZooKeeper</source>
+        <translation>يتعذر العثور عليه دون ZooKeeper</translation>
+    </message>
+    <message>
+        <source>Asked from %1: %2</source>
+        <translation>جرى الاستعلام انطلاقًا من %1: %2</translation>
+    </message>
+    <message>
+        <source>Check the firewall, and whether that host can resolve the server&apos;s name</source>
+        <translation>تحقق من جدار الحماية، ومن قدرة ذلك المضيف على تحليل اسم الخادم</translation>
+    </message>
+    <message>
+        <source>Asked only from this computer: %1</source>
+        <translation>جرى الاستعلام من هذا الحاسوب فقط: %1</translation>
+    </message>
+    <message>
+        <source>To ask it from a node, DAS Setup needs SSH access to a host that has Bash</source>
+        <translation>للاستعلام عنه من عقدة، يحتاج DAS Setup إلى وصول SSH إلى مضيف عليه Bash</translation>
+    </message>
+    <message>
+        <source>No response within %1</source>
+        <translation>لا استجابة خلال %1</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <comment>server</comment>
+        <extracomment>%1 is a kind of server, such as MySQL, and %2 is its address.</extracomment>
+        <translation>%1 على %2</translation>
+    </message>
+    <message>
+        <source>The connection has timed out</source>
+        <translation>انتهت مهلة الاتصال</translation>
+    </message>
+    <message>
+        <source>A Spark query has failed</source>
+        <translation>فشل أحد استعلامات Spark</translation>
+    </message>
+    <message>
+        <source>Check the target that its file in deployment/server/eventpublishers names</source>
+        <translation>تحقق من الوجهة التي يذكرها ملفه في deployment/server/eventpublishers</translation>
+    </message>
+    <message>
+        <source>Check the user database, its user, tables and driver. Then restart the server</source>
+        <translation>تحقق من قاعدة بيانات المستخدمين ومستخدمها وجداولها وبرنامج تشغيلها. ثم أعد تشغيل الخادم</translation>
+    </message>
+    <message>
+        <source>Correct the cause that the log names, and try the script in the management console</source>
+        <translation>عالج السبب الذي يذكره السجل، وجرّب البرنامج النصي في وحدة تحكم الإدارة</translation>
+    </message>
+    <message>
+        <source>Events are lost: they are accepted, but not stored or not indexed</source>
+        <translation>تُفقد أحداث: تُقبل، لكنها لا تُخزَّن أو لا تُفهرس</translation>
+    </message>
+    <message>
+        <source>Events of the event publisher %1 were lost, because it could not deliver them</source>
+        <translation>فُقدت أحداث لناشر الأحداث %1، لأنه لم يتمكن من تسليمها</translation>
+    </message>
+    <message>
+        <source>Events were lost, because the server could not match them to a stream</source>
+        <translation>فُقدت أحداث، لأن الخادم لم يتمكن من مطابقتها مع دفق</translation>
+    </message>
+    <message>
+        <source>Events were lost, because they arrived while their stream %1 was not deployed</source>
+        <translation>فُقدت أحداث، لأنها وصلت حين لم يكن دفقها %1 منشورًا</translation>
+    </message>
+    <message>
+        <source>Events were lost, because this node could not pass them on to the address in this line</source>
+        <translation>فُقدت أحداث، لأن هذه العقدة لم تتمكن من تمريرها إلى العنوان المذكور في هذا السطر</translation>
+    </message>
+    <message>
+        <source>Events were lost: they were accepted, but not stored or not indexed</source>
+        <translation>فُقدت أحداث: قُبلت، لكنها لم تُخزَّن أو لم تُفهرس</translation>
+    </message>
+    <message>
+        <source>Find the program that uses up the ports of the host (ss -tanp), or remove AUTO_SERVER from the URL of the H2 datasource</source>
+        <translation>ابحث عن البرنامج الذي يستنفد منافذ المضيف (ss -tanp)، أو أزل AUTO_SERVER من عنوان URL لمصدر بيانات H2</translation>
+    </message>
+    <message>
+        <source>Harmless: no browser had a live chart open</source>
+        <translation>غير ضار: لم يكن أي متصفح يعرض مخططًا مباشرًا</translation>
+    </message>
+    <message>
+        <source>Read the cause below this line, and test the user with das-setup test</source>
+        <translation>اقرأ السبب أسفل هذا السطر، واختبر المستخدم باستخدام das-setup test</translation>
+    </message>
+    <message>
+        <source>Read the cause in and below this line, correct it, then restart the node</source>
+        <translation>اقرأ السبب في هذا السطر وما يليه، وعالجه، ثم أعد تشغيل العقدة</translation>
+    </message>
+    <message>
+        <source>The Subversion server cannot be reached from the node</source>
+        <translation>يتعذر الوصول إلى خادم Subversion من العقدة</translation>
+    </message>
+    <message>
+        <source>The database server is read-only</source>
+        <translation>خادم قاعدة البيانات للقراءة فقط</translation>
+    </message>
+    <message>
+        <source>The dispatcher of an event receiver has ended, so its events are lost and its publishers block</source>
+        <translation>توقف موزّع أحد مستقبِلات الأحداث، لذا تُفقد أحداثه ويعلق ناشروه</translation>
+    </message>
+    <message>
+        <source>The embedded H2 database has asked the host for any free port, and got none</source>
+        <translation>طلبت قاعدة بيانات H2 المضمّنة أي منفذ متاح من المضيف، ولم تحصل على منفذ</translation>
+    </message>
+    <message>
+        <source>The event publisher %1 has lost the connection to its target</source>
+        <translation>فقد ناشر الأحداث %1 الاتصال بوجهته</translation>
+    </message>
+    <message>
+        <source>The events of the event publisher %1 are lost, because it cannot deliver them</source>
+        <translation>تُفقد أحداث ناشر الأحداث %1، لأنه لا يستطيع تسليمها</translation>
+    </message>
+    <message>
+        <source>The portal could not be deployed</source>
+        <translation>تعذر نشر البوابة</translation>
+    </message>
+    <message>
+        <source>The scheduled script %1 fails, so its summaries are not updated</source>
+        <translation>يفشل البرنامج النصي المجدول %1، لذا لا تُحدَّث ملخصاته</translation>
+    </message>
+    <message>
+        <source>A change of the groups for searches and Spark has failed, which can damage their member lists</source>
+        <translation>فشل تغيير في مجموعات البحث وSpark، مما قد يتلف قوائم أعضائها</translation>
+    </message>
+    <message>
+        <source>Events are refused or dropped.</source>
+        <translation>تُرفض الأحداث أو تُسقط.</translation>
+    </message>
+    <message>
+        <source>Stop all nodes, then start them. A restart of only this node can end the other analyzer</source>
+        <translation>أوقف كل العقد ثم شغّلها. قد تؤدي إعادة تشغيل هذه العقدة وحدها إلى إيقاف المحلل الآخر</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s worker has shut the whole server down</source>
+        <translation>أوقف عامل Spark الخادم بأكمله</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -11203,6 +11616,14 @@ before: %2</source>
     <message>
         <source>Copies the administrator&apos;s password to the clipboard.</source>
         <translation>ينسخ كلمة مرور المسؤول إلى الحافظة.</translation>
+    </message>
+    <message>
+        <source>Consequence: %1</source>
+        <translation>الأثر: %1</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>المشكلات</translation>
     </message>
 </context>
 <context>

@@ -3355,20 +3355,8 @@
         <translation>Der primäre Speicher in analytics-config.xml existiert nicht</translation>
     </message>
     <message>
-        <source>The datasource of a record store is missing</source>
-        <translation>Die Datenquelle eines Datensatzspeichers fehlt</translation>
-    </message>
-    <message>
-        <source>Compare the names in analytics-config.xml and analytics-datasources.xml</source>
-        <translation>Vergleichen Sie die Namen in analytics-config.xml und analytics-datasources.xml</translation>
-    </message>
-    <message>
         <source>The event stores failed to start</source>
         <translation>Die Ereignisspeicher konnten nicht gestartet werden</translation>
-    </message>
-    <message>
-        <source>Read the reason at the end of this line, then restart the node</source>
-        <translation>Lesen Sie den Grund am Ende dieser Zeile und starten Sie dann den Knoten neu</translation>
     </message>
     <message>
         <source>The datasource in registry.xml does not exist</source>
@@ -3409,10 +3397,6 @@
     <message>
         <source>The user store failed to start</source>
         <translation>Der Benutzerspeicher konnte nicht gestartet werden</translation>
-    </message>
-    <message>
-        <source>Check the user database, its user, tables and driver</source>
-        <translation>Prüfen Sie die Benutzerdatenbank sowie deren Benutzer, Tabellen und Treiber</translation>
     </message>
     <message>
         <source>This node announces itself to the others as 127.0.0.1</source>
@@ -6899,10 +6883,6 @@
         <translation>Testen Sie die Verbindung mit das-setup test. Vergleichen Sie die Datenquelle mit cipher-text.properties</translation>
     </message>
     <message>
-        <source>Test the user with das-setup test. After a conflict, empty deployment/server and restart the server</source>
-        <translation>Testen Sie den Benutzer mit das-setup test. Leeren Sie nach einem Konflikt deployment/server und starten Sie den Server neu</translation>
-    </message>
-    <message>
         <source>The bundles are ready. Continue with %1</source>
         <translation>Die Bundles sind fertig. Fahren Sie mit %1 fort</translation>
     </message>
@@ -7045,10 +7025,6 @@
     <message>
         <source>Shows whether the cluster is working, and if not, why not</source>
         <translation>Zeigt, ob der Cluster funktioniert, und wenn nicht, warum</translation>
-    </message>
-    <message>
-        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. Exit code 1: a node is not running, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
-        <translation>Der Befehl fragt jeden Knoten über SSH ab, oder direkt, wenn alle Installationsordner auf diesem Computer liegen und kein SSH-Benutzer angegeben ist. Exit-Code 1: Ein Knoten läuft nicht, es liegt ein Fehler vor, oder das Testereignis ist nicht durchgelaufen. Mit --logs zählt nur ein Fehler in den Logs.</translation>
     </message>
     <message>
         <source>No event was sent. Use --yes to deploy the test stream</source>
@@ -7958,10 +7934,6 @@
     <message>
         <source>A stream was removed before its event receiver</source>
         <translation>Ein Stream wurde vor seinem Event Receiver entfernt</translation>
-    </message>
-    <message>
-        <source>Accepted events were not stored, or not indexed</source>
-        <translation>Angenommene Ereignisse wurden nicht gespeichert oder nicht indiziert</translation>
     </message>
     <message>
         <source>Add that name to the certificate, or set the hostname in portal/configs/designer.json to a name that it has</source>
@@ -9142,10 +9114,6 @@
         <translation>Dieser Receiver gibt seine Ereignisse nicht mehr an %1 weiter. Solange er im Standby ist, gehen diese Ereignisse verloren</translation>
     </message>
     <message>
-        <source>Start or restart any node. The receivers connect again when a node joins the cluster</source>
-        <translation>Starten Sie einen beliebigen Knoten oder starten Sie einen neu. Die Receiver verbinden sich wieder, sobald ein Knoten dem Cluster beitritt</translation>
-    </message>
-    <message>
         <source>%1 would lack the user stores of %2 (%3). Choose the node whose settings it takes (&quot;like&quot;)</source>
         <translation>Auf %1 würden die Benutzerspeicher von %2 fehlen (%3). Wählen Sie den Knoten, dessen Einstellungen übernommen werden (&quot;like&quot;)</translation>
     </message>
@@ -10302,6 +10270,447 @@
         <source>stops and leaves the cluster; the passwords and the key that DAS Setup wrote are deleted</source>
         <translation>stoppt und verlässt den Cluster; die Passwörter und der Schlüssel, die DAS Setup geschrieben hat, werden gelöscht</translation>
     </message>
+    <message>
+        <source>Prints a JSON object with these keys: %1</source>
+        <translation>Gibt ein JSON-Objekt mit diesen Schlüsseln aus: %1</translation>
+    </message>
+    <message>
+        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. The databases and the other services are asked from the nodes, without a password. Exit code 1: a node or a service is down, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
+        <translation>Der Befehl fragt jeden Knoten über SSH ab, oder direkt, wenn alle Installationsordner auf diesem Computer liegen und kein SSH-Benutzer angegeben ist. Die Datenbanken und die anderen Dienste werden ohne Passwort von den Knoten aus abgefragt. Exit-Code 1: Ein Knoten oder Dienst ist ausgefallen, es liegt ein Fehler vor oder das Testereignis war nicht erfolgreich. Mit --logs zählt nur ein Fehler in den Logs.</translation>
+    </message>
+    <message>
+        <source>Split brain: the nodes form separate clusters (%1)</source>
+        <translation>Split-Brain: Die Knoten bilden getrennte Cluster (%1)</translation>
+    </message>
+    <message>
+        <source>Open the cluster port in both directions, and compare the members with das-setup diff. If the parts do not merge, restart the smaller one</source>
+        <translation>Öffnen Sie den Cluster-Port in beide Richtungen und vergleichen Sie die Mitglieder mit das-setup diff. Wenn sich die Teile nicht vereinen, starten Sie den kleineren neu</translation>
+    </message>
+    <message>
+        <source>Spark has stopped</source>
+        <translation>Spark läuft nicht mehr</translation>
+    </message>
+    <message>
+        <source>artifacts at revision %1</source>
+        <translation>Artefakte auf Revision %1</translation>
+    </message>
+    <message>
+        <source>Responds</source>
+        <translation>Antwortet</translation>
+    </message>
+    <message>
+        <source>Partly down</source>
+        <translation>Teils ausgefallen</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>Ausgefallen</translation>
+    </message>
+    <message>
+        <source>Start failed</source>
+        <translation>Start fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Working</source>
+        <translation>Funktioniert</translation>
+    </message>
+    <message>
+        <source>Failing</source>
+        <translation>Gestört</translation>
+    </message>
+    <message>
+        <source>The Spark query has failed (HTTP status %1): %2</source>
+        <translation>Die Spark-Abfrage ist fehlgeschlagen (HTTP-Status %1): %2</translation>
+    </message>
+    <message>
+        <source>Read the log of the analyzer that leads Spark</source>
+        <translation>Lesen Sie das Log des Analyzers, der Spark-Leader ist</translation>
+    </message>
+    <message>
+        <source>Java has written the heap dump %1</source>
+        <translation>Java hat den Heap-Dump %1 geschrieben</translation>
+    </message>
+    <message>
+        <source>Increase the heap size of this node in the plan, then deploy. Move the dump away, because Java does not replace it</source>
+        <translation>Erhöhen Sie die Heap-Größe dieses Knotens im Plan und stellen Sie dann bereit. Verschieben Sie den Dump, da Java ihn nicht ersetzt</translation>
+    </message>
+    <message>
+        <source>The synchronizer uses %1, the URL of its working copy, and not that of the plan</source>
+        <translation>Der Synchronizer verwendet %1, die URL seiner Arbeitskopie, und nicht die des Plans</translation>
+    </message>
+    <message>
+        <source>If the repository has moved, stop the server and run svn relocate in repository/deployment/server. Otherwise enter the former URL in the plan again</source>
+        <translation>Wenn das Repository umgezogen ist, stoppen Sie den Server und führen Sie svn relocate in repository/deployment/server aus. Tragen Sie andernfalls wieder die frühere URL in den Plan ein</translation>
+    </message>
+    <message>
+        <source>The working copy has conflicts, so these paths get no updates: %1</source>
+        <translation>Die Arbeitskopie hat Konflikte, daher werden diese Pfade nicht aktualisiert: %1</translation>
+    </message>
+    <message>
+        <source>The artifacts are at revision %1, but %2 has committed revision %3</source>
+        <translation>Die Artefakte sind auf Revision %1, aber %2 hat Revision %3 committet</translation>
+    </message>
+    <message>
+        <source>Wait for the next commit, or restart this server</source>
+        <translation>Warten Sie auf den nächsten Commit oder starten Sie diesen Server neu</translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %n events from %1 to %2: &quot;%3&quot;</source>
+        <translation>
+            <numerusform>Mindestens %n Ereignis von %1 bis %2: „%3“</numerusform>
+            <numerusform>Mindestens %n Ereignisse von %1 bis %2: „%3“</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing is left to do. The events arrived during the start, and the stream is there now</source>
+        <translation>Es ist nichts mehr zu tun. Die Ereignisse kamen während des Starts an, und der Stream ist jetzt vorhanden</translation>
+    </message>
+    <message>
+        <source>Nothing is left to do. The stream is there now</source>
+        <translation>Es ist nichts mehr zu tun. Der Stream ist jetzt vorhanden</translation>
+    </message>
+    <message>
+        <source>This happened while the server stopped. Send those events again if you need them</source>
+        <translation>Dies geschah beim Stoppen des Servers. Senden Sie diese Ereignisse bei Bedarf erneut</translation>
+    </message>
+    <message>
+        <source>This happened during the start. Send those events again if you need them</source>
+        <translation>Dies geschah während des Starts. Senden Sie diese Ereignisse bei Bedarf erneut</translation>
+    </message>
+    <message>
+        <source>The loss has ended. Send those events again if you need them</source>
+        <translation>Es geht nichts mehr verloren. Senden Sie diese Ereignisse bei Bedarf erneut</translation>
+    </message>
+    <message>
+        <source>Searches through this node miss events, because it has no owner for %1 of %2 index shards</source>
+        <translation>Suchen über diesen Knoten finden nicht alle Ereignisse, da er für %1 von %2 Index-Shards keinen Besitzer kennt</translation>
+    </message>
+    <message>
+        <source>It has rejoined the cluster at %1 after a split brain, but not the groups for searches and Spark</source>
+        <translation>Er ist nach einem Split-Brain am %1 wieder dem Cluster beigetreten, aber nicht den Gruppen für Suchen und Spark</translation>
+    </message>
+    <message>
+        <source>Its Spark client competes with that of the leader %1, so queries can hang</source>
+        <translation>Sein Spark-Client konkurriert mit dem des Leaders %1, daher können Abfragen hängen bleiben</translation>
+    </message>
+    <message>
+        <source>Restart the standby receiver</source>
+        <translation>Starten Sie den Standby-Receiver neu</translation>
+    </message>
+    <message>
+        <source>The standby loses all events that it gets, because it has not passed them to %1 since %2</source>
+        <translation>Der Standby verliert alle Ereignisse, die er erhält, da er sie seit %2 nicht an %1 weitergibt</translation>
+    </message>
+    <message>
+        <source>The events that the standby got from %1 to %2 were lost. The log does not show their number</source>
+        <translation>Die Ereignisse, die der Standby von %1 bis %2 erhielt, gingen verloren. Das Log nennt ihre Anzahl nicht</translation>
+    </message>
+    <message>
+        <source>Events may have been lost from the failure of the active receiver until this one took over at %1</source>
+        <translation>Vom Ausfall des aktiven Receivers bis zur Übernahme durch diesen Knoten am %1 können Ereignisse verloren gegangen sein</translation>
+    </message>
+    <message>
+        <source>Send the events of that time again if you need them</source>
+        <translation>Senden Sie die Ereignisse dieses Zeitraums bei Bedarf erneut</translation>
+    </message>
+    <message>
+        <source>With this plan, a failover takes up to about %1 s. The log does not show the number of events</source>
+        <translation>Mit diesem Plan dauert ein Failover bis zu etwa %1 s. Das Log nennt die Anzahl der Ereignisse nicht</translation>
+    </message>
+    <message>
+        <source>The start has failed, and the server does not try again until it is restarted</source>
+        <translation>Der Start ist fehlgeschlagen, und der Server versucht es erst bei einem Neustart wieder</translation>
+    </message>
+    <message>
+        <source>Restart it: das-setup start</source>
+        <translation>Starten Sie ihn neu: das-setup start</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 ist ausgefallen</translation>
+    </message>
+    <message>
+        <source>%1 is down at %2</source>
+        <translation>%1 ist unter %2 ausgefallen</translation>
+    </message>
+    <message>
+        <source>%1 responds to other nodes, but not to this one</source>
+        <translation>%1 antwortet anderen Knoten, aber nicht diesem</translation>
+    </message>
+    <message>
+        <source>It is unknown whether %1 works</source>
+        <translation>Es ist unbekannt, ob %1 funktioniert</translation>
+    </message>
+    <message>
+        <source>No analyzer was seen running</source>
+        <translation>Es wurde kein laufender Analyzer erkannt</translation>
+    </message>
+    <message>
+        <source>Start the analyzers</source>
+        <translation>Starten Sie die Analyzer</translation>
+    </message>
+    <message>
+        <source>Reading the event with Spark</source>
+        <translation>Ereignis wird mit Spark gelesen</translation>
+    </message>
+    <message>
+        <source>A Spark query returns the event</source>
+        <translation>Eine Spark-Abfrage liefert das Ereignis</translation>
+    </message>
+    <message>
+        <source>The event is stored, but a Spark query does not return it</source>
+        <translation>Das Ereignis ist gespeichert, aber eine Spark-Abfrage liefert es nicht</translation>
+    </message>
+    <message>
+        <source>No test event was sent: %1</source>
+        <translation>Es wurde kein Testereignis gesendet: %1</translation>
+    </message>
+    <message>
+        <source>The test event that was sent to %1 was not stored</source>
+        <translation>Das an %1 gesendete Testereignis wurde nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>Services</source>
+        <translation>Dienste</translation>
+    </message>
+    <message>
+        <source>Spark query</source>
+        <translation>Spark-Abfrage</translation>
+    </message>
+    <message>
+        <source>Receiving</source>
+        <translation>Empfang</translation>
+    </message>
+    <message>
+        <source>Storing</source>
+        <translation>Speicherung</translation>
+    </message>
+    <message>
+        <source>Events are not being stored.</source>
+        <translation>Ereignisse werden nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>Searching</source>
+        <translation>Suche</translation>
+    </message>
+    <message>
+        <source>Searches miss events.</source>
+        <translation>Suchen finden nicht alle Ereignisse.</translation>
+    </message>
+    <message>
+        <source>Summaries</source>
+        <translation>Auswertung</translation>
+    </message>
+    <message>
+        <source>Summaries are not being updated.</source>
+        <translation>Zusammenfassungen werden nicht aktualisiert.</translation>
+    </message>
+    <message>
+        <source>Dashboards</source>
+        <translation>Dashboards</translation>
+    </message>
+    <message>
+        <source>Dashboards are not working.</source>
+        <translation>Dashboards funktionieren nicht.</translation>
+    </message>
+    <message>
+        <source>This product pack has no portal</source>
+        <translation>Dieses Produktpaket hat kein Portal</translation>
+    </message>
+    <message>
+        <source>No running server was observed to do this</source>
+        <translation>Es wurde kein laufender Server erkannt, der dies übernimmt</translation>
+    </message>
+    <message>
+        <source>The services were not asked</source>
+        <translation>Die Dienste wurden nicht abgefragt</translation>
+    </message>
+    <message>
+        <source>restarts, because its start has failed</source>
+        <translation>startet neu, da sein Start fehlgeschlagen ist</translation>
+    </message>
+    <message>
+        <source>After a start, wait until the DataNodes have reported. If safe mode was entered by hand, run: hdfs dfsadmin -safemode leave</source>
+        <translation>Warten Sie nach einem Start, bis sich die DataNodes gemeldet haben. Wurde der Safe Mode von Hand aktiviert, führen Sie aus: hdfs dfsadmin -safemode leave</translation>
+    </message>
+    <message>
+        <source>Check that the database user may connect from that host</source>
+        <translation>Prüfen Sie, ob sich der Datenbankbenutzer von diesem Host aus verbinden darf</translation>
+    </message>
+    <message>
+        <source>The server responds with the HTTP status %1</source>
+        <translation>Der Server antwortet mit dem HTTP-Status %1</translation>
+    </message>
+    <message>
+        <source>Start ZooKeeper. Then check HBase, whose servers stop after a long outage of the quorum</source>
+        <translation>Starten Sie ZooKeeper. Prüfen Sie dann HBase, dessen Server nach einem langen Ausfall des Quorums stoppen</translation>
+    </message>
+    <message>
+        <source>Start it: bin/hbase-daemon.sh start regionserver</source>
+        <translation>Starten Sie ihn: bin/hbase-daemon.sh start regionserver</translation>
+    </message>
+    <message>
+        <source>Start that server. If it runs, check its load, its address and the firewall</source>
+        <translation>Starten Sie diesen Server. Wenn er läuft, prüfen Sie seine Last, seine Adresse und die Firewall</translation>
+    </message>
+    <message>
+        <source>HBase region server</source>
+        <translation>HBase-RegionServer</translation>
+    </message>
+    <message>
+        <source>No running region server has the catalog of HBase</source>
+        <translation>Kein laufender RegionServer hat den Katalog von HBase</translation>
+    </message>
+    <message>
+        <source>Wait until the master has assigned it. If that takes minutes, read the master&apos;s log</source>
+        <translation>Warten Sie, bis der Master ihn zugewiesen hat. Wenn das Minuten dauert, lesen Sie das Log des Masters</translation>
+    </message>
+    <message>
+        <source>DAS Setup cannot ask the server of this JDBC URL</source>
+        <translation>DAS Setup kann den Server dieser JDBC-URL nicht abfragen</translation>
+    </message>
+    <message>
+        <source>The plan does not have the host and port of the NameNode (eventStore/hdfs)</source>
+        <translation>Im Plan fehlen Host und Port des NameNode (eventStore/hdfs)</translation>
+    </message>
+    <message>
+        <source>It cannot be found without ZooKeeper</source>
+        <translation>Ohne ZooKeeper ist er nicht auffindbar</translation>
+    </message>
+    <message>
+        <source>Asked from %1: %2</source>
+        <translation>Von %1 aus abgefragt: %2</translation>
+    </message>
+    <message>
+        <source>Check the firewall, and whether that host can resolve the server&apos;s name</source>
+        <translation>Prüfen Sie die Firewall und ob dieser Host den Namen des Servers auflösen kann</translation>
+    </message>
+    <message>
+        <source>Asked only from this computer: %1</source>
+        <translation>Nur von diesem Computer aus abgefragt: %1</translation>
+    </message>
+    <message>
+        <source>To ask it from a node, DAS Setup needs SSH access to a host that has Bash</source>
+        <translation>Für die Abfrage von einem Knoten aus benötigt DAS Setup SSH-Zugriff auf einen Host mit Bash</translation>
+    </message>
+    <message>
+        <source>No response within %1</source>
+        <translation>Keine Antwort innerhalb von %1</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <comment>server</comment>
+        <extracomment>%1 is a kind of server, such as MySQL, and %2 is its address.</extracomment>
+        <translation>%1 unter %2</translation>
+    </message>
+    <message>
+        <source>The connection has timed out</source>
+        <translation>Zeitüberschreitung bei der Verbindung</translation>
+    </message>
+    <message>
+        <source>A Spark query has failed</source>
+        <translation>Eine Spark-Abfrage ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Check the target that its file in deployment/server/eventpublishers names</source>
+        <translation>Prüfen Sie das Ziel, das seine Datei in deployment/server/eventpublishers nennt</translation>
+    </message>
+    <message>
+        <source>Check the user database, its user, tables and driver. Then restart the server</source>
+        <translation>Prüfen Sie die Benutzerdatenbank samt Benutzer, Tabellen und Treiber. Starten Sie dann den Server neu</translation>
+    </message>
+    <message>
+        <source>Correct the cause that the log names, and try the script in the management console</source>
+        <translation>Beheben Sie die im Log genannte Ursache und testen Sie das Skript in der Managementkonsole</translation>
+    </message>
+    <message>
+        <source>Events are lost: they are accepted, but not stored or not indexed</source>
+        <translation>Ereignisse gehen verloren: Sie werden angenommen, aber nicht gespeichert oder nicht indiziert</translation>
+    </message>
+    <message>
+        <source>Events of the event publisher %1 were lost, because it could not deliver them</source>
+        <translation>Ereignisse des Ereignis-Publishers %1 gingen verloren, da er sie nicht zustellen konnte</translation>
+    </message>
+    <message>
+        <source>Events were lost, because the server could not match them to a stream</source>
+        <translation>Ereignisse gingen verloren, da der Server sie keinem Stream zuordnen konnte</translation>
+    </message>
+    <message>
+        <source>Events were lost, because they arrived while their stream %1 was not deployed</source>
+        <translation>Ereignisse gingen verloren, da sie ankamen, als ihr Stream %1 nicht bereitgestellt war</translation>
+    </message>
+    <message>
+        <source>Events were lost, because this node could not pass them on to the address in this line</source>
+        <translation>Ereignisse gingen verloren, da dieser Knoten sie nicht an die Adresse in dieser Zeile weitergeben konnte</translation>
+    </message>
+    <message>
+        <source>Events were lost: they were accepted, but not stored or not indexed</source>
+        <translation>Ereignisse gingen verloren: Sie wurden angenommen, aber nicht gespeichert oder nicht indiziert</translation>
+    </message>
+    <message>
+        <source>Find the program that uses up the ports of the host (ss -tanp), or remove AUTO_SERVER from the URL of the H2 datasource</source>
+        <translation>Suchen Sie das Programm, das die Ports des Hosts aufbraucht (ss -tanp), oder entfernen Sie AUTO_SERVER aus der URL der H2-Datenquelle</translation>
+    </message>
+    <message>
+        <source>Harmless: no browser had a live chart open</source>
+        <translation>Harmlos: In keinem Browser war ein Live-Diagramm geöffnet</translation>
+    </message>
+    <message>
+        <source>Read the cause below this line, and test the user with das-setup test</source>
+        <translation>Lesen Sie die Ursache unter dieser Zeile und testen Sie den Benutzer mit das-setup test</translation>
+    </message>
+    <message>
+        <source>Read the cause in and below this line, correct it, then restart the node</source>
+        <translation>Lesen Sie die Ursache in und unter dieser Zeile, beheben Sie sie und starten Sie dann den Knoten neu</translation>
+    </message>
+    <message>
+        <source>The Subversion server cannot be reached from the node</source>
+        <translation>Der Subversion-Server ist vom Knoten aus nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>The database server is read-only</source>
+        <translation>Der Datenbankserver ist schreibgeschützt</translation>
+    </message>
+    <message>
+        <source>The dispatcher of an event receiver has ended, so its events are lost and its publishers block</source>
+        <translation>Der Dispatcher eines Ereignis-Receivers wurde beendet, daher gehen dessen Ereignisse verloren und dessen Publisher blockieren</translation>
+    </message>
+    <message>
+        <source>The embedded H2 database has asked the host for any free port, and got none</source>
+        <translation>Die eingebettete H2-Datenbank hat vom Host einen beliebigen freien Port angefordert und keinen erhalten</translation>
+    </message>
+    <message>
+        <source>The event publisher %1 has lost the connection to its target</source>
+        <translation>Der Ereignis-Publisher %1 hat die Verbindung zu seinem Ziel verloren</translation>
+    </message>
+    <message>
+        <source>The events of the event publisher %1 are lost, because it cannot deliver them</source>
+        <translation>Die Ereignisse des Ereignis-Publishers %1 gehen verloren, da er sie nicht zustellen kann</translation>
+    </message>
+    <message>
+        <source>The portal could not be deployed</source>
+        <translation>Das Portal konnte nicht bereitgestellt werden</translation>
+    </message>
+    <message>
+        <source>The scheduled script %1 fails, so its summaries are not updated</source>
+        <translation>Das geplante Skript %1 schlägt fehl, daher werden seine Zusammenfassungen nicht aktualisiert</translation>
+    </message>
+    <message>
+        <source>A change of the groups for searches and Spark has failed, which can damage their member lists</source>
+        <translation>Eine Änderung der Gruppen für Suchen und Spark ist fehlgeschlagen, was ihre Mitgliederlisten beschädigen kann</translation>
+    </message>
+    <message>
+        <source>Events are refused or dropped.</source>
+        <translation>Ereignisse werden abgelehnt oder verworfen.</translation>
+    </message>
+    <message>
+        <source>Stop all nodes, then start them. A restart of only this node can end the other analyzer</source>
+        <translation>Stoppen Sie alle Knoten und starten Sie sie dann. Ein Neustart nur dieses Knotens kann den anderen Analyzer beenden</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s worker has shut the whole server down</source>
+        <translation>Der Worker von Spark hat den ganzen Server beendet</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -11023,6 +11432,14 @@ vorher: %2</translation>
     <message>
         <source>Copies the administrator&apos;s password to the clipboard.</source>
         <translation>Kopiert das Administratorpasswort in die Zwischenablage.</translation>
+    </message>
+    <message>
+        <source>Consequence: %1</source>
+        <translation>Folge: %1</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>Probleme</translation>
     </message>
 </context>
 <context>

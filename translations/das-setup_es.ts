@@ -3355,20 +3355,8 @@
         <translation>El almacén principal de analytics-config.xml no existe</translation>
     </message>
     <message>
-        <source>The datasource of a record store is missing</source>
-        <translation>Falta la fuente de datos de un almacén de registros</translation>
-    </message>
-    <message>
-        <source>Compare the names in analytics-config.xml and analytics-datasources.xml</source>
-        <translation>Compare los nombres de analytics-config.xml y analytics-datasources.xml</translation>
-    </message>
-    <message>
         <source>The event stores failed to start</source>
         <translation>Los almacenes de eventos no pudieron iniciarse</translation>
-    </message>
-    <message>
-        <source>Read the reason at the end of this line, then restart the node</source>
-        <translation>Lea el motivo al final de esta línea y reinicie el nodo</translation>
     </message>
     <message>
         <source>The datasource in registry.xml does not exist</source>
@@ -3409,10 +3397,6 @@
     <message>
         <source>The user store failed to start</source>
         <translation>El almacén de usuarios no pudo iniciarse</translation>
-    </message>
-    <message>
-        <source>Check the user database, its user, tables and driver</source>
-        <translation>Compruebe la base de datos de usuarios, su usuario, sus tablas y su controlador</translation>
     </message>
     <message>
         <source>This node announces itself to the others as 127.0.0.1</source>
@@ -6899,10 +6883,6 @@
         <translation>Pruebe la conexión con das-setup test. Compare la fuente de datos con cipher-text.properties</translation>
     </message>
     <message>
-        <source>Test the user with das-setup test. After a conflict, empty deployment/server and restart the server</source>
-        <translation>Pruebe el usuario con das-setup test. Tras un conflicto, vacíe deployment/server y reinicie el servidor</translation>
-    </message>
-    <message>
         <source>The bundles are ready. Continue with %1</source>
         <translation>Los paquetes están listos. Continúe con %1</translation>
     </message>
@@ -7045,10 +7025,6 @@
     <message>
         <source>Shows whether the cluster is working, and if not, why not</source>
         <translation>Muestra si el clúster funciona y, si no, por qué</translation>
-    </message>
-    <message>
-        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. Exit code 1: a node is not running, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
-        <translation>Consulta cada nodo por SSH, o directamente si todas las carpetas de instalación están en este equipo y no se indica un usuario SSH. Código de salida 1: un nodo no está en ejecución, hay un error o el evento de prueba no pasó. Con --logs, solo cuenta un error en los logs.</translation>
     </message>
     <message>
         <source>No event was sent. Use --yes to deploy the test stream</source>
@@ -7958,10 +7934,6 @@
     <message>
         <source>A stream was removed before its event receiver</source>
         <translation>Se quitó un flujo antes que su receptor de eventos</translation>
-    </message>
-    <message>
-        <source>Accepted events were not stored, or not indexed</source>
-        <translation>Hay eventos aceptados que no se almacenaron o no se indexaron</translation>
     </message>
     <message>
         <source>Add that name to the certificate, or set the hostname in portal/configs/designer.json to a name that it has</source>
@@ -9142,10 +9114,6 @@
         <translation>Este receptor ya no pasa sus eventos a %1. Mientras esté en espera, esos eventos se pierden</translation>
     </message>
     <message>
-        <source>Start or restart any node. The receivers connect again when a node joins the cluster</source>
-        <translation>Inicie o reinicie cualquier nodo. Los receptores vuelven a conectarse cuando un nodo se une al clúster</translation>
-    </message>
-    <message>
         <source>%1 would lack the user stores of %2 (%3). Choose the node whose settings it takes (&quot;like&quot;)</source>
         <translation>A %1 le faltarían los almacenes de usuarios de %2 (%3). Elija el nodo del que tomará la configuración (&quot;like&quot;)</translation>
     </message>
@@ -10302,6 +10270,447 @@
         <source>stops and leaves the cluster; the passwords and the key that DAS Setup wrote are deleted</source>
         <translation>se detiene y sale del clúster; se eliminan las contraseñas y la clave que escribió DAS Setup</translation>
     </message>
+    <message>
+        <source>Prints a JSON object with these keys: %1</source>
+        <translation>Muestra un objeto JSON con estas claves: %1</translation>
+    </message>
+    <message>
+        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. The databases and the other services are asked from the nodes, without a password. Exit code 1: a node or a service is down, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
+        <translation>Consulta cada nodo por SSH, o directamente si todas las carpetas de instalación están en este equipo y no se indica un usuario SSH. Las bases de datos y los demás servicios se consultan desde los nodos, sin contraseña. Código de salida 1: un nodo o un servicio está caído, hay un error o el evento de prueba no tuvo éxito. Con --logs, solo cuenta un error en los logs.</translation>
+    </message>
+    <message>
+        <source>Split brain: the nodes form separate clusters (%1)</source>
+        <translation>Split brain: los nodos forman clústeres separados (%1)</translation>
+    </message>
+    <message>
+        <source>Open the cluster port in both directions, and compare the members with das-setup diff. If the parts do not merge, restart the smaller one</source>
+        <translation>Abra el puerto de clúster en ambos sentidos y compare los miembros con das-setup diff. Si las partes no se unen, reinicie la más pequeña</translation>
+    </message>
+    <message>
+        <source>Spark has stopped</source>
+        <translation>Spark se detuvo</translation>
+    </message>
+    <message>
+        <source>artifacts at revision %1</source>
+        <translation>artefactos en la revisión %1</translation>
+    </message>
+    <message>
+        <source>Responds</source>
+        <translation>Responde</translation>
+    </message>
+    <message>
+        <source>Partly down</source>
+        <translation>Caído en parte</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>Caído</translation>
+    </message>
+    <message>
+        <source>Start failed</source>
+        <translation>Inicio fallido</translation>
+    </message>
+    <message>
+        <source>Working</source>
+        <translation>Funciona</translation>
+    </message>
+    <message>
+        <source>Failing</source>
+        <translation>Falla</translation>
+    </message>
+    <message>
+        <source>The Spark query has failed (HTTP status %1): %2</source>
+        <translation>Falló la consulta de Spark (estado HTTP %1): %2</translation>
+    </message>
+    <message>
+        <source>Read the log of the analyzer that leads Spark</source>
+        <translation>Lea el log del analizador que es líder de Spark</translation>
+    </message>
+    <message>
+        <source>Java has written the heap dump %1</source>
+        <translation>Java escribió el volcado de heap %1</translation>
+    </message>
+    <message>
+        <source>Increase the heap size of this node in the plan, then deploy. Move the dump away, because Java does not replace it</source>
+        <translation>Aumente el tamaño de heap de este nodo en el plan y despliegue. Mueva el volcado a otro lugar, porque Java no lo reemplaza</translation>
+    </message>
+    <message>
+        <source>The synchronizer uses %1, the URL of its working copy, and not that of the plan</source>
+        <translation>El sincronizador usa %1, la URL de su copia de trabajo, y no la del plan</translation>
+    </message>
+    <message>
+        <source>If the repository has moved, stop the server and run svn relocate in repository/deployment/server. Otherwise enter the former URL in the plan again</source>
+        <translation>Si el repositorio se trasladó, detenga el servidor y ejecute svn relocate en repository/deployment/server. Si no, vuelva a establecer la URL anterior en el plan</translation>
+    </message>
+    <message>
+        <source>The working copy has conflicts, so these paths get no updates: %1</source>
+        <translation>La copia de trabajo tiene conflictos, por lo que estas rutas no se actualizan: %1</translation>
+    </message>
+    <message>
+        <source>The artifacts are at revision %1, but %2 has committed revision %3</source>
+        <translation>Los artefactos están en la revisión %1, pero %2 hizo commit de la revisión %3</translation>
+    </message>
+    <message>
+        <source>Wait for the next commit, or restart this server</source>
+        <translation>Espere al siguiente commit o reinicie este servidor</translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %n events from %1 to %2: &quot;%3&quot;</source>
+        <translation>
+            <numerusform>Al menos %n evento entre %1 y %2: &quot;%3&quot;</numerusform>
+            <numerusform>Al menos %n eventos entre %1 y %2: &quot;%3&quot;</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing is left to do. The events arrived during the start, and the stream is there now</source>
+        <translation>No queda nada por hacer. Los eventos llegaron durante el inicio y el flujo ya existe</translation>
+    </message>
+    <message>
+        <source>Nothing is left to do. The stream is there now</source>
+        <translation>No queda nada por hacer. El flujo ya existe</translation>
+    </message>
+    <message>
+        <source>This happened while the server stopped. Send those events again if you need them</source>
+        <translation>Ocurrió mientras se detenía el servidor. Vuelva a enviar esos eventos si los necesita</translation>
+    </message>
+    <message>
+        <source>This happened during the start. Send those events again if you need them</source>
+        <translation>Ocurrió durante el inicio. Vuelva a enviar esos eventos si los necesita</translation>
+    </message>
+    <message>
+        <source>The loss has ended. Send those events again if you need them</source>
+        <translation>La pérdida terminó. Vuelva a enviar esos eventos si los necesita</translation>
+    </message>
+    <message>
+        <source>Searches through this node miss events, because it has no owner for %1 of %2 index shards</source>
+        <translation>Las búsquedas a través de este nodo omiten eventos porque no tiene propietario para %1 de %2 fragmentos del índice</translation>
+    </message>
+    <message>
+        <source>It has rejoined the cluster at %1 after a split brain, but not the groups for searches and Spark</source>
+        <translation>Volvió a unirse al clúster el %1 tras un split brain, pero no a los grupos de búsquedas y de Spark</translation>
+    </message>
+    <message>
+        <source>Its Spark client competes with that of the leader %1, so queries can hang</source>
+        <translation>Su cliente de Spark compite con el del líder %1, por lo que las consultas pueden bloquearse</translation>
+    </message>
+    <message>
+        <source>Restart the standby receiver</source>
+        <translation>Reinicie el receptor en espera</translation>
+    </message>
+    <message>
+        <source>The standby loses all events that it gets, because it has not passed them to %1 since %2</source>
+        <translation>El receptor en espera pierde todos los eventos que recibe porque no los pasa a %1 desde %2</translation>
+    </message>
+    <message>
+        <source>The events that the standby got from %1 to %2 were lost. The log does not show their number</source>
+        <translation>Se perdieron los eventos que llegaron al receptor en espera entre %1 y %2. El log no indica cuántos</translation>
+    </message>
+    <message>
+        <source>Events may have been lost from the failure of the active receiver until this one took over at %1</source>
+        <translation>Pueden haberse perdido eventos desde que falló el receptor activo hasta que este nodo lo relevó el %1</translation>
+    </message>
+    <message>
+        <source>Send the events of that time again if you need them</source>
+        <translation>Vuelva a enviar los eventos de ese período si los necesita</translation>
+    </message>
+    <message>
+        <source>With this plan, a failover takes up to about %1 s. The log does not show the number of events</source>
+        <translation>Con este plan, una conmutación tarda hasta unos %1 s. El log no indica el número de eventos</translation>
+    </message>
+    <message>
+        <source>The start has failed, and the server does not try again until it is restarted</source>
+        <translation>El inicio falló y el servidor no vuelve a intentarlo hasta que se reinicie</translation>
+    </message>
+    <message>
+        <source>Restart it: das-setup start</source>
+        <translation>Reinícielo: das-setup start</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 está fuera de servicio</translation>
+    </message>
+    <message>
+        <source>%1 is down at %2</source>
+        <translation>%1 está fuera de servicio en %2</translation>
+    </message>
+    <message>
+        <source>%1 responds to other nodes, but not to this one</source>
+        <translation>%1 responde a otros nodos, pero no a este</translation>
+    </message>
+    <message>
+        <source>It is unknown whether %1 works</source>
+        <translation>Se desconoce si %1 funciona</translation>
+    </message>
+    <message>
+        <source>No analyzer was seen running</source>
+        <translation>No se detectó ningún analizador en ejecución</translation>
+    </message>
+    <message>
+        <source>Start the analyzers</source>
+        <translation>Inicie los analizadores</translation>
+    </message>
+    <message>
+        <source>Reading the event with Spark</source>
+        <translation>Leyendo el evento con Spark</translation>
+    </message>
+    <message>
+        <source>A Spark query returns the event</source>
+        <translation>Una consulta de Spark devuelve el evento</translation>
+    </message>
+    <message>
+        <source>The event is stored, but a Spark query does not return it</source>
+        <translation>El evento está almacenado, pero una consulta de Spark no lo devuelve</translation>
+    </message>
+    <message>
+        <source>No test event was sent: %1</source>
+        <translation>No se envió ningún evento de prueba: %1</translation>
+    </message>
+    <message>
+        <source>The test event that was sent to %1 was not stored</source>
+        <translation>El evento de prueba enviado a %1 no se almacenó</translation>
+    </message>
+    <message>
+        <source>Services</source>
+        <translation>Servicios</translation>
+    </message>
+    <message>
+        <source>Spark query</source>
+        <translation>Consulta de Spark</translation>
+    </message>
+    <message>
+        <source>Receiving</source>
+        <translation>Recepción</translation>
+    </message>
+    <message>
+        <source>Storing</source>
+        <translation>Almacenamiento</translation>
+    </message>
+    <message>
+        <source>Events are not being stored.</source>
+        <translation>No se están almacenando eventos.</translation>
+    </message>
+    <message>
+        <source>Searching</source>
+        <translation>Búsqueda</translation>
+    </message>
+    <message>
+        <source>Searches miss events.</source>
+        <translation>Las búsquedas omiten eventos.</translation>
+    </message>
+    <message>
+        <source>Summaries</source>
+        <translation>Resúmenes</translation>
+    </message>
+    <message>
+        <source>Summaries are not being updated.</source>
+        <translation>No se están actualizando los resúmenes.</translation>
+    </message>
+    <message>
+        <source>Dashboards</source>
+        <translation>Paneles</translation>
+    </message>
+    <message>
+        <source>Dashboards are not working.</source>
+        <translation>Los paneles no funcionan.</translation>
+    </message>
+    <message>
+        <source>This product pack has no portal</source>
+        <translation>Esta distribución del producto no tiene portal</translation>
+    </message>
+    <message>
+        <source>No running server was observed to do this</source>
+        <translation>No se detectó ningún servidor en ejecución que haga esto</translation>
+    </message>
+    <message>
+        <source>The services were not asked</source>
+        <translation>No se consultaron los servicios</translation>
+    </message>
+    <message>
+        <source>restarts, because its start has failed</source>
+        <translation>se reinicia porque falló su inicio</translation>
+    </message>
+    <message>
+        <source>After a start, wait until the DataNodes have reported. If safe mode was entered by hand, run: hdfs dfsadmin -safemode leave</source>
+        <translation>Tras un inicio, espere a que los DataNodes hayan informado. Si el modo seguro se activó a mano, ejecute: hdfs dfsadmin -safemode leave</translation>
+    </message>
+    <message>
+        <source>Check that the database user may connect from that host</source>
+        <translation>Compruebe que el usuario de la base de datos puede conectarse desde ese host</translation>
+    </message>
+    <message>
+        <source>The server responds with the HTTP status %1</source>
+        <translation>El servidor responde con el estado HTTP %1</translation>
+    </message>
+    <message>
+        <source>Start ZooKeeper. Then check HBase, whose servers stop after a long outage of the quorum</source>
+        <translation>Inicie ZooKeeper. Luego compruebe HBase, cuyos servidores se detienen tras una caída prolongada del cuórum</translation>
+    </message>
+    <message>
+        <source>Start it: bin/hbase-daemon.sh start regionserver</source>
+        <translation>Inícielo: bin/hbase-daemon.sh start regionserver</translation>
+    </message>
+    <message>
+        <source>Start that server. If it runs, check its load, its address and the firewall</source>
+        <translation>Inicie ese servidor. Si está en ejecución, compruebe su carga, su dirección y el firewall</translation>
+    </message>
+    <message>
+        <source>HBase region server</source>
+        <translation>Servidor de región de HBase</translation>
+    </message>
+    <message>
+        <source>No running region server has the catalog of HBase</source>
+        <translation>Ningún servidor de región en ejecución tiene el catálogo de HBase</translation>
+    </message>
+    <message>
+        <source>Wait until the master has assigned it. If that takes minutes, read the master&apos;s log</source>
+        <translation>Espere a que el maestro lo asigne. Si tarda minutos, lea el log del maestro</translation>
+    </message>
+    <message>
+        <source>DAS Setup cannot ask the server of this JDBC URL</source>
+        <translation>DAS Setup no puede consultar el servidor de esta URL JDBC</translation>
+    </message>
+    <message>
+        <source>The plan does not have the host and port of the NameNode (eventStore/hdfs)</source>
+        <translation>El plan no tiene el host ni el puerto del NameNode (eventStore/hdfs)</translation>
+    </message>
+    <message>
+        <source>It cannot be found without ZooKeeper</source>
+        <translation>No se puede encontrar sin ZooKeeper</translation>
+    </message>
+    <message>
+        <source>Asked from %1: %2</source>
+        <translation>Consultado desde %1: %2</translation>
+    </message>
+    <message>
+        <source>Check the firewall, and whether that host can resolve the server&apos;s name</source>
+        <translation>Compruebe el firewall y si ese host puede resolver el nombre del servidor</translation>
+    </message>
+    <message>
+        <source>Asked only from this computer: %1</source>
+        <translation>Consultado solo desde este equipo: %1</translation>
+    </message>
+    <message>
+        <source>To ask it from a node, DAS Setup needs SSH access to a host that has Bash</source>
+        <translation>Para consultarlo desde un nodo, DAS Setup necesita acceso SSH a un host con Bash</translation>
+    </message>
+    <message>
+        <source>No response within %1</source>
+        <translation>Sin respuesta en %1</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <comment>server</comment>
+        <extracomment>%1 is a kind of server, such as MySQL, and %2 is its address.</extracomment>
+        <translation>%1 en %2</translation>
+    </message>
+    <message>
+        <source>The connection has timed out</source>
+        <translation>Se agotó el tiempo de espera de la conexión</translation>
+    </message>
+    <message>
+        <source>A Spark query has failed</source>
+        <translation>Falló una consulta de Spark</translation>
+    </message>
+    <message>
+        <source>Check the target that its file in deployment/server/eventpublishers names</source>
+        <translation>Compruebe el destino que indica su archivo en deployment/server/eventpublishers</translation>
+    </message>
+    <message>
+        <source>Check the user database, its user, tables and driver. Then restart the server</source>
+        <translation>Compruebe la base de datos de usuarios, su usuario, sus tablas y su controlador. Luego reinicie el servidor</translation>
+    </message>
+    <message>
+        <source>Correct the cause that the log names, and try the script in the management console</source>
+        <translation>Corrija la causa que indica el log y pruebe el script en la consola de administración</translation>
+    </message>
+    <message>
+        <source>Events are lost: they are accepted, but not stored or not indexed</source>
+        <translation>Se pierden eventos: se aceptan, pero no se almacenan o no se indexan</translation>
+    </message>
+    <message>
+        <source>Events of the event publisher %1 were lost, because it could not deliver them</source>
+        <translation>Se perdieron eventos del publicador de eventos %1 porque no pudo entregarlos</translation>
+    </message>
+    <message>
+        <source>Events were lost, because the server could not match them to a stream</source>
+        <translation>Se perdieron eventos porque el servidor no pudo asociarlos a un flujo</translation>
+    </message>
+    <message>
+        <source>Events were lost, because they arrived while their stream %1 was not deployed</source>
+        <translation>Se perdieron eventos porque llegaron cuando su flujo %1 no estaba desplegado</translation>
+    </message>
+    <message>
+        <source>Events were lost, because this node could not pass them on to the address in this line</source>
+        <translation>Se perdieron eventos porque este nodo no pudo pasarlos a la dirección de esta línea</translation>
+    </message>
+    <message>
+        <source>Events were lost: they were accepted, but not stored or not indexed</source>
+        <translation>Se perdieron eventos: se aceptaron, pero no se almacenaron o no se indexaron</translation>
+    </message>
+    <message>
+        <source>Find the program that uses up the ports of the host (ss -tanp), or remove AUTO_SERVER from the URL of the H2 datasource</source>
+        <translation>Busque el programa que agota los puertos del host (ss -tanp) o quite AUTO_SERVER de la URL de la fuente de datos de H2</translation>
+    </message>
+    <message>
+        <source>Harmless: no browser had a live chart open</source>
+        <translation>Inofensivo: ningún navegador tenía abierto un gráfico en vivo</translation>
+    </message>
+    <message>
+        <source>Read the cause below this line, and test the user with das-setup test</source>
+        <translation>Lea la causa debajo de esta línea y pruebe el usuario con das-setup test</translation>
+    </message>
+    <message>
+        <source>Read the cause in and below this line, correct it, then restart the node</source>
+        <translation>Lea la causa en esta línea y las siguientes, corríjala y reinicie el nodo</translation>
+    </message>
+    <message>
+        <source>The Subversion server cannot be reached from the node</source>
+        <translation>No se puede acceder al servidor de Subversion desde el nodo</translation>
+    </message>
+    <message>
+        <source>The database server is read-only</source>
+        <translation>El servidor de base de datos es de solo lectura</translation>
+    </message>
+    <message>
+        <source>The dispatcher of an event receiver has ended, so its events are lost and its publishers block</source>
+        <translation>El despachador de un receptor de eventos terminó, por lo que sus eventos se pierden y sus publicadores se bloquean</translation>
+    </message>
+    <message>
+        <source>The embedded H2 database has asked the host for any free port, and got none</source>
+        <translation>La base de datos H2 integrada pidió al host cualquier puerto libre y no obtuvo ninguno</translation>
+    </message>
+    <message>
+        <source>The event publisher %1 has lost the connection to its target</source>
+        <translation>El publicador de eventos %1 perdió la conexión con su destino</translation>
+    </message>
+    <message>
+        <source>The events of the event publisher %1 are lost, because it cannot deliver them</source>
+        <translation>Los eventos del publicador de eventos %1 se pierden porque no puede entregarlos</translation>
+    </message>
+    <message>
+        <source>The portal could not be deployed</source>
+        <translation>No se pudo desplegar el portal</translation>
+    </message>
+    <message>
+        <source>The scheduled script %1 fails, so its summaries are not updated</source>
+        <translation>El script programado %1 falla, por lo que sus resúmenes no se actualizan</translation>
+    </message>
+    <message>
+        <source>A change of the groups for searches and Spark has failed, which can damage their member lists</source>
+        <translation>Falló un cambio en los grupos de búsquedas y de Spark, lo que puede dañar sus listas de miembros</translation>
+    </message>
+    <message>
+        <source>Events are refused or dropped.</source>
+        <translation>Se rechazan o se descartan eventos.</translation>
+    </message>
+    <message>
+        <source>Stop all nodes, then start them. A restart of only this node can end the other analyzer</source>
+        <translation>Detenga todos los nodos y luego inícielos. Reiniciar solo este nodo puede detener el otro analizador</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s worker has shut the whole server down</source>
+        <translation>El worker de Spark ha detenido todo el servidor</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -11023,6 +11432,14 @@ antes: %2</translation>
     <message>
         <source>Copies the administrator&apos;s password to the clipboard.</source>
         <translation>Copia la contraseña del administrador al portapapeles.</translation>
+    </message>
+    <message>
+        <source>Consequence: %1</source>
+        <translation>Consecuencia: %1</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>Problemas</translation>
     </message>
 </context>
 <context>

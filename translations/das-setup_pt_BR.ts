@@ -3355,20 +3355,8 @@
         <translation>O armazenamento primário em analytics-config.xml não existe</translation>
     </message>
     <message>
-        <source>The datasource of a record store is missing</source>
-        <translation>Falta o datasource de um armazenamento de registros</translation>
-    </message>
-    <message>
-        <source>Compare the names in analytics-config.xml and analytics-datasources.xml</source>
-        <translation>Compare os nomes em analytics-config.xml e analytics-datasources.xml</translation>
-    </message>
-    <message>
         <source>The event stores failed to start</source>
         <translation>Os armazenamentos de eventos falharam ao iniciar</translation>
-    </message>
-    <message>
-        <source>Read the reason at the end of this line, then restart the node</source>
-        <translation>Leia o motivo no final desta linha e reinicie o nó</translation>
     </message>
     <message>
         <source>The datasource in registry.xml does not exist</source>
@@ -3409,10 +3397,6 @@
     <message>
         <source>The user store failed to start</source>
         <translation>O repositório de usuários falhou ao iniciar</translation>
-    </message>
-    <message>
-        <source>Check the user database, its user, tables and driver</source>
-        <translation>Verifique o banco de dados de usuários, bem como o usuário, as tabelas e o driver dele</translation>
     </message>
     <message>
         <source>This node announces itself to the others as 127.0.0.1</source>
@@ -6899,10 +6883,6 @@
         <translation>Teste a conexão com das-setup test. Compare o datasource com cipher-text.properties</translation>
     </message>
     <message>
-        <source>Test the user with das-setup test. After a conflict, empty deployment/server and restart the server</source>
-        <translation>Teste o usuário com das-setup test. Após um conflito, esvazie deployment/server e reinicie o servidor</translation>
-    </message>
-    <message>
         <source>The bundles are ready. Continue with %1</source>
         <translation>Os bundles estão prontos. Continue com %1</translation>
     </message>
@@ -7045,10 +7025,6 @@
     <message>
         <source>Shows whether the cluster is working, and if not, why not</source>
         <translation>Mostra se o cluster está funcionando e, se não estiver, o motivo</translation>
-    </message>
-    <message>
-        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. Exit code 1: a node is not running, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
-        <translation>Consulta cada nó via SSH, ou diretamente se todas as pastas de instalação estiverem neste computador e nenhum usuário SSH for informado. Código de saída 1: um nó não está em execução, há um erro ou o evento de teste não passou. Com --logs, só contam os erros nos logs.</translation>
     </message>
     <message>
         <source>No event was sent. Use --yes to deploy the test stream</source>
@@ -7958,10 +7934,6 @@
     <message>
         <source>A stream was removed before its event receiver</source>
         <translation>Um stream foi removido antes do seu receptor de eventos</translation>
-    </message>
-    <message>
-        <source>Accepted events were not stored, or not indexed</source>
-        <translation>Eventos aceitos não foram armazenados ou não foram indexados</translation>
     </message>
     <message>
         <source>Add that name to the certificate, or set the hostname in portal/configs/designer.json to a name that it has</source>
@@ -9142,10 +9114,6 @@
         <translation>Este receptor não repassa mais seus eventos a %1. Enquanto ele estiver em standby, esses eventos são perdidos</translation>
     </message>
     <message>
-        <source>Start or restart any node. The receivers connect again when a node joins the cluster</source>
-        <translation>Inicie ou reinicie qualquer nó. Os receptores se reconectam quando um nó ingressa no cluster</translation>
-    </message>
-    <message>
         <source>%1 would lack the user stores of %2 (%3). Choose the node whose settings it takes (&quot;like&quot;)</source>
         <translation>%1 ficaria sem os repositórios de usuários de %2 (%3). Escolha o nó do qual ele recebe as configurações (&quot;like&quot;)</translation>
     </message>
@@ -10302,6 +10270,447 @@
         <source>stops and leaves the cluster; the passwords and the key that DAS Setup wrote are deleted</source>
         <translation>para e sai do cluster; as senhas e a chave que o DAS Setup gravou são excluídas</translation>
     </message>
+    <message>
+        <source>Prints a JSON object with these keys: %1</source>
+        <translation>Exibe um objeto JSON com estas chaves: %1</translation>
+    </message>
+    <message>
+        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. The databases and the other services are asked from the nodes, without a password. Exit code 1: a node or a service is down, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
+        <translation>Consulta cada nó por SSH, ou diretamente se todas as pastas de instalação estiverem neste computador e nenhum usuário SSH for informado. Os bancos de dados e os outros serviços são consultados a partir dos nós, sem senha. Código de saída 1: um nó ou serviço está fora do ar, há um erro ou o evento de teste não passou. Com --logs, só conta um erro nos logs.</translation>
+    </message>
+    <message>
+        <source>Split brain: the nodes form separate clusters (%1)</source>
+        <translation>Split brain: os nós formam clusters separados (%1)</translation>
+    </message>
+    <message>
+        <source>Open the cluster port in both directions, and compare the members with das-setup diff. If the parts do not merge, restart the smaller one</source>
+        <translation>Abra a porta do cluster nos dois sentidos e compare os membros com das-setup diff. Se as partes não se unirem, reinicie a menor</translation>
+    </message>
+    <message>
+        <source>Spark has stopped</source>
+        <translation>O Spark parou</translation>
+    </message>
+    <message>
+        <source>artifacts at revision %1</source>
+        <translation>artefatos na revisão %1</translation>
+    </message>
+    <message>
+        <source>Responds</source>
+        <translation>Responde</translation>
+    </message>
+    <message>
+        <source>Partly down</source>
+        <translation>Parte fora do ar</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>Fora do ar</translation>
+    </message>
+    <message>
+        <source>Start failed</source>
+        <translation>Falha ao iniciar</translation>
+    </message>
+    <message>
+        <source>Working</source>
+        <translation>Funcionando</translation>
+    </message>
+    <message>
+        <source>Failing</source>
+        <translation>Com falha</translation>
+    </message>
+    <message>
+        <source>The Spark query has failed (HTTP status %1): %2</source>
+        <translation>A consulta do Spark falhou (status HTTP %1): %2</translation>
+    </message>
+    <message>
+        <source>Read the log of the analyzer that leads Spark</source>
+        <translation>Leia o log do analisador que é líder do Spark</translation>
+    </message>
+    <message>
+        <source>Java has written the heap dump %1</source>
+        <translation>O Java gravou o dump de heap %1</translation>
+    </message>
+    <message>
+        <source>Increase the heap size of this node in the plan, then deploy. Move the dump away, because Java does not replace it</source>
+        <translation>Aumente o heap deste nó no plano e implante. Mova o dump para outro local, pois o Java não o substitui</translation>
+    </message>
+    <message>
+        <source>The synchronizer uses %1, the URL of its working copy, and not that of the plan</source>
+        <translation>O sincronizador usa %1, a URL da sua cópia de trabalho, e não a do plano</translation>
+    </message>
+    <message>
+        <source>If the repository has moved, stop the server and run svn relocate in repository/deployment/server. Otherwise enter the former URL in the plan again</source>
+        <translation>Se o repositório mudou de local, pare o servidor e execute svn relocate em repository/deployment/server. Caso contrário, informe novamente a URL anterior no plano</translation>
+    </message>
+    <message>
+        <source>The working copy has conflicts, so these paths get no updates: %1</source>
+        <translation>A cópia de trabalho tem conflitos, por isso estes caminhos não são atualizados: %1</translation>
+    </message>
+    <message>
+        <source>The artifacts are at revision %1, but %2 has committed revision %3</source>
+        <translation>Os artefatos estão na revisão %1, mas %2 fez commit da revisão %3</translation>
+    </message>
+    <message>
+        <source>Wait for the next commit, or restart this server</source>
+        <translation>Aguarde o próximo commit ou reinicie este servidor</translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %n events from %1 to %2: &quot;%3&quot;</source>
+        <translation>
+            <numerusform>Pelo menos %n evento entre %1 e %2: &quot;%3&quot;</numerusform>
+            <numerusform>Pelo menos %n eventos entre %1 e %2: &quot;%3&quot;</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing is left to do. The events arrived during the start, and the stream is there now</source>
+        <translation>Não é preciso fazer mais nada. Os eventos chegaram durante a inicialização, e o stream já existe</translation>
+    </message>
+    <message>
+        <source>Nothing is left to do. The stream is there now</source>
+        <translation>Não é preciso fazer mais nada. O stream já existe</translation>
+    </message>
+    <message>
+        <source>This happened while the server stopped. Send those events again if you need them</source>
+        <translation>Isso ocorreu enquanto o servidor parava. Reenvie esses eventos se precisar deles</translation>
+    </message>
+    <message>
+        <source>This happened during the start. Send those events again if you need them</source>
+        <translation>Isso ocorreu durante a inicialização. Reenvie esses eventos se precisar deles</translation>
+    </message>
+    <message>
+        <source>The loss has ended. Send those events again if you need them</source>
+        <translation>A perda terminou. Reenvie esses eventos se precisar deles</translation>
+    </message>
+    <message>
+        <source>Searches through this node miss events, because it has no owner for %1 of %2 index shards</source>
+        <translation>As pesquisas por meio deste nó omitem eventos, pois ele não tem proprietário para %1 de %2 shards do índice</translation>
+    </message>
+    <message>
+        <source>It has rejoined the cluster at %1 after a split brain, but not the groups for searches and Spark</source>
+        <translation>Reingressou no cluster em %1 após um split brain, mas não nos grupos de pesquisas e do Spark</translation>
+    </message>
+    <message>
+        <source>Its Spark client competes with that of the leader %1, so queries can hang</source>
+        <translation>Seu cliente do Spark concorre com o do líder %1, por isso as consultas podem travar</translation>
+    </message>
+    <message>
+        <source>Restart the standby receiver</source>
+        <translation>Reinicie o receptor standby</translation>
+    </message>
+    <message>
+        <source>The standby loses all events that it gets, because it has not passed them to %1 since %2</source>
+        <translation>O standby perde todos os eventos que recebe, pois não os repassa para %1 desde %2</translation>
+    </message>
+    <message>
+        <source>The events that the standby got from %1 to %2 were lost. The log does not show their number</source>
+        <translation>Os eventos que o standby recebeu entre %1 e %2 foram perdidos. O log não mostra quantos</translation>
+    </message>
+    <message>
+        <source>Events may have been lost from the failure of the active receiver until this one took over at %1</source>
+        <translation>Eventos podem ter sido perdidos desde a falha do receptor ativo até este nó assumir em %1</translation>
+    </message>
+    <message>
+        <source>Send the events of that time again if you need them</source>
+        <translation>Reenvie os eventos desse período se precisar deles</translation>
+    </message>
+    <message>
+        <source>With this plan, a failover takes up to about %1 s. The log does not show the number of events</source>
+        <translation>Com este plano, um failover leva até cerca de %1 s. O log não mostra o número de eventos</translation>
+    </message>
+    <message>
+        <source>The start has failed, and the server does not try again until it is restarted</source>
+        <translation>A inicialização falhou, e o servidor não tenta de novo até ser reiniciado</translation>
+    </message>
+    <message>
+        <source>Restart it: das-setup start</source>
+        <translation>Reinicie-o: das-setup start</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 está fora do ar</translation>
+    </message>
+    <message>
+        <source>%1 is down at %2</source>
+        <translation>%1 está fora do ar em %2</translation>
+    </message>
+    <message>
+        <source>%1 responds to other nodes, but not to this one</source>
+        <translation>%1 responde a outros nós, mas não a este</translation>
+    </message>
+    <message>
+        <source>It is unknown whether %1 works</source>
+        <translation>Não se sabe se %1 funciona</translation>
+    </message>
+    <message>
+        <source>No analyzer was seen running</source>
+        <translation>Nenhum analisador foi visto em execução</translation>
+    </message>
+    <message>
+        <source>Start the analyzers</source>
+        <translation>Inicie os analisadores</translation>
+    </message>
+    <message>
+        <source>Reading the event with Spark</source>
+        <translation>Lendo o evento com o Spark</translation>
+    </message>
+    <message>
+        <source>A Spark query returns the event</source>
+        <translation>Uma consulta do Spark retorna o evento</translation>
+    </message>
+    <message>
+        <source>The event is stored, but a Spark query does not return it</source>
+        <translation>O evento está armazenado, mas uma consulta do Spark não o retorna</translation>
+    </message>
+    <message>
+        <source>No test event was sent: %1</source>
+        <translation>Nenhum evento de teste foi enviado: %1</translation>
+    </message>
+    <message>
+        <source>The test event that was sent to %1 was not stored</source>
+        <translation>O evento de teste enviado para %1 não foi armazenado</translation>
+    </message>
+    <message>
+        <source>Services</source>
+        <translation>Serviços</translation>
+    </message>
+    <message>
+        <source>Spark query</source>
+        <translation>Consulta do Spark</translation>
+    </message>
+    <message>
+        <source>Receiving</source>
+        <translation>Recepção</translation>
+    </message>
+    <message>
+        <source>Storing</source>
+        <translation>Armazenamento</translation>
+    </message>
+    <message>
+        <source>Events are not being stored.</source>
+        <translation>Os eventos não estão sendo armazenados.</translation>
+    </message>
+    <message>
+        <source>Searching</source>
+        <translation>Pesquisa</translation>
+    </message>
+    <message>
+        <source>Searches miss events.</source>
+        <translation>As pesquisas omitem eventos.</translation>
+    </message>
+    <message>
+        <source>Summaries</source>
+        <translation>Resumos</translation>
+    </message>
+    <message>
+        <source>Summaries are not being updated.</source>
+        <translation>Os resumos não estão sendo atualizados.</translation>
+    </message>
+    <message>
+        <source>Dashboards</source>
+        <translation>Dashboards</translation>
+    </message>
+    <message>
+        <source>Dashboards are not working.</source>
+        <translation>Os dashboards não estão funcionando.</translation>
+    </message>
+    <message>
+        <source>This product pack has no portal</source>
+        <translation>Este pacote do produto não tem portal</translation>
+    </message>
+    <message>
+        <source>No running server was observed to do this</source>
+        <translation>Nenhum servidor em execução foi visto fazendo isso</translation>
+    </message>
+    <message>
+        <source>The services were not asked</source>
+        <translation>Os serviços não foram consultados</translation>
+    </message>
+    <message>
+        <source>restarts, because its start has failed</source>
+        <translation>reinicia, pois sua inicialização falhou</translation>
+    </message>
+    <message>
+        <source>After a start, wait until the DataNodes have reported. If safe mode was entered by hand, run: hdfs dfsadmin -safemode leave</source>
+        <translation>Após uma inicialização, aguarde os DataNodes se reportarem. Se o modo de segurança foi ativado manualmente, execute: hdfs dfsadmin -safemode leave</translation>
+    </message>
+    <message>
+        <source>Check that the database user may connect from that host</source>
+        <translation>Verifique se o usuário do banco de dados pode se conectar a partir desse host</translation>
+    </message>
+    <message>
+        <source>The server responds with the HTTP status %1</source>
+        <translation>O servidor responde com o status HTTP %1</translation>
+    </message>
+    <message>
+        <source>Start ZooKeeper. Then check HBase, whose servers stop after a long outage of the quorum</source>
+        <translation>Inicie o ZooKeeper. Depois verifique o HBase, cujos servidores param após uma longa queda do quórum</translation>
+    </message>
+    <message>
+        <source>Start it: bin/hbase-daemon.sh start regionserver</source>
+        <translation>Inicie-o: bin/hbase-daemon.sh start regionserver</translation>
+    </message>
+    <message>
+        <source>Start that server. If it runs, check its load, its address and the firewall</source>
+        <translation>Inicie esse servidor. Se estiver em execução, verifique a carga, o endereço e o firewall</translation>
+    </message>
+    <message>
+        <source>HBase region server</source>
+        <translation>Region server do HBase</translation>
+    </message>
+    <message>
+        <source>No running region server has the catalog of HBase</source>
+        <translation>Nenhum region server em execução tem o catálogo do HBase</translation>
+    </message>
+    <message>
+        <source>Wait until the master has assigned it. If that takes minutes, read the master&apos;s log</source>
+        <translation>Aguarde até o master atribuí-lo. Se isso levar minutos, leia o log do master</translation>
+    </message>
+    <message>
+        <source>DAS Setup cannot ask the server of this JDBC URL</source>
+        <translation>O DAS Setup não consegue consultar o servidor desta URL JDBC</translation>
+    </message>
+    <message>
+        <source>The plan does not have the host and port of the NameNode (eventStore/hdfs)</source>
+        <translation>O plano não tem o host e a porta do NameNode (eventStore/hdfs)</translation>
+    </message>
+    <message>
+        <source>It cannot be found without ZooKeeper</source>
+        <translation>Não é possível encontrá-lo sem o ZooKeeper</translation>
+    </message>
+    <message>
+        <source>Asked from %1: %2</source>
+        <translation>Consultado a partir de %1: %2</translation>
+    </message>
+    <message>
+        <source>Check the firewall, and whether that host can resolve the server&apos;s name</source>
+        <translation>Verifique o firewall e se esse host consegue resolver o nome do servidor</translation>
+    </message>
+    <message>
+        <source>Asked only from this computer: %1</source>
+        <translation>Consultado apenas a partir deste computador: %1</translation>
+    </message>
+    <message>
+        <source>To ask it from a node, DAS Setup needs SSH access to a host that has Bash</source>
+        <translation>Para consultá-lo a partir de um nó, o DAS Setup precisa de acesso SSH a um host com Bash</translation>
+    </message>
+    <message>
+        <source>No response within %1</source>
+        <translation>Sem resposta em %1</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <comment>server</comment>
+        <extracomment>%1 is a kind of server, such as MySQL, and %2 is its address.</extracomment>
+        <translation>%1 em %2</translation>
+    </message>
+    <message>
+        <source>The connection has timed out</source>
+        <translation>O tempo limite da conexão se esgotou</translation>
+    </message>
+    <message>
+        <source>A Spark query has failed</source>
+        <translation>Uma consulta do Spark falhou</translation>
+    </message>
+    <message>
+        <source>Check the target that its file in deployment/server/eventpublishers names</source>
+        <translation>Verifique o destino indicado no arquivo dele em deployment/server/eventpublishers</translation>
+    </message>
+    <message>
+        <source>Check the user database, its user, tables and driver. Then restart the server</source>
+        <translation>Verifique o banco de dados de usuários, seu usuário, as tabelas e o driver. Depois reinicie o servidor</translation>
+    </message>
+    <message>
+        <source>Correct the cause that the log names, and try the script in the management console</source>
+        <translation>Corrija a causa indicada no log e teste o script no console de gerenciamento</translation>
+    </message>
+    <message>
+        <source>Events are lost: they are accepted, but not stored or not indexed</source>
+        <translation>Há perda de eventos: eles são aceitos, mas não são armazenados ou não são indexados</translation>
+    </message>
+    <message>
+        <source>Events of the event publisher %1 were lost, because it could not deliver them</source>
+        <translation>Eventos do publicador de eventos %1 foram perdidos, pois ele não conseguiu entregá-los</translation>
+    </message>
+    <message>
+        <source>Events were lost, because the server could not match them to a stream</source>
+        <translation>Eventos foram perdidos, pois o servidor não conseguiu associá-los a um stream</translation>
+    </message>
+    <message>
+        <source>Events were lost, because they arrived while their stream %1 was not deployed</source>
+        <translation>Eventos foram perdidos, pois chegaram quando seu stream %1 não estava implantado</translation>
+    </message>
+    <message>
+        <source>Events were lost, because this node could not pass them on to the address in this line</source>
+        <translation>Eventos foram perdidos, pois este nó não conseguiu repassá-los ao endereço desta linha</translation>
+    </message>
+    <message>
+        <source>Events were lost: they were accepted, but not stored or not indexed</source>
+        <translation>Houve perda de eventos: eles foram aceitos, mas não foram armazenados ou não foram indexados</translation>
+    </message>
+    <message>
+        <source>Find the program that uses up the ports of the host (ss -tanp), or remove AUTO_SERVER from the URL of the H2 datasource</source>
+        <translation>Encontre o programa que esgota as portas do host (ss -tanp) ou remova AUTO_SERVER da URL do datasource do H2</translation>
+    </message>
+    <message>
+        <source>Harmless: no browser had a live chart open</source>
+        <translation>Inofensivo: nenhum navegador estava com um gráfico em tempo real aberto</translation>
+    </message>
+    <message>
+        <source>Read the cause below this line, and test the user with das-setup test</source>
+        <translation>Leia a causa abaixo desta linha e teste o usuário com das-setup test</translation>
+    </message>
+    <message>
+        <source>Read the cause in and below this line, correct it, then restart the node</source>
+        <translation>Leia a causa nesta linha e nas seguintes, corrija-a e reinicie o nó</translation>
+    </message>
+    <message>
+        <source>The Subversion server cannot be reached from the node</source>
+        <translation>Não é possível acessar o servidor Subversion a partir do nó</translation>
+    </message>
+    <message>
+        <source>The database server is read-only</source>
+        <translation>O servidor de banco de dados é somente leitura</translation>
+    </message>
+    <message>
+        <source>The dispatcher of an event receiver has ended, so its events are lost and its publishers block</source>
+        <translation>O dispatcher de um receptor de eventos terminou, por isso seus eventos são perdidos e seus publicadores ficam bloqueados</translation>
+    </message>
+    <message>
+        <source>The embedded H2 database has asked the host for any free port, and got none</source>
+        <translation>O banco de dados H2 embutido pediu ao host qualquer porta livre e não obteve nenhuma</translation>
+    </message>
+    <message>
+        <source>The event publisher %1 has lost the connection to its target</source>
+        <translation>O publicador de eventos %1 perdeu a conexão com seu destino</translation>
+    </message>
+    <message>
+        <source>The events of the event publisher %1 are lost, because it cannot deliver them</source>
+        <translation>Os eventos do publicador de eventos %1 são perdidos, pois ele não consegue entregá-los</translation>
+    </message>
+    <message>
+        <source>The portal could not be deployed</source>
+        <translation>Não foi possível implantar o portal</translation>
+    </message>
+    <message>
+        <source>The scheduled script %1 fails, so its summaries are not updated</source>
+        <translation>O script agendado %1 falha, por isso seus resumos não são atualizados</translation>
+    </message>
+    <message>
+        <source>A change of the groups for searches and Spark has failed, which can damage their member lists</source>
+        <translation>Uma alteração nos grupos de pesquisas e do Spark falhou, o que pode danificar suas listas de membros</translation>
+    </message>
+    <message>
+        <source>Events are refused or dropped.</source>
+        <translation>Eventos são recusados ou descartados.</translation>
+    </message>
+    <message>
+        <source>Stop all nodes, then start them. A restart of only this node can end the other analyzer</source>
+        <translation>Pare todos os nós e depois inicie-os. Reiniciar somente este nó pode encerrar o outro analisador</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s worker has shut the whole server down</source>
+        <translation>O worker do Spark encerrou o servidor inteiro</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -11023,6 +11432,14 @@ antes: %2</translation>
     <message>
         <source>Copies the administrator&apos;s password to the clipboard.</source>
         <translation>Copia a senha do administrador para a área de transferência.</translation>
+    </message>
+    <message>
+        <source>Consequence: %1</source>
+        <translation>Consequência: %1</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>Problemas</translation>
     </message>
 </context>
 <context>

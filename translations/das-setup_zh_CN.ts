@@ -3354,20 +3354,8 @@
         <translation>analytics-config.xml 中的主存储不存在</translation>
     </message>
     <message>
-        <source>The datasource of a record store is missing</source>
-        <translation>缺少记录存储的数据源</translation>
-    </message>
-    <message>
-        <source>Compare the names in analytics-config.xml and analytics-datasources.xml</source>
-        <translation>请比较 analytics-config.xml 和 analytics-datasources.xml 中的名称</translation>
-    </message>
-    <message>
         <source>The event stores failed to start</source>
         <translation>事件存储启动失败</translation>
-    </message>
-    <message>
-        <source>Read the reason at the end of this line, then restart the node</source>
-        <translation>请查看此行末尾的原因，然后重启节点</translation>
     </message>
     <message>
         <source>The datasource in registry.xml does not exist</source>
@@ -3408,10 +3396,6 @@
     <message>
         <source>The user store failed to start</source>
         <translation>用户存储启动失败</translation>
-    </message>
-    <message>
-        <source>Check the user database, its user, tables and driver</source>
-        <translation>请检查用户数据库及其用户、表和驱动</translation>
     </message>
     <message>
         <source>This node announces itself to the others as 127.0.0.1</source>
@@ -6889,10 +6873,6 @@
         <translation>请用 das-setup test 测试连接，并将数据源与 cipher-text.properties 比较</translation>
     </message>
     <message>
-        <source>Test the user with das-setup test. After a conflict, empty deployment/server and restart the server</source>
-        <translation>请用 das-setup test 测试该用户。发生冲突后，请清空 deployment/server 并重启服务器</translation>
-    </message>
-    <message>
         <source>The bundles are ready. Continue with %1</source>
         <translation>节点包已就绪。接下来请按 %1 操作</translation>
     </message>
@@ -7035,10 +7015,6 @@
     <message>
         <source>Shows whether the cluster is working, and if not, why not</source>
         <translation>显示集群是否正常工作，若不正常则给出原因</translation>
-    </message>
-    <message>
-        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. Exit code 1: a node is not running, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
-        <translation>通过 SSH 查询各节点；如果所有安装目录都在本机上且未指定 SSH 用户，则直接查询。退出码 1：有节点未运行、存在错误或测试事件未通过。使用 --logs 时，仅以日志中的错误为准。</translation>
     </message>
     <message>
         <source>No event was sent. Use --yes to deploy the test stream</source>
@@ -7940,10 +7916,6 @@
     <message>
         <source>A stream was removed before its event receiver</source>
         <translation>流先于其事件接收器被移除</translation>
-    </message>
-    <message>
-        <source>Accepted events were not stored, or not indexed</source>
-        <translation>已接受的事件未存储或未建立索引</translation>
     </message>
     <message>
         <source>Add that name to the certificate, or set the hostname in portal/configs/designer.json to a name that it has</source>
@@ -9122,10 +9094,6 @@
         <translation>此接收器不再将事件转发给 %1。在它作为备用期间，这些事件会丢失</translation>
     </message>
     <message>
-        <source>Start or restart any node. The receivers connect again when a node joins the cluster</source>
-        <translation>请启动或重启任意节点。有节点加入集群时，接收器会重新连接</translation>
-    </message>
-    <message>
         <source>%1 would lack the user stores of %2 (%3). Choose the node whose settings it takes (&quot;like&quot;)</source>
         <translation>%1 将缺少 %2 的用户存储（%3）。请选择它要沿用哪个节点的设置（&quot;like&quot;）</translation>
     </message>
@@ -10270,6 +10238,446 @@
         <source>stops and leaves the cluster; the passwords and the key that DAS Setup wrote are deleted</source>
         <translation>停止并离开集群；DAS Setup 写入的密码和密钥将被删除</translation>
     </message>
+    <message>
+        <source>Prints a JSON object with these keys: %1</source>
+        <translation>输出包含以下键的 JSON 对象：%1</translation>
+    </message>
+    <message>
+        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. The databases and the other services are asked from the nodes, without a password. Exit code 1: a node or a service is down, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
+        <translation>通过 SSH 查询每个节点；如果所有安装目录都在本机且未指定 SSH 用户，则直接查询。数据库和其他服务从节点上查询，不使用密码。退出码 1：有节点或服务宕机、存在错误，或测试事件未通过。使用 --logs 时，仅计入日志中的错误。</translation>
+    </message>
+    <message>
+        <source>Split brain: the nodes form separate clusters (%1)</source>
+        <translation>脑裂：节点形成了相互独立的集群（%1）</translation>
+    </message>
+    <message>
+        <source>Open the cluster port in both directions, and compare the members with das-setup diff. If the parts do not merge, restart the smaller one</source>
+        <translation>请双向开放集群端口，并用 das-setup diff 比较成员。如果各部分未合并，请重启较小的部分</translation>
+    </message>
+    <message>
+        <source>Spark has stopped</source>
+        <translation>Spark 已停止</translation>
+    </message>
+    <message>
+        <source>artifacts at revision %1</source>
+        <translation>工件版本号为 %1</translation>
+    </message>
+    <message>
+        <source>Responds</source>
+        <translation>有响应</translation>
+    </message>
+    <message>
+        <source>Partly down</source>
+        <translation>部分宕机</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>宕机</translation>
+    </message>
+    <message>
+        <source>Start failed</source>
+        <translation>启动失败</translation>
+    </message>
+    <message>
+        <source>Working</source>
+        <translation>正常</translation>
+    </message>
+    <message>
+        <source>Failing</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>The Spark query has failed (HTTP status %1): %2</source>
+        <translation>Spark 查询失败（HTTP 状态 %1）：%2</translation>
+    </message>
+    <message>
+        <source>Read the log of the analyzer that leads Spark</source>
+        <translation>请查看担任 Spark Leader 的分析器的日志</translation>
+    </message>
+    <message>
+        <source>Java has written the heap dump %1</source>
+        <translation>Java 已写入堆转储 %1</translation>
+    </message>
+    <message>
+        <source>Increase the heap size of this node in the plan, then deploy. Move the dump away, because Java does not replace it</source>
+        <translation>请在方案中增加此节点的堆大小，然后部署。请移走转储文件，因为 Java 不会覆盖它</translation>
+    </message>
+    <message>
+        <source>The synchronizer uses %1, the URL of its working copy, and not that of the plan</source>
+        <translation>同步器使用的是其工作副本的 URL %1，而非方案中的 URL</translation>
+    </message>
+    <message>
+        <source>If the repository has moved, stop the server and run svn relocate in repository/deployment/server. Otherwise enter the former URL in the plan again</source>
+        <translation>如果仓库已迁移，请停止服务器并在 repository/deployment/server 中运行 svn relocate。否则请在方案中改回原先的 URL</translation>
+    </message>
+    <message>
+        <source>The working copy has conflicts, so these paths get no updates: %1</source>
+        <translation>工作副本存在冲突，因此以下路径不会更新：%1</translation>
+    </message>
+    <message>
+        <source>The artifacts are at revision %1, but %2 has committed revision %3</source>
+        <translation>工件版本号为 %1，但 %2 已提交版本 %3</translation>
+    </message>
+    <message>
+        <source>Wait for the next commit, or restart this server</source>
+        <translation>请等待下一次提交，或重启此服务器</translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %n events from %1 to %2: &quot;%3&quot;</source>
+        <translation>
+            <numerusform>%1 至 %2 期间至少 %n 个事件：“%3”</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing is left to do. The events arrived during the start, and the stream is there now</source>
+        <translation>无需再处理。这些事件在启动期间到达，现在流已存在</translation>
+    </message>
+    <message>
+        <source>Nothing is left to do. The stream is there now</source>
+        <translation>无需再处理。现在流已存在</translation>
+    </message>
+    <message>
+        <source>This happened while the server stopped. Send those events again if you need them</source>
+        <translation>这发生在服务器停止的过程中。如有需要，请重新发送这些事件</translation>
+    </message>
+    <message>
+        <source>This happened during the start. Send those events again if you need them</source>
+        <translation>这发生在启动期间。如有需要，请重新发送这些事件</translation>
+    </message>
+    <message>
+        <source>The loss has ended. Send those events again if you need them</source>
+        <translation>事件已不再丢失。如有需要，请重新发送这些事件</translation>
+    </message>
+    <message>
+        <source>Searches through this node miss events, because it has no owner for %1 of %2 index shards</source>
+        <translation>通过此节点搜索会遗漏事件，因为在此节点上，%2 个索引分片中有 %1 个没有所有者</translation>
+    </message>
+    <message>
+        <source>It has rejoined the cluster at %1 after a split brain, but not the groups for searches and Spark</source>
+        <translation>它在脑裂后已于 %1 重新加入集群，但未加入搜索组和 Spark 组</translation>
+    </message>
+    <message>
+        <source>Its Spark client competes with that of the leader %1, so queries can hang</source>
+        <translation>它的 Spark 客户端与 Leader %1 的客户端相互竞争，因此查询可能挂起</translation>
+    </message>
+    <message>
+        <source>Restart the standby receiver</source>
+        <translation>请重启备用接收器</translation>
+    </message>
+    <message>
+        <source>The standby loses all events that it gets, because it has not passed them to %1 since %2</source>
+        <translation>备用接收器会丢失收到的所有事件，因为它自 %2 起未将事件转发给 %1</translation>
+    </message>
+    <message>
+        <source>The events that the standby got from %1 to %2 were lost. The log does not show their number</source>
+        <translation>备用接收器在 %1 至 %2 期间收到的事件已丢失。日志未显示其数量</translation>
+    </message>
+    <message>
+        <source>Events may have been lost from the failure of the active receiver until this one took over at %1</source>
+        <translation>从主用接收器故障到此接收器于 %1 接管期间，可能有事件丢失</translation>
+    </message>
+    <message>
+        <source>Send the events of that time again if you need them</source>
+        <translation>如有需要，请重新发送该时段的事件</translation>
+    </message>
+    <message>
+        <source>With this plan, a failover takes up to about %1 s. The log does not show the number of events</source>
+        <translation>按此方案，故障转移最长约需 %1 秒。日志未显示事件数量</translation>
+    </message>
+    <message>
+        <source>The start has failed, and the server does not try again until it is restarted</source>
+        <translation>启动失败，服务器在重启前不会重试</translation>
+    </message>
+    <message>
+        <source>Restart it: das-setup start</source>
+        <translation>请重启它：das-setup start</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 已宕机</translation>
+    </message>
+    <message>
+        <source>%1 is down at %2</source>
+        <translation>位于 %2 的 %1 已宕机</translation>
+    </message>
+    <message>
+        <source>%1 responds to other nodes, but not to this one</source>
+        <translation>%1 响应其他节点，但不响应此节点</translation>
+    </message>
+    <message>
+        <source>It is unknown whether %1 works</source>
+        <translation>无法确定 %1 是否正常</translation>
+    </message>
+    <message>
+        <source>No analyzer was seen running</source>
+        <translation>未发现正在运行的分析器</translation>
+    </message>
+    <message>
+        <source>Start the analyzers</source>
+        <translation>请启动分析器</translation>
+    </message>
+    <message>
+        <source>Reading the event with Spark</source>
+        <translation>正在用 Spark 读取事件</translation>
+    </message>
+    <message>
+        <source>A Spark query returns the event</source>
+        <translation>Spark 查询返回了该事件</translation>
+    </message>
+    <message>
+        <source>The event is stored, but a Spark query does not return it</source>
+        <translation>事件已存储，但 Spark 查询未返回它</translation>
+    </message>
+    <message>
+        <source>No test event was sent: %1</source>
+        <translation>未发送测试事件：%1</translation>
+    </message>
+    <message>
+        <source>The test event that was sent to %1 was not stored</source>
+        <translation>发送到 %1 的测试事件未被存储</translation>
+    </message>
+    <message>
+        <source>Services</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>Spark query</source>
+        <translation>Spark 查询</translation>
+    </message>
+    <message>
+        <source>Receiving</source>
+        <translation>接收</translation>
+    </message>
+    <message>
+        <source>Storing</source>
+        <translation>存储</translation>
+    </message>
+    <message>
+        <source>Events are not being stored.</source>
+        <translation>当前无法存储事件。</translation>
+    </message>
+    <message>
+        <source>Searching</source>
+        <translation>搜索</translation>
+    </message>
+    <message>
+        <source>Searches miss events.</source>
+        <translation>搜索会遗漏事件。</translation>
+    </message>
+    <message>
+        <source>Summaries</source>
+        <translation>汇总</translation>
+    </message>
+    <message>
+        <source>Summaries are not being updated.</source>
+        <translation>当前无法更新汇总。</translation>
+    </message>
+    <message>
+        <source>Dashboards</source>
+        <translation>仪表板</translation>
+    </message>
+    <message>
+        <source>Dashboards are not working.</source>
+        <translation>仪表板无法使用。</translation>
+    </message>
+    <message>
+        <source>This product pack has no portal</source>
+        <translation>此产品包没有门户</translation>
+    </message>
+    <message>
+        <source>No running server was observed to do this</source>
+        <translation>未发现有运行中的服务器承担此工作</translation>
+    </message>
+    <message>
+        <source>The services were not asked</source>
+        <translation>未查询服务</translation>
+    </message>
+    <message>
+        <source>restarts, because its start has failed</source>
+        <translation>重启，因为其启动失败</translation>
+    </message>
+    <message>
+        <source>After a start, wait until the DataNodes have reported. If safe mode was entered by hand, run: hdfs dfsadmin -safemode leave</source>
+        <translation>启动后，请等待 DataNode 完成上报。如果是手动进入的安全模式，请运行：hdfs dfsadmin -safemode leave</translation>
+    </message>
+    <message>
+        <source>Check that the database user may connect from that host</source>
+        <translation>请检查是否允许数据库用户从该主机连接</translation>
+    </message>
+    <message>
+        <source>The server responds with the HTTP status %1</source>
+        <translation>服务器返回 HTTP 状态 %1</translation>
+    </message>
+    <message>
+        <source>Start ZooKeeper. Then check HBase, whose servers stop after a long outage of the quorum</source>
+        <translation>请启动 ZooKeeper，然后检查 HBase：仲裁组长时间中断后，其服务器会停止</translation>
+    </message>
+    <message>
+        <source>Start it: bin/hbase-daemon.sh start regionserver</source>
+        <translation>请启动它：bin/hbase-daemon.sh start regionserver</translation>
+    </message>
+    <message>
+        <source>Start that server. If it runs, check its load, its address and the firewall</source>
+        <translation>请启动该服务器。如果已在运行，请检查其负载、地址和防火墙</translation>
+    </message>
+    <message>
+        <source>HBase region server</source>
+        <translation>HBase RegionServer</translation>
+    </message>
+    <message>
+        <source>No running region server has the catalog of HBase</source>
+        <translation>没有运行中的 RegionServer 持有 HBase 的目录表</translation>
+    </message>
+    <message>
+        <source>Wait until the master has assigned it. If that takes minutes, read the master&apos;s log</source>
+        <translation>请等待 Master 完成分配。如果耗时数分钟，请查看 Master 的日志</translation>
+    </message>
+    <message>
+        <source>DAS Setup cannot ask the server of this JDBC URL</source>
+        <translation>DAS Setup 无法查询此 JDBC URL 的服务器</translation>
+    </message>
+    <message>
+        <source>The plan does not have the host and port of the NameNode (eventStore/hdfs)</source>
+        <translation>方案中没有 NameNode 的主机和端口（eventStore/hdfs）</translation>
+    </message>
+    <message>
+        <source>It cannot be found without ZooKeeper</source>
+        <translation>没有 ZooKeeper 就无法找到它</translation>
+    </message>
+    <message>
+        <source>Asked from %1: %2</source>
+        <translation>从 %1 查询：%2</translation>
+    </message>
+    <message>
+        <source>Check the firewall, and whether that host can resolve the server&apos;s name</source>
+        <translation>请检查防火墙，以及该主机能否解析服务器的名称</translation>
+    </message>
+    <message>
+        <source>Asked only from this computer: %1</source>
+        <translation>仅从本机查询：%1</translation>
+    </message>
+    <message>
+        <source>To ask it from a node, DAS Setup needs SSH access to a host that has Bash</source>
+        <translation>要从节点查询它，DAS Setup 需要通过 SSH 访问装有 Bash 的主机</translation>
+    </message>
+    <message>
+        <source>No response within %1</source>
+        <translation>%1 内无响应</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <comment>server</comment>
+        <extracomment>%1 is a kind of server, such as MySQL, and %2 is its address.</extracomment>
+        <translation>位于 %2 的 %1</translation>
+    </message>
+    <message>
+        <source>The connection has timed out</source>
+        <translation>连接超时</translation>
+    </message>
+    <message>
+        <source>A Spark query has failed</source>
+        <translation>某个 Spark 查询失败</translation>
+    </message>
+    <message>
+        <source>Check the target that its file in deployment/server/eventpublishers names</source>
+        <translation>请检查它在 deployment/server/eventpublishers 中的文件所指定的目标</translation>
+    </message>
+    <message>
+        <source>Check the user database, its user, tables and driver. Then restart the server</source>
+        <translation>请检查用户数据库及其用户、表和驱动，然后重启服务器</translation>
+    </message>
+    <message>
+        <source>Correct the cause that the log names, and try the script in the management console</source>
+        <translation>请排除日志指出的原因，并在管理控制台中试运行脚本</translation>
+    </message>
+    <message>
+        <source>Events are lost: they are accepted, but not stored or not indexed</source>
+        <translation>事件正在丢失：已被接受，但未存储或未建立索引</translation>
+    </message>
+    <message>
+        <source>Events of the event publisher %1 were lost, because it could not deliver them</source>
+        <translation>事件发布器 %1 有事件因无法投递而丢失</translation>
+    </message>
+    <message>
+        <source>Events were lost, because the server could not match them to a stream</source>
+        <translation>事件已丢失，因为服务器无法将其匹配到流</translation>
+    </message>
+    <message>
+        <source>Events were lost, because they arrived while their stream %1 was not deployed</source>
+        <translation>事件已丢失，因为到达时其所属的流 %1 未部署</translation>
+    </message>
+    <message>
+        <source>Events were lost, because this node could not pass them on to the address in this line</source>
+        <translation>事件已丢失，因为此节点无法将其转发到此行中的地址</translation>
+    </message>
+    <message>
+        <source>Events were lost: they were accepted, but not stored or not indexed</source>
+        <translation>事件已丢失：已被接受，但未存储或未建立索引</translation>
+    </message>
+    <message>
+        <source>Find the program that uses up the ports of the host (ss -tanp), or remove AUTO_SERVER from the URL of the H2 datasource</source>
+        <translation>请找出耗尽主机端口的程序（ss -tanp），或从 H2 数据源的 URL 中移除 AUTO_SERVER</translation>
+    </message>
+    <message>
+        <source>Harmless: no browser had a live chart open</source>
+        <translation>无影响：当时没有浏览器打开实时图表</translation>
+    </message>
+    <message>
+        <source>Read the cause below this line, and test the user with das-setup test</source>
+        <translation>请查看此行下方的原因，并用 das-setup test 测试该用户</translation>
+    </message>
+    <message>
+        <source>Read the cause in and below this line, correct it, then restart the node</source>
+        <translation>请查看此行及其下方的原因，排除后重启节点</translation>
+    </message>
+    <message>
+        <source>The Subversion server cannot be reached from the node</source>
+        <translation>无法从节点访问 Subversion 服务器</translation>
+    </message>
+    <message>
+        <source>The database server is read-only</source>
+        <translation>数据库服务器为只读</translation>
+    </message>
+    <message>
+        <source>The dispatcher of an event receiver has ended, so its events are lost and its publishers block</source>
+        <translation>某个事件接收器的分发器已终止，因此其事件会丢失，发布端会阻塞</translation>
+    </message>
+    <message>
+        <source>The embedded H2 database has asked the host for any free port, and got none</source>
+        <translation>内置 H2 数据库向主机申请任意空闲端口，但未能获得</translation>
+    </message>
+    <message>
+        <source>The event publisher %1 has lost the connection to its target</source>
+        <translation>事件发布器 %1 与其目标的连接已断开</translation>
+    </message>
+    <message>
+        <source>The events of the event publisher %1 are lost, because it cannot deliver them</source>
+        <translation>事件发布器 %1 的事件正在丢失，因为无法投递</translation>
+    </message>
+    <message>
+        <source>The portal could not be deployed</source>
+        <translation>无法部署门户</translation>
+    </message>
+    <message>
+        <source>The scheduled script %1 fails, so its summaries are not updated</source>
+        <translation>定时脚本 %1 运行失败，因此其汇总不会更新</translation>
+    </message>
+    <message>
+        <source>A change of the groups for searches and Spark has failed, which can damage their member lists</source>
+        <translation>搜索组和 Spark 组的变更失败，可能损坏其成员列表</translation>
+    </message>
+    <message>
+        <source>Events are refused or dropped.</source>
+        <translation>事件被拒绝或丢弃。</translation>
+    </message>
+    <message>
+        <source>Stop all nodes, then start them. A restart of only this node can end the other analyzer</source>
+        <translation>请停止所有节点，然后再启动。仅重启此节点可能导致另一个分析器退出</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s worker has shut the whole server down</source>
+        <translation>Spark 的 worker 已关闭整个服务器</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -10978,6 +11386,14 @@ before: %2</source>
     <message>
         <source>Copies the administrator&apos;s password to the clipboard.</source>
         <translation>将管理员密码复制到剪贴板。</translation>
+    </message>
+    <message>
+        <source>Consequence: %1</source>
+        <translation>后果：%1</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>问题</translation>
     </message>
 </context>
 <context>
