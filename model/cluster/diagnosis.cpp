@@ -311,7 +311,8 @@ ClusterDiagnosis diagnose(const ProductProfile &profile, const ClusterPlan &plan
     for (qsizetype i = 0; i < states.size(); ++i) {
         NodeDiagnosis &node = diagnosis.nodes.emplaceBack(
             diagnoseNode(profile, plan, states[i], logs[i], logAssessments[i]));
-        if (states[i].workingCopy) // It shows whether a logged conflict still exists.
+        // Only the working copy shows whether a logged conflict still exists.
+        if (states[i].workingCopy)
             node.issues.removeIf([](const Issue &issue) { return issue.id == "sync.conflict"_L1; });
         addHostIssues(findWorkingCopyIssues(plan, states[i], committer), node);
     }

@@ -19,7 +19,7 @@ struct WorkingCopy {
 };
 
 /// Reads the contents of the file .svn/wc.db of Subversion 1.7 or later. Returns std::nullopt if
-/// they are damaged or have another format.
+/// the database is damaged or has another format.
 std::optional<WorkingCopy> readWorkingCopy(QByteArray database);
 
 } // namespace das

@@ -129,7 +129,9 @@ QString Review::question() const
                    : Text::tr("Deploy anyway?");
     if (kind == DeploymentKind::Undo)
         return Text::tr("Undo this deployment?");
-    if (kind == DeploymentKind::Start) // It stops only servers whose start has failed.
+    // The command "start" needs no confirmation, because it stops only servers that failed to
+    // start.
+    if (kind == DeploymentKind::Start)
         return {};
     if (kind == DeploymentKind::Stop)
         return Text::tr("Stop these servers?");

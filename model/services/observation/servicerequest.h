@@ -31,7 +31,8 @@ public:
 private:
     std::atomic<bool> m_isCancelled = false;
     std::optional<Tunnel> m_tunnel;
-    std::shared_future<ProbeError> m_result; ///< Its destructor waits for the thread.
+    /// The result of the ping. Destroying this future waits for the thread that runs the ping.
+    std::shared_future<ProbeError> m_result;
 };
 
 } // namespace das

@@ -40,7 +40,8 @@ private:
 
     mutable QMutex m_mutex;
     Status m_status;
-    Relay m_relay; ///< Its thread uses the other members, so it must be destroyed first.
+    /// The relay is declared last, so that its thread ends before the status is destroyed.
+    Relay m_relay;
 };
 
 } // namespace das
