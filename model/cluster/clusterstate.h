@@ -51,16 +51,17 @@ struct NodeState {
     QDateTime observedAt = {};
     /// Set if the node could not be inspected. All following members are then unknown.
     std::optional<NodeFailure> failure = {};
-    bool isInstalled = false; ///< True if the product is unpacked in the installation folder.
     /// The node's current installation folder, if it differs from the one in the plan. The next
     /// deployment then moves the node. All other members describe the current folder.
     QString currentHome = {};
+    bool isInstalled = false; ///< True if the product is unpacked in the installation folder.
     /// True if the product zip must still be unpacked into the installation folder that the plan
     /// names.
     bool needsProductUnpacked = false;
     /// True if an undo was killed while it deleted the installation folder.
     bool isHalfDeleted = false;
     bool isHalfUnpacked = false; ///< True if unpacking the product pack was interrupted.
+    bool hasPortal = false; ///< True if the installation has the web application for dashboards.
     /// True if the hosts file, the symbolic links and the service are as the plan needs them.
     bool isHostPrepared = false;
     /// True if the node's working copy has artifacts that are in the Subversion repository.
@@ -73,6 +74,8 @@ struct NodeState {
     bool runsOutsideUnit = false; ///< True if the running server was not started by that unit.
     /// True if no server runs, but its unit is not stopped. systemd may then start it at any time.
     bool isUnitBusy = false;
+    /// True if the server process has been paused by a signal such as SIGSTOP.
+    bool isServerSuspended = false;
     std::optional<DeploymentLock> lock = {};
     QString newestBackup = u"-"_s; ///< The name of the last backup, even if it was restored.
     NodeHistory history = {};
@@ -93,8 +96,6 @@ struct NodeState {
     qint64 serverUptimeSeconds = 0; ///< The seconds since the running process has started.
     /// The process IDs of all servers that run in the installation folder.
     QStringList serverProcessIds = {};
-    /// True if the server process has been paused by a signal such as SIGSTOP.
-    bool isServerSuspended = false;
     /// The ports on which the server process listens, or std::nullopt if they could not be
     /// determined on the host.
     std::optional<QList<int>> openPorts = {};
@@ -105,7 +106,6 @@ struct NodeState {
     QList<ExitedSparkExecutor> exitedSparkExecutors = {};
     QString logPath = {};  ///< The path of the server's current log on its host.
     QString heapDump = {}; ///< The path of a heap dump from the server's last run, if there is one.
-    bool hasPortal = false; ///< True if the installation has the web application for dashboards.
     /// Set if the plan uses Subversion, and the node has a working copy that could be read.
     std::optional<WorkingCopy> workingCopy = {};
     /// A copy of the node's configuration files, if one was requested. Its passwords are normally

@@ -84,11 +84,11 @@ struct ObservedCluster {
             cluster.nodes.append({.node = node.id,
                                   .observedAt = QDateTime::currentDateTimeUtc(),
                                   .isInstalled = true,
+                                  .hasPortal = true,
                                   .server = stoppedNodes.contains(node.id) ? QString() : u"1:2"_s,
                                   .log = parsed[cluster.nodes.size()],
                                   .serverUptimeSeconds = 86400,
-                                  .openPorts = ports,
-                                  .hasPortal = true});
+                                  .openPorts = ports});
         }
         return cluster;
     }
