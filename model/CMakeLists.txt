@@ -144,6 +144,7 @@ set(sources
     network/blockingsocket.cpp
     network/http.cpp
     transport/hostshell.cpp
+    transport/lastingshell.cpp
     transport/localtransport.cpp
     transport/processcalls.cpp
     transport/runfolder.cpp

@@ -18,16 +18,18 @@ constexpr int kCommandTimeoutMultiplier = 4;
 constexpr std::chrono::seconds kExtraTimeForConnecting{120};
 constexpr qsizetype kMaxFailureCauseLength = 600;
 
-/// Exits with 0 if the process $1, which is a NodeState::server, still runs, and the log $2 has
-/// none of the texts $4 from the byte $3 on.
-constexpr QByteArrayView kUnchangedServerScript = R"sh(
-server=$1 log=$2 offset=$3 texts=$4
-read -r fields <"/proc/${server%:*}/stat" || exit 1
-set -- ${fields##*) }
-case $1:${20} in [RSD]:"${server#*:}") ;; *) exit 1 ;; esac
-[ -f "$log" ] && [ -r "$log" ] || exit 0
-! tail -c "+$offset" -- "$log" | LC_ALL=C grep -q -a -F -e "$texts"
-)sh";
+/// Defines a function that succeeds if the process $1, which is a NodeState::server, still runs,
+/// and the log $2 has none of the texts $4 from the byte $3 on.
+constexpr QLatin1StringView kUnchangedServerFunction{R"sh(
+is_unchanged() {
+    server=$1 log=$2 offset=$3 texts=$4
+    read -r fields <"/proc/${server%:*}/stat" || return 1
+    set -- ${fields##*) }
+    case $1:${20} in [RSD]:"${server#*:}") ;; *) return 1 ;; esac
+    [ -f "$log" ] && [ -r "$log" ] || return 0
+    ! LC_ALL=C tail -c "+$offset" -- "$log" | LC_ALL=C grep -q -a -F -e "$texts"
+}
+)sh"};
 
 /// Returns true if the node has lately logged an error that a responding service would end.
 bool hasLoggedFailedConnection(const NodeState &state)
@@ -126,17 +128,27 @@ bool ClusterInspector::areServersUnchanged(const ClusterState &state)
     static const QString texts =
         (relevantLogSearchTexts() << u"ERROR"_s << u"FATAL"_s << lostEventSearchTexts())
             .join(u'\n');
-    QList<HostCommand> commands;
+    if (!std::ranges::all_of(state.nodes, &NodeState::isRunning))
+        return false;
+    // A new shell first reads the startup files of its user, which can take seconds.
+    const QDeadlineTimer deadline(std::chrono::seconds(m_shellByHost.empty() ? 10 : 2));
+    QList<LastingShell *> shells;
     for (const NodeState &server : state.nodes) {
-        if (!server.isRunning())
-            return false;
+        const QString host = node(server.node).ip;
+        const QStringList commandLine =
+            m_access.isLocal ? QStringList{u"sh"_s} : m_transport->bashCommandLine(host);
         const QString offset = QString::number(m_serverLogByNode[server.node].readByteCount() + 1);
-        commands.append({node(server.node).ip,
-                         kUnchangedServerScript.toByteArray(),
-                         {server.server, server.logPath, offset, texts}});
+        shells.append(&m_shellByHost.try_emplace(host, commandLine).first->second);
+        shells.last()->startCheck(kUnchangedServerFunction +
+                                  u"is_unchanged %1 %2 %3 %4"_s.arg(shellQuoted(server.server),
+                                                                    shellQuoted(server.logPath),
+                                                                    offset, shellQuoted(texts)));
     }
-    return std::ranges::all_of(runScripts(commands),
-                               [](const NodeOutput &output) { return !output.failure; });
+    const bool areUnchanged = std::ranges::all_of(
+        shells, [&deadline](LastingShell *shell) { return shell->waitForSuccess(deadline); });
+    if (!areUnchanged)
+        m_shellByHost.clear();
+    return areUnchanged;
 }
 
 QList<ServiceState> ClusterInspector::observeServices(const ClusterState &state)
@@ -293,6 +305,7 @@ HostCommand ClusterInspector::hostCommand(const QString &name, const QByteArray 
 
 QList<NodeOutput> ClusterInspector::runScripts(const QList<HostCommand> &commands)
 {
+    m_shellByHost.clear(); // A hardened host allows only a few sessions on one connection.
     QList<NodeOutput> outputs;
     for (const HostResult &result : m_transport->run(commands, m_access.isCancelled))
         outputs.append(toNodeOutput(result));

@@ -5,7 +5,10 @@
 #include "cluster/clusterstate.h"
 #include "cluster/remotelog.h"
 #include "services/observation/serviceobserver.h"
+#include "transport/lastingshell.h"
 #include "transport/sshtransport.h"
+
+#include <map>
 
 namespace das {
 
@@ -119,6 +122,7 @@ private:
     const DeploymentInput &m_work;
     NodeAccess m_access;
     std::unique_ptr<Transport> m_transport;
+    std::map<QString, LastingShell> m_shellByHost;
     NodeScripts m_scripts;
     QHash<QString, NodePlan> m_nodes;
     QHash<QString, QString> m_previousFolderByNode;

@@ -47,14 +47,16 @@ ClusterDiagnosis ClusterMonitor::poll()
         observeServices();
     const ClusterDiagnosis diagnosis = diagnose(*m_work.profile, m_work.plan, m_state);
     // The error of a node can end without a new line in its log.
+    constexpr std::chrono::seconds kIntervalDuringError{15};
     if (!std::ranges::all_of(diagnosis.nodes, &NodeDiagnosis::isWorking))
-        m_nextNodeObservation = std::min(m_nextNodeObservation, m_nextServiceObservation);
+        m_nextNodeObservation =
+            std::min(m_nextNodeObservation, QDeadlineTimer(kIntervalDuringError));
     return diagnosis;
 }
 
 void ClusterMonitor::observeNodes()
 {
-    constexpr std::chrono::seconds kInterval{30};
+    constexpr std::chrono::seconds kInterval{60};
     QStringList nodes;
     for (const NodePlan &node : std::as_const(m_work.plan.nodes))
         nodes.append(node.id);

@@ -27,7 +27,7 @@ public:
     ClusterDiagnosis refresh();
     /// Returns the diagnosis like refresh(), but costs little while nothing changes. Each call
     /// notices an ended server or a new error. Services are asked every few seconds, and files and
-    /// disks are examined twice a minute.
+    /// disks are examined once a minute.
     ClusterDiagnosis poll();
 
     const DeploymentInput &work() const { return m_work; }

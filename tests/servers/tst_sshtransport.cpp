@@ -2,6 +2,7 @@
 #include "support/sshserver.h"
 #include "support/sshwrapper.h"
 #include "support/testmain.h"
+#include "transport/lastingshell.h"
 #include "transport/sshtransport.h"
 
 #include <QDeadlineTimer>
@@ -69,6 +70,26 @@ private slots:
         QCOMPARE(m_promptedHostKeys.size(), 1);
         QCOMPARE(m_promptedHostKeys.first().fingerprint.size(), 50);
         QCOMPARE(signInCount(), signInCountBefore);
+    }
+
+    void checks_share_one_shell_until_one_fails()
+    {
+        SshTransport session(sshAccess(), hostKeyPromptHandlers(true));
+        QVERIFY(session.run({remoteCommand("true")}, {}).first());
+        LastingShell shell(session.bashCommandLine(u"127.0.0.1"_s));
+        for (const QString &check : {u"seen=yes"_s, u"[ $seen = yes ]"_s, u"false"_s, u"true"_s})
+            shell.startCheck(check);
+        for (const bool succeeds : {true, true, false, false})
+            QCOMPARE(shell.waitForSuccess(QDeadlineTimer::Forever), succeeds);
+    }
+
+    void check_without_a_response_fails()
+    {
+        for (const QStringList &commandLine : {QStringList(), QStringList{u"sleep"_s, u"600"_s}}) {
+            LastingShell shell(commandLine);
+            shell.startCheck(u"true"_s);
+            QVERIFY(!shell.waitForSuccess(QDeadlineTimer(10)));
+        }
     }
 
     void only_known_characters_reach_ssh_data()

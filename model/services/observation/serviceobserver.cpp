@@ -19,8 +19,9 @@ namespace das {
 
 namespace {
 
-/// OpenSSH allows ten sessions on one connection by default, and hardened hosts often four.
-constexpr qsizetype kMaxParallelPings = 4;
+/// OpenSSH allows ten sessions on one connection by default, and hardened hosts often four. A
+/// monitor keeps one of them open.
+constexpr qsizetype kMaxParallelPings = 3;
 /// A server is down if this many nodes get no connection, and none gets one.
 constexpr qsizetype kNodesToConfirmOutage = 2;
 
