@@ -186,6 +186,13 @@ QString findPartnerReceiver(const DeploymentRun &run, const QString &node)
     return {};
 }
 
+/// Returns the running nodes that take over the roles of the node that `step` restarts.
+QStringList failoverNodesOf(const NodeStep &step)
+{
+    const auto *restart = std::get_if<RestartServer>(&step.action);
+    return restart == nullptr ? QStringList() : restart->failoverNodeIds;
+}
+
 /// Runs the steps of `batch` (a group of steps that run in parallel), and returns their outputs in
 /// the same order.
 ///
@@ -198,6 +205,11 @@ QList<NodeOutput> runStepsInParallel(DeploymentRun &run, const StepBatch &batch)
     QList<NodeCommandLine> steps;
     for (const NodeStep &step : batch)
         steps.append(commandForStep(run, step.node, actionDetails(step)));
+    QStringList partners;
+    for (const QString &node : failoverNodesOf(batch.first()))
+        partners.append(run.inspector.node(node).endpoint());
+    if (!partners.isEmpty())
+        steps.first().arguments += {u"--partners"_s, partners.join(u' ')};
     if (run.closesEventPorts && steps.first().arguments.first() == "restart"_L1) {
         steps.first().arguments.insert(1, u"--close-event-ports"_s);
         if (const QString partner = findPartnerReceiver(run, batch.first().node);
@@ -344,11 +356,11 @@ void revertInstallation(DeploymentRun &run, const StepBatch &batch,
 /// continue.
 bool areFailoverNodesRunning(DeploymentRun &run, const NodeStep &step)
 {
-    const auto *restartAction = std::get_if<RestartServer>(&step.action);
-    if (restartAction == nullptr)
+    const QStringList failoverNodes = failoverNodesOf(step);
+    if (failoverNodes.isEmpty())
         return true;
-    run.inspect(restartAction->failoverNodeIds);
-    for (const QString &takeoverNode : restartAction->failoverNodeIds) {
+    run.inspect(failoverNodes);
+    for (const QString &takeoverNode : failoverNodes) {
         if (const NodeState &state = *run.state.find(takeoverNode);
             !state.failure && !state.isRunning())
             run.fail(step.node,
@@ -431,6 +443,51 @@ void checkNodesJoinedCluster(DeploymentRun &run, const StepBatch &batch)
     appendServerStateToRemedy(run, node, output);
 }
 
+bool wasShutDownBySpark(const NodeState &node)
+{
+    return node.log && std::ranges::any_of(node.log->errors, [](const LoggedError &error) {
+               return error.known != nullptr && error.known->id == "server.spark-worker"_L1;
+           });
+}
+
+/// Starts each failover node that Spark's worker has shut down during the restart `step` (facts:
+/// spark, failover), and waits until the restarted server has completed its own start. `output` is
+/// the result of the restart. A server that has ended for another reason stays stopped.
+void reviveFailoverNodes(DeploymentRun &run, const NodeStep &step, const NodeOutput &output)
+{
+    const QStringList partners = failoverNodesOf(step);
+    if (partners.isEmpty() || output.failure)
+        return;
+    const bool awaitsPartner =
+        !valuesForKey(parseKeyValueOutput(output.output), "awaits_partner"_L1).isEmpty();
+    QStringList endedNodes;
+    for (const NodeState &partner : run.inspector.observe(partners)) {
+        if (!partner.wasInspected() || partner.isRunning())
+            continue;
+        if (wasShutDownBySpark(partner))
+            endedNodes.append(partner.node);
+        else if (awaitsPartner)
+            return run.fail(
+                step.node,
+                {Text::tr("Its start waits for %1, whose server has ended").arg(partner.node),
+                 Text::tr("Start that node first")});
+    }
+    if (endedNodes.isEmpty() && !awaitsPartner)
+        return;
+    StepBatch starts;
+    for (const QString &node : endedNodes + QStringList{step.node})
+        starts.append({node, StartServer{}});
+    const QList<NodeOutput> outputs = runStepsInParallel(run, starts);
+    for (qsizetype i = 0; i < starts.size(); ++i) {
+        recordStepResult(run, starts[i], outputs[i]);
+        if (i < endedNodes.size() && !outputs[i].failure)
+            appendSentence(run.result.warning,
+                           Text::tr("%1 was started again, because Spark's worker shut it down "
+                                    "while %2 restarted. Their roles were interrupted meanwhile")
+                               .arg(endedNodes[i], step.node));
+    }
+}
+
 void runBatch(DeploymentRun &run, const StepBatch &batch)
 {
     if (!areFailoverNodesRunning(run, batch.first()))
@@ -438,6 +495,7 @@ void runBatch(DeploymentRun &run, const StepBatch &batch)
     const QList<NodeOutput> outputs = runStepsInParallel(run, batch);
     for (qsizetype i = 0; i < batch.size(); ++i)
         recordStepResult(run, batch[i], outputs[i]);
+    reviveFailoverNodes(run, batch.first(), outputs.first());
     const bool hasFailed = run.result.status == DeploymentResult::Status::Failed;
     if (!hasFailed && actionDetails(batch.first()).startsServer)
         checkNodesJoinedCluster(run, batch);

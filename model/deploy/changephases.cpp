@@ -159,13 +159,16 @@ Result<> updateSnapshotFiles(DeploymentRun &run)
     if (run.isUndo())
         std::ignore = run.inspector.inspect(nodes);
     const QList<NodeOutput> outputs = run.inspector.takeSnapshots(nodes, {});
+    const QString earlierWarnings =
+        run.result.warning.isEmpty() ? QString() : run.result.warning + u". "_s;
     for (qsizetype i = 0; i < nodes.size(); ++i) {
         const std::optional<NodeFailure> &failure = outputs[i].failure;
         const Result<> saved = failure ? fail(failure->cause, nodes[i])
                                        : writeFile(run.inspector.node(nodes[i]).snapshot,
                                                    outputs[i].output, kPrivateFileMode);
         if (!saved)
-            run.result.warning = Text::tr("The snapshots of the plan were not updated (%1). Import "
+            run.result.warning = earlierWarnings +
+                                 Text::tr("The snapshots of the plan were not updated (%1). Import "
                                           "the cluster again to update them.")
                                      .arg(saved.error().text());
     }

@@ -100,6 +100,13 @@ is_waiting_for_task_servers() {
     [ $((now - last_progress)) -gt 30 ]
 }
 
+# Succeeds if one of the servers of --partners has closed its cluster port.
+has_partner_ended() {
+    for partner in $partners; do
+        connect "${partner%:*}" "${partner##*:}"
+    done | grep -q -x refused
+}
+
 # Succeeds if the starting server has been waiting for the leader of the analytics nodes for more than two minutes, or for more
 # than half of $timeout. Such a wait means that Hazelcast has lost a flag that only the first node of an empty cluster sets. The
 # only remedy is to stop all nodes and start them again (facts: clustering, lost leader flag).
@@ -141,6 +148,8 @@ watch_start() {
         *"$goal"*) return 0 ;;
         esac
         if [ "$repeat_count" -lt 5 ] && is_waiting_for_task_servers; then
+            # Another restart cannot replace a missing server. The deployment starts that one, and then awaits this start again.
+            has_partner_ended && report awaits_partner yes && exit 0
             repeat_count=$((repeat_count + 1))
             report repeated_start yes
             note "$node was restarted once more, because it kept waiting for the other task servers."
@@ -183,6 +192,7 @@ refresh_service() {
 # and starts the server again. The rollback is skipped if the whole cluster is stuck, because the node's files are then not the
 # cause.
 recover_from_failure() {
+    partners= # The job has failed, so it must not end as one that only waits for a partner.
     delete_reserve_file
     [ "$was_stopped" = 1 ] && [ "$is_cluster_stuck" = 0 ] && stop_server || exit 3
     if [ -n "$has_moved" ]; then

@@ -126,6 +126,7 @@ private slots:
         DAS_RUN_STEP(change_that_fails_half_way_can_be_undone());
         DAS_RUN_STEP(deploying_to_a_copied_home_leaves_the_original_cluster_alone());
         DAS_RUN_STEP(receiver_and_indexer_roles_were_available_at_all_times());
+        DAS_RUN_STEP(partner_that_spark_shuts_down_during_a_restart_is_started_again());
         DAS_RUN_STEP(plan_imported_from_the_homes_shows_no_difference());
     }
 
@@ -141,6 +142,25 @@ private:
                 u"/proc/%1"_s.arg(test::StandInJava::serverProcessId(node.home)));
             QCOMPARE(process.owner(), QString::fromLatin1(test::kServerUserName));
         }
+    }
+
+    void partner_that_spark_shuts_down_during_a_restart_is_started_again()
+    {
+        // The restarting node connects to the cluster port of its partner.
+        const NodePlan &partner = *m_plan.node(u"receiver1");
+        QVERIFY(test::NetworkSandbox::addLoopbackAddress(partner.ip.toLatin1()));
+        m_cluster.createFile(u"cluster.dasplan"_s, planToJson(m_plan));
+        m_cluster.java.injectServerFailure(u"spark-worker"_s, partner.home);
+        takeServerStartsAndStops();
+        const test::CliRun run =
+            test::runCliCommand(QStringList{u"restart"_s, m_cluster.path(u"cluster.dasplan"_s),
+                                            u"--yes"_s, u"--node"_s, u"receiver2"_s} +
+                                m_cluster.optionsFor(u"restart"_s));
+        m_cluster.java.injectServerFailure(u"spark-worker"_s, {});
+        const QByteArray output = run.out + run.err;
+        QVERIFY2(output.contains("receiver1 was started again"), output.constData());
+        QCOMPARE(takeServerStartsAndStops(),
+                 u"-receiver2-new -receiver1 +receiver1 +receiver2-new"_s);
     }
 
     void new_password_restarts_one_node_after_another()

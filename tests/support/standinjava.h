@@ -32,6 +32,7 @@ public:
     /// - "port-taken": The server logs "Address already in use" and exits.
     /// - "alone": The server does not join the other servers.
     /// - "no-subversion": The server cannot reach Subversion until the failure is turned off.
+    /// - "spark-worker": The server ends when another one stops, whose next start waits for it.
     /// - "refused": The server logs an error and hangs if its database password starts with
     ///   "refused".
     ///

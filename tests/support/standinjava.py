@@ -8,6 +8,7 @@ servers log "Member joined" when another server starts (facts: logs, members).
 import glob
 import html
 import os
+import pathlib
 import re
 import shutil
 import signal
@@ -113,6 +114,31 @@ def log_on_other_members(text):
             log('/proc/%s/root%s' % (pid, other), WKA, text) # The other server may use another mount namespace.
 
 
+def members_with_fault(name):
+    """Returns the installation folders of the running servers that have the fault `name`, by process ID."""
+    homes = {int(path.name): path.read_text() for path in pathlib.Path(MEMBERS).iterdir() if os.path.exists('/proc/%s/root' % path.name)}
+    return {pid: home for pid, home in homes.items() if home and has_fault(home, name)}
+
+
+def end_partner(home):
+    """Ends the server that has the fault "spark-worker", as its worker does in a failover (facts: spark, failover)."""
+    if not os.path.exists(os.path.join(MEMBERS, '..', 'spark-worker')):
+        return
+    for pid, partner in members_with_fault('spark-worker').items():
+        log(partner, 'org.apache.spark.deploy.worker.Worker', 'Worker registration failed', level='ERROR')
+        os.kill(pid, signal.SIGTERM)
+        pathlib.Path(home, 'lonely-starts').write_text('1')
+
+
+def await_partner(home):
+    """Waits for the second task server, which end_partner() has ended."""
+    logger = 'org.wso2.carbon.ntask.core.impl.clustered.ClusterGroupCommunicator'
+    log(home, logger, 'Waiting for 2 [ANALYTICS_SPARK] task executor nodes...')
+    while not members_with_fault('spark-worker'):
+        time.sleep(0.2)
+    log(home, logger, 'All task servers activated for [ANALYTICS_SPARK].')
+
+
 def count_down(home, name):
     """Decrements the fault counter in the file `name`. Returns whether the fault applies to this start."""
     path = os.path.join(home, name)
@@ -205,6 +231,7 @@ def serve(properties):
         os.remove(member_file)
         leave_receivers()
         log_on_other_members('Member left [%d]: /%s' % (os.getpid(), own_address))
+        end_partner(home)
         sys.exit(0)
 
     def restart(_signal, _frame):
@@ -227,6 +254,8 @@ def serve(properties):
             target.write(home)
         signal.alarm(1800)
         signal.pause()
+    if count_down(home, 'lonely-starts'):
+        await_partner(home)
     if os.path.exists(os.path.join(home, 'dropouts')):
         log_shards(home, own_address)
     log_roles(home, properties)
