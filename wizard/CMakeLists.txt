@@ -146,7 +146,7 @@ add_library(das_wizard STATIC
     window/setupwizard.cpp
     window/wizardactions.cpp
     window/wizardfooter.cpp
-    window/wizardframe.cpp
+    window/wizardgeometry.cpp
     window/wizardpages.cpp
     window/wizardwindow.cpp
 )

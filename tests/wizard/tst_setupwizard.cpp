@@ -584,10 +584,10 @@ private slots:
         session.start(validPlan());
         SetupWizard wizard(session, fivePages());
         QSignalSpy openedSpy(&wizard, &SetupWizard::opened);
-        QCOMPARE(wizard.pageIds(), QList<int>{0});
+        QCOMPARE(wizard.findChildren<PlanPage *>().size(), 1);
         wizard.show();
         QVERIFY(openedSpy.wait());
-        QCOMPARE(wizard.pageIds(), QList<int>({0, 1, 2, 3, 4}));
+        QCOMPARE(wizard.findChildren<PlanPage *>().size(), 5);
         wizard.repaint();
         QCoreApplication::processEvents();
         QCOMPARE(openedSpy.size(), 1);
@@ -617,13 +617,12 @@ private slots:
         PlanSession session;
         session.start(validPlan());
         SetupWizard wizard(session, fivePages());
-        // Initialize the first page, as QWizard does when it is shown.
-        wizard.restart();
-        QCOMPARE(wizard.pageIds(), QList<int>{0});
+        wizard.goToStep(u"a"_s);
+        QCOMPARE(wizard.findChildren<PlanPage *>().size(), 1);
         wizard.next();
         QCOMPARE(wizard.currentStepId(), u"b"_s);
         QVERIFY(wizard.goToStep(u"c"_s));
-        QCOMPARE(wizard.pageIds(), QList<int>({0, 1, 2}));
+        QCOMPARE(wizard.findChildren<PlanPage *>().size(), 3);
     }
 
     void window_can_shrink_after_a_large_page()

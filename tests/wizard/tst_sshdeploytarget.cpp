@@ -221,7 +221,7 @@ private slots:
         QVERIFY(test::answerReview(true).contains(u"This undoes the deployment of"_s));
         fixture.waitForEndOfRun(u"7 nodes restored"_s);
         QCOMPARE(fixture.driver.dialogs().shownDialogTexts, QStringList());
-        QCOMPARE(fixture.page()->buttonText(QWizard::NextButton), u"&Deploy to 7 nodes"_s);
+        QCOMPARE(fixture.page()->nextButtonText(), u"&Deploy to 7 nodes"_s);
     }
 
     void warnings_of_the_host_check_are_shown()
@@ -339,7 +339,7 @@ private slots:
         fixture.driver.click(u"writeAlternativeButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"5 nodes are ready"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(fixture.page()->buttonText(QWizard::NextButton), u"&Deploy to 5 nodes"_s);
+        QCOMPARE(fixture.page()->nextButtonText(), u"&Deploy to 5 nodes"_s);
     }
 
     void wrong_ssh_user_is_named_in_the_headline()
@@ -453,7 +453,7 @@ private slots:
         QCOMPARE(fixture.cellIconName(4, NodeProgressModel::StartedColumn), u"todo"_s);
         QCOMPARE(fixture.cell(6, NodeProgressModel::TextColumn).data().toString(),
                  u"waits for other nodes"_s);
-        QCOMPARE(fixture.page()->buttonText(QWizard::NextButton), u"&Resume from analyzer1"_s);
+        QCOMPARE(fixture.page()->nextButtonText(), u"&Resume from analyzer1"_s);
         QVERIFY(test::duplicateMnemonics(fixture.driver.wizard()).isEmpty());
         fixture.driver.saveScreenshot(u"rollout-failed"_s);
         fixture.driver.wizard().resize(1024, 700);
@@ -489,7 +489,7 @@ private slots:
         fixture.nodes.setCommandBlocked(fixture.nodeAddress(u"analyzer1"_s), u"start"_s, false);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Stopped before the end"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(fixture.page()->buttonText(QWizard::NextButton), u"&Resume from indexer1"_s);
+        QCOMPARE(fixture.page()->nextButtonText(), u"&Resume from indexer1"_s);
         QVERIFY(fixture.driver.find(u"sshDeployTable"_s)->isVisible());
     }
 
@@ -547,7 +547,7 @@ private slots:
         QCOMPARE(test::answerReview(true), review);
         fixture.waitForEndOfRun(u"Failed on indexer2"_s);
         QVERIFY2(fixture.detail().startsWith(u"indexer2: no line"_s), qPrintable(fixture.detail()));
-        QCOMPARE(fixture.page()->buttonText(QWizard::NextButton), u"&Resume from indexer2"_s);
+        QCOMPARE(fixture.page()->nextButtonText(), u"&Resume from indexer2"_s);
         fixture.driver.saveScreenshot(u"rollout-changefailed"_s);
     }
 

@@ -132,10 +132,7 @@ void ClusterPage::showEvent(QShowEvent *event)
 void ClusterPage::hideEvent(QHideEvent *event)
 {
     PlanPage::hideEvent(event);
-    // Queue the visibility check. QWizard briefly hides its current page when another page is
-    // added, and that must not stop the polling of the nodes.
-    QMetaObject::invokeMethod(
-        m_cluster, [this] { m_cluster->setPollingEnabled(isVisible()); }, Qt::QueuedConnection);
+    m_cluster->setPollingEnabled(isVisible());
 }
 
 void ClusterPage::addHeaderButtons()

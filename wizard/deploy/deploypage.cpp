@@ -176,6 +176,13 @@ bool DeployPage::blocksNavigation() const
     return m_phase == DeployPhase::Writing;
 }
 
+QString DeployPage::nextButtonText() const
+{
+    const bool onlyContinues =
+        isDeployed() || m_phase == DeployPhase::Writing || isBackupsTabShown();
+    return onlyContinues ? tr("&Next") : m_target->nextButtonText();
+}
+
 bool DeployPage::validatePage()
 {
     if (isBackupsTabShown() && m_phase != DeployPhase::Writing) {
@@ -384,10 +391,6 @@ void DeployPage::refresh()
     const bool isAlreadyDeployed = isDeployed();
     m_risks->setRisks(isAlreadyDeployed ? QList<Risk>() : m_target->risks());
     m_risks->setEnabled(!isDeploying);
-    const QString nextButtonText = isBackupsTabShown() ? tr("&Next") : m_target->nextButtonText();
-    setButtonText(QWizard::NextButton,
-                  isAlreadyDeployed || isDeploying ? tr("&Next") : nextButtonText);
-    setButtonText(QWizard::FinishButton, isAlreadyDeployed ? tr("&Close") : nextButtonText);
     emit statusChanged();
 }
 
@@ -488,7 +491,7 @@ void DeployPage::finish(DeployPhase finalPhase, const DeployMessage &message)
         return m_panel->showMessage(message);
     showDeploymentResult();
     if (m_tableStack->currentWidget()->hasFocus())
-        wizard()->button(QWizard::NextButton)->setFocus();
+        emit nextButtonFocusRequested();
 }
 
 void DeployPage::showDeploymentResult()

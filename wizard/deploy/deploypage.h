@@ -35,6 +35,7 @@ public:
     QString helpText() const override;
     bool focusField(const QString &planKey) override;
     bool blocksNavigation() const override;
+    QString nextButtonText() const override;
     /// Handles the Next button. Returns true if nothing is left to deploy. Otherwise, starts the
     /// deployment if it is ready, and returns false. If the Backups tab is open, the function only
     /// switches to the Deploy tab.

@@ -39,9 +39,6 @@ PlanPage::PlanPage(PlanSession &session, QString heading, QString subtitle,
       m_subtitle(std::move(subtitle)),
       m_settingPathPrefixes(std::move(settingPathPrefixes))
 {
-    // Set the background role explicitly. Otherwise, labels would inherit QPalette::Base from
-    // QWizard and be drawn in the text colour of input fields.
-    setBackgroundRole(QPalette::Window);
     setAccessibleName(m_heading);
     buildHeader();
     updateMetrics();
@@ -173,12 +170,12 @@ void PlanPage::keyPressEvent(QKeyEvent *event)
     if (isEnter && qobject_cast<PasswordField *>(focusWidget()) != nullptr &&
         m_connectionPanel != nullptr && m_connectionPanel->counts().untestedOrFailedCount > 0)
         return testConnections();
-    QWizardPage::keyPressEvent(event);
+    QWidget::keyPressEvent(event);
 }
 
 void PlanPage::changeEvent(QEvent *event)
 {
-    QWizardPage::changeEvent(event);
+    QWidget::changeEvent(event);
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
         updateMetrics();
 }

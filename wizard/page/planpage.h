@@ -8,7 +8,7 @@
 #include "steps/stepnames.h"
 #include "steps/stepstatus.h"
 
-#include <QWizardPage>
+#include <QWidget>
 
 #include <functional>
 
@@ -53,7 +53,7 @@ struct ConnectionPanelOptions;
 ///
 /// A page with a table adds the table to body() with a stretch factor of 1, adds an IssueStrip
 /// below it, and overrides focusField().
-class PlanPage : public QWizardPage {
+class PlanPage : public QWidget {
     Q_OBJECT
 
 public:
@@ -76,14 +76,13 @@ public:
 
     /// Returns true if the user may continue: the page has no errors and no missing values, and
     /// reasonNotReady() is empty.
-    ///
-    /// Do not emit completeChanged() when the result changes, because QWizard reacts by hiding and
-    /// showing the whole window.
-    bool isComplete() const final;
+    bool isComplete() const;
     /// Loads the plan into the widgets and marks the page as visited.
-    void initializePage() final;
-    /// Overrides QWizardPage to do nothing, so that the Back button does not reset the fields.
-    void cleanupPage() final {}
+    void initializePage();
+    /// Called when the user clicks Next. Returns false to stay on the page.
+    virtual bool validatePage() { return true; }
+    /// Returns the text of the Next button, or an empty string for the usual one.
+    virtual QString nextButtonText() const { return {}; }
 
     /// Returns this page's summary for the side panel's list of steps, such as "2 Spark masters".
     /// The summary does not include the page's validation issues.
@@ -122,6 +121,7 @@ signals:
     /// Emitted when status() or reasonNotReady() changes although the plan has not changed.
     void statusChanged();
     void widgetsReloaded();
+    void nextButtonFocusRequested();
     /// Asks the wizard to focus the field for the plan setting `planKey`, such as "cluster/domain".
     /// The field may be on another page.
     void goToFieldRequested(const QString &planKey);

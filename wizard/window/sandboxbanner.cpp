@@ -15,7 +15,8 @@
 namespace das {
 
 SandboxBanner::SandboxBanner(SetupWizard &wizard, PlanSession &session)
-    : m_wizard(wizard),
+    : QWidget(&wizard),
+      m_wizard(wizard),
       m_sandbox(SandboxRun::of(session)),
       m_text(new QLabel),
       m_button(newButton({}, u"sandboxBannerButton"_s))
@@ -35,10 +36,6 @@ SandboxBanner::SandboxBanner(SetupWizard &wizard, PlanSession &session)
     newLayout<QHBoxLayout>(this)->addWidget(panel);
     layout()->setContentsMargins(grid.lines(1.5), grid.lines(1.0 / 2), grid.lines(1.5), 0);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
-
-    // Find the widget that holds QWizard's pages, so that the banner can go into its layout.
-    const QWidget *pageFrame = wizard.page(wizard.stepIds().first())->parentWidget();
-    static_cast<QBoxLayout *>(pageFrame->layout())->insertWidget(0, this);
 
     connect(m_button, &QPushButton::clicked, this, &SandboxBanner::onButtonClicked);
     connect(&m_sandbox, &SandboxRun::changed, this, &SandboxBanner::refresh);

@@ -5,6 +5,7 @@
 #include "product/folderscanner.h"
 #include "session/deploymentstate.h"
 #include "session/startplan.h"
+#include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/screenreader.h"
 #include "widgets/sidepanel.h"
@@ -14,12 +15,13 @@
 #include "window/sandboxbanner.h"
 #include "window/wizardactions.h"
 #include "window/wizardfooter.h"
-#include "window/wizardframe.h"
+#include "window/wizardgeometry.h"
 #include "window/wizardpages.h"
 
 #include <QAbstractSpinBox>
 #include <QApplication>
 #include <QCloseEvent>
+#include <QGridLayout>
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QToolButton>
@@ -32,24 +34,21 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
       m_dialogs(m_defaultDialogs.get()),
       m_planFiles(new PlanFiles(session, *m_dialogs, this)),
       m_installationFolderWatcher(std::make_unique<FolderScanner>(session)),
-      m_pages(new WizardPages(*this, session, pages)),
+      m_pages(new WizardPages(session, pages)),
       m_stepModel(new StepModel(this))
 {
     installAccessibilityWorkarounds();
     setWindowFlags(Qt::Window);
     setAcceptDrops(true);
     installEventFilter(m_planFiles); // PlanFiles opens plan files that are dropped on the window.
-    setWizardStyle(QWizard::ModernStyle);
-    setOption(QWizard::ExtendedWatermarkPixmap);
-    setOption(QWizard::NoCancelButton);
-    setOption(QWizard::NoBackButtonOnStartPage);
-    m_footer = new WizardFooter(*this);
+    m_footer = new WizardFooter;
+    connect(m_footer, &WizardFooter::nextClicked, this, &SetupWizard::next);
     connect(m_footer, &WizardFooter::issueButtonClicked, this, &SetupWizard::focusFirstIssue);
     connect(m_footer, &WizardFooter::backClicked, this, [this] { goToAdjacentStep(false); });
     connect(m_planFiles, &PlanFiles::opened, this, &SetupWizard::showOpenedPlan);
     addSidePanel();
+    arrangeWidgets();
     connectPages();
-    new SandboxBanner(*this, m_session);
     addWizardActions(*this, m_session);
     connectSession();
     restoreWizardGeometry(*this);
@@ -74,7 +73,7 @@ QStringList SetupWizard::stepIds() const
 
 QString SetupWizard::currentStepId() const
 {
-    const int id = currentId();
+    const int id = m_pages->currentId();
     return id < 0 ? QString() : m_pages->entries()[id].id;
 }
 
@@ -92,7 +91,7 @@ bool SetupWizard::isReachable(const QString &stepId) const
 
 bool SetupWizard::isNavigationBlocked() const
 {
-    return currentId() >= 0 && currentPlanPage()->blocksNavigation();
+    return m_pages->currentId() >= 0 && currentPage()->blocksNavigation();
 }
 
 bool SetupWizard::goToStep(const QString &stepId)
@@ -101,11 +100,8 @@ bool SetupWizard::goToStep(const QString &stepId)
         return true;
     if (!isReachable(stepId))
         return false;
-    page(stepId); // Create the page, so that QWizard can show it.
-    // Jump to the page by restarting the wizard there. QWizard::setCurrentId() would leave the
-    // skipped pages in QWizard's history, and the Next button would then stop working.
-    setStartId(m_pages->pageIdForStep(stepId));
-    restart();
+    m_pages->showPage(m_pages->pageIdForStep(stepId));
+    onPageEntered(m_pages->currentId());
     return true;
 }
 
@@ -170,7 +166,7 @@ void SetupWizard::keyPressEvent(QKeyEvent *event)
         qobject_cast<const QAbstractButton *>(focusedWidget) != nullptr;
     if (isEnter && !focusedWidgetAcceptsEnter)
         return event->accept();
-    QWizard::keyPressEvent(event);
+    QDialog::keyPressEvent(event);
 }
 
 void SetupWizard::closeEvent(QCloseEvent *event)
@@ -192,29 +188,25 @@ void SetupWizard::closeEvent(QCloseEvent *event)
 
 void SetupWizard::showEvent(QShowEvent *event)
 {
-    QWizard::showEvent(event);
-    removeWizardDecorations(*this);
+    QDialog::showEvent(event);
     updateTabOrder();
     refreshFooter();
 }
 
 void SetupWizard::paintEvent(QPaintEvent *event)
 {
-    QWizard::paintEvent(event);
+    QDialog::paintEvent(event);
     if (std::exchange(m_hasBeenPainted, true))
         return;
     QMetaObject::invokeMethod(&m_session, &PlanSession::resumeValidation, Qt::QueuedConnection);
     m_pages->startCreatingRemainingPages();
 }
 
-void SetupWizard::changeEvent(QEvent *event)
+void SetupWizard::setVisible(bool isVisible)
 {
-    QWizard::changeEvent(event);
-    const bool hasAppearanceChanged = event->type() == QEvent::StyleChange ||
-                                      event->type() == QEvent::FontChange ||
-                                      event->type() == QEvent::PaletteChange;
-    if (hasAppearanceChanged && isVisible())
-        removeWizardDecorations(*this);
+    if (isVisible && currentPage() == nullptr)
+        goToStep(stepIds().first());
+    QDialog::setVisible(isVisible);
 }
 
 void SetupWizard::connectPages()
@@ -228,7 +220,6 @@ void SetupWizard::connectPages()
         refresh();
         emit opened();
     });
-    connect(this, &QWizard::currentIdChanged, this, &SetupWizard::onPageEntered);
     m_pages->ensurePage(0);
 }
 
@@ -237,6 +228,8 @@ void SetupWizard::connectPage(PlanPage &page)
     page.setDialogs(*m_dialogs);
     connect(&page, &PlanPage::statusChanged, this, &SetupWizard::refresh);
     connect(&page, &PlanPage::widgetsReloaded, this, &SetupWizard::refreshFooter);
+    connect(&page, &PlanPage::nextButtonFocusRequested, this,
+            [this] { m_footer->buttonToFocus()->setFocus(); });
     connect(&page, &PlanPage::goToFieldRequested, this, &SetupWizard::goToField);
     connect(&page, &PlanPage::stepRequested, this, &SetupWizard::goToStep);
     connect(&page, &PlanPage::openPlanRequested, m_planFiles, &PlanFiles::open);
@@ -247,10 +240,23 @@ void SetupWizard::addSidePanel()
 {
     auto *menu = createPlanMenu(*this, *m_planFiles);
     m_sidePanel = new SidePanel(*m_stepModel, m_session.undoStack(), menu, this);
-    setSideWidget(m_sidePanel);
     connect(m_sidePanel, &SidePanel::stepChosen, this, &SetupWizard::goToStep);
     connect(m_sidePanel, &SidePanel::allIssuesRequested, this,
             [this] { issuesPopover().togglePopover(m_sidePanel->issuesButton()); });
+}
+
+void SetupWizard::arrangeWidgets()
+{
+    auto *cells = newLayout<QGridLayout>(this, 0);
+    cells->addWidget(m_sidePanel, 0, 0, 3, 1);
+    cells->addWidget(new SandboxBanner(*this, m_session), 0, 1);
+    cells->addWidget(m_pages, 1, 1);
+    cells->addWidget(m_footer, 2, 1);
+    cells->setRowStretch(1, 1);
+    cells->setColumnStretch(1, 1);
+    // A page adapts to the size of the window, and never enlarges it.
+    m_pages->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_footer->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
 }
 
 void SetupWizard::connectSession()
@@ -267,9 +273,8 @@ void SetupWizard::connectSession()
 
 void SetupWizard::onPageEntered(int id)
 {
-    // Ignore the page ID -1, which QWizard::restart() reports briefly before it shows a page.
-    if (id < 0)
-        return;
+    if (m_issuesPopover != nullptr)
+        m_issuesPopover->hide();
     m_session.endUndoMerging();
     m_planFiles->saveAutomatically();
     if (m_pages->entries()[id].section != StepSection::Plan)
@@ -278,8 +283,7 @@ void SetupWizard::onPageEntered(int id)
         m_session.revealMissingValueIssues();
     refresh();
     updateTabOrder();
-    removeWizardDecorations(*this);
-    currentPlanPage()->focusInitialField();
+    currentPage()->focusInitialField();
 }
 
 void SetupWizard::refresh()
@@ -300,9 +304,16 @@ void SetupWizard::refreshSidePanel()
 
 void SetupWizard::refreshFooter()
 {
-    m_footer->setNextButtonOpensReviewPage(m_pages->reviewPageIdIfSkipAllowed(currentId()) >= 0);
-    if (const PlanPage *page = currentPlanPage())
-        m_footer->updateButtonsForPage(*page, m_pages->issuesForStep(currentId()), currentId() > 0);
+    const PlanPage *page = currentPage();
+    if (page == nullptr)
+        return;
+    const int id = m_pages->currentId();
+    QString nextText = page->nextButtonText();
+    if (nextText.isEmpty() && id + 1 < m_pages->entries().size())
+        nextText = m_pages->reviewPageIdIfSkipAllowed(id) >= 0 ? WizardFooter::tr("Review pla&n")
+                                                               : WizardFooter::tr("&Next");
+    m_footer->setNextButtonText(nextText);
+    m_footer->updateButtonsForPage(*page, m_pages->issuesForStep(id), id > 0);
 }
 
 void SetupWizard::refreshTitle()
@@ -314,7 +325,7 @@ void SetupWizard::refreshTitle()
 
 void SetupWizard::updateTabOrder()
 {
-    const PlanPage *page = currentPlanPage();
+    const PlanPage *page = currentPage();
     if (page == nullptr)
         return;
     // Make Tab go through the page, then the footer, then the side panel. Qt's default order would
@@ -327,41 +338,30 @@ void SetupWizard::updateTabOrder()
 
 void SetupWizard::goToAdjacentStep(bool forward)
 {
-    if (forward && !currentPlanPage()->isComplete())
+    if (forward && !currentPage()->isComplete())
         return;
-    const int id = m_pages->adjacentPageId(currentId(), forward);
+    const int id = m_pages->adjacentPageId(m_pages->currentId(), forward);
     if (id >= 0)
         goToStep(stepIds()[id]);
 }
 
-int SetupWizard::nextId() const
-{
-    if (const int reviewPageId = m_pages->reviewPageIdIfSkipAllowed(currentId()); reviewPageId >= 0)
-        return reviewPageId;
-    for (int id = currentId() + 1; id < m_pages->entries().size(); ++id) {
-        // Skip pages that do not apply to this plan. A page that does not exist yet is assumed to
-        // apply, so that it does not have to be created here.
-        if (m_pages->existingPage(id) == nullptr || m_pages->isPageNeeded(id))
-            return id;
-    }
-    return -1;
-}
-
-bool SetupWizard::validateCurrentPage()
+void SetupWizard::next()
 {
     // Save the plan on every click of Next, even if the wizard stays on the same page. On the
     // Deploy page, Next can start a deployment, and the plan should be saved before that.
     m_planFiles->saveAutomatically();
-    for (int id = currentId() + 1; id < m_pages->reviewPageIdIfSkipAllowed(currentId()); ++id)
+    if (!currentPage()->validatePage())
+        return;
+    const int reviewId = m_pages->reviewPageIdIfSkipAllowed(m_pages->currentId());
+    for (int id = m_pages->currentId() + 1; id < reviewId; ++id)
         m_session.markStepVisited(stepIds()[id]);
-    if (nextId() >= 0)
-        m_pages->ensurePage(nextId()); // Create the next page, which QWizard is about to show.
-    return QWizard::validateCurrentPage();
+    goToStep(stepIds().value(reviewId >= 0 ? reviewId
+                                           : m_pages->adjacentPageId(m_pages->currentId(), true)));
 }
 
 void SetupWizard::focusFirstIssue()
 {
-    PlanPage *page = currentPlanPage();
+    PlanPage *page = currentPage();
     if (!page->missingValueIssues().isEmpty())
         m_session.revealMissingValueIssues();
     // pageIssues() lists errors first, so an error gets the focus before a warning.
@@ -379,21 +379,20 @@ AllIssues &SetupWizard::issuesPopover()
     if (m_issuesPopover == nullptr) {
         m_issuesPopover = new AllIssues(*m_pages, this);
         connect(m_issuesPopover, &AllIssues::issueChosen, this, &SetupWizard::goToField);
-        connect(this, &QWizard::currentIdChanged, m_issuesPopover, &QWidget::hide);
     }
     return *m_issuesPopover;
 }
 
 void SetupWizard::goToAdjacentIssue(bool forward)
 {
-    if (!currentPlanPage()->goToNextItem(forward))
-        issuesPopover().activateAdjacentIssue(*currentPlanPage(), forward);
+    if (!currentPage()->goToNextItem(forward))
+        issuesPopover().activateAdjacentIssue(*currentPage(), forward);
 }
 
 QList<QWidget *> SetupWizard::focusCycleWidgets() const
 {
     QList<QWidget *> focusCycleWidgets{m_sidePanel->stepList()};
-    focusCycleWidgets += currentPlanPage()->tabStops().mid(0, 1);
+    focusCycleWidgets += currentPage()->tabStops().mid(0, 1);
     if (m_sidePanel->issuesButton()->isEnabled())
         focusCycleWidgets.append(m_sidePanel->issuesButton());
     focusCycleWidgets.append(m_footer->buttonToFocus());
@@ -402,7 +401,7 @@ QList<QWidget *> SetupWizard::focusCycleWidgets() const
 
 void SetupWizard::showHelp()
 {
-    const PlanPage *page = currentPlanPage();
+    const PlanPage *page = currentPage();
     m_dialogs->showHelp(page->heading(), page->helpText(), collectFieldHelp(page->tabStops()));
 }
 
@@ -420,9 +419,9 @@ void SetupWizard::closeOpenPopover()
     }
 }
 
-PlanPage *SetupWizard::currentPlanPage() const
+PlanPage *SetupWizard::currentPage() const
 {
-    const int id = currentId();
+    const int id = m_pages->currentId();
     return id < 0 ? nullptr : m_pages->ensurePage(id);
 }
 

@@ -7,7 +7,7 @@
 #include "session/plansession.h"
 #include "window/pagetable.h"
 
-#include <QWizard>
+#include <QDialog>
 
 #include <memory>
 
@@ -23,7 +23,7 @@ class WizardFooter;
 class WizardPages;
 
 /// The main window, with a side panel, the pages and a footer. Pages can be visited in any order.
-class SetupWizard : public QWizard {
+class SetupWizard : public QDialog {
     Q_OBJECT
 
 public:
@@ -33,6 +33,8 @@ public:
     QStringList stepIds() const;
     /// Returns the ID of the current step, or an empty string if no page is shown yet.
     QString currentStepId() const;
+    /// Returns the page of the current step, or nullptr if no page is shown yet.
+    PlanPage *currentPage() const;
     /// Returns the page of a step, creating it if necessary, or nullptr if the ID is unknown.
     PlanPage *page(const QString &stepId) const;
     /// Shows a step. Returns false if the ID is unknown or the current page blocks navigation.
@@ -66,8 +68,10 @@ public:
     void showHelp();
     void showAbout();
 
-    int nextId() const override;
-    bool validateCurrentPage() override;
+    /// Does what the Next button does.
+    void next();
+    /// Shows the first page, unless a step has been chosen already.
+    void setVisible(bool isVisible) override;
     /// Ignores Enter unless a single-line field or a button has the focus. Escape closes an open
     /// popover instead of the window.
     void keyPressEvent(QKeyEvent *event) override;
@@ -86,12 +90,12 @@ protected:
     void closeEvent(QCloseEvent *event) override;
     void showEvent(QShowEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
-    void changeEvent(QEvent *event) override;
 
 private:
     void connectPages();
     void connectPage(PlanPage &page);
     void addSidePanel();
+    void arrangeWidgets();
     void connectSession();
     void onPageEntered(int id);
     void refresh();
@@ -102,7 +106,6 @@ private:
     void focusFirstIssue();
     AllIssues &issuesPopover();
     void closeOpenPopover();
-    PlanPage *currentPlanPage() const;
 
     PlanSession &m_session;
     std::unique_ptr<Dialogs> m_defaultDialogs;

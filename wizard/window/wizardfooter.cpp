@@ -2,18 +2,19 @@
 
 #include "look/icons.h"
 #include "page/planpage.h"
+#include "widgets/controls.h"
 
+#include <QHBoxLayout>
+#include <QPainter>
 #include <QPushButton>
 #include <QToolButton>
-#include <QWizard>
 
 namespace das {
 
-WizardFooter::WizardFooter(QWizard &wizard)
-    : QObject(&wizard),
-      m_wizard(wizard),
-      m_issueButton(new QToolButton(&wizard)),
-      m_backButton(new QPushButton(tr("&Back"), &wizard))
+WizardFooter::WizardFooter()
+    : m_issueButton(new QToolButton),
+      m_backButton(newButton(tr("&Back"), u"backButton"_s)),
+      m_nextButton(newButton({}, u"nextButton"_s))
 {
     m_issueButton->setObjectName(u"nextReason"_s);
     m_issueButton->setAutoRaise(true);
@@ -21,47 +22,50 @@ WizardFooter::WizardFooter(QWizard &wizard)
     m_issueButton->setFocusPolicy(Qt::StrongFocus);
     m_issueButton->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     m_issueButton->setMinimumWidth(1); // This button shrinks first when the footer is too narrow.
-    m_backButton->setObjectName(u"backButton"_s);
-    m_backButton->setAutoDefault(false);
-    wizard.setOption(QWizard::HaveCustomButton1);
-    wizard.setOption(QWizard::HaveCustomButton2);
-    wizard.setButton(QWizard::CustomButton1, m_issueButton);
-    wizard.setButton(QWizard::CustomButton2, m_backButton);
-    wizard.setButtonText(QWizard::NextButton, tr("&Next"));
-    wizard.setButtonText(QWizard::FinishButton, tr("&Close"));
-    wizard.setButtonLayout({QWizard::CustomButton1, QWizard::Stretch, QWizard::CustomButton2,
-                            QWizard::NextButton, QWizard::FinishButton});
-    wizard.button(QWizard::NextButton)->setObjectName(u"nextButton"_s);
-    wizard.button(QWizard::FinishButton)->setObjectName(u"closeButton"_s);
+    m_nextButton->setDefault(true);
+
+    const Grid grid(this);
+    auto *row = newLayout<QHBoxLayout>(this);
+    row->setContentsMargins(grid.lines(4.0 / 3), grid.lines(2.0 / 3), grid.lines(4.0 / 3),
+                            grid.lines(2.0 / 3));
+    row->addWidget(m_issueButton);
+    row->addStretch();
+    row->addWidget(m_backButton);
+    row->addWidget(m_nextButton);
+
+    connect(m_nextButton, &QPushButton::clicked, this, &WizardFooter::nextClicked);
     connect(m_issueButton, &QToolButton::clicked, this, &WizardFooter::issueButtonClicked);
     connect(m_backButton, &QPushButton::clicked, this, &WizardFooter::backClicked);
 }
 
 QList<QWidget *> WizardFooter::tabStops() const
 {
-    return {m_issueButton, m_backButton, m_wizard.button(QWizard::NextButton),
-            m_wizard.button(QWizard::FinishButton)};
+    return {m_issueButton, m_backButton, m_nextButton};
 }
 
 QWidget *WizardFooter::buttonToFocus() const
 {
-    QAbstractButton *next = m_wizard.button(QWizard::NextButton);
-    if (next->isVisible() && next->isEnabled())
-        return next;
+    if (m_nextButton->isVisible() && m_nextButton->isEnabled())
+        return m_nextButton;
     return m_issueButton->isVisible() ? static_cast<QWidget *>(m_issueButton) : m_backButton;
 }
 
-void WizardFooter::setNextButtonOpensReviewPage(bool nextOpensReview)
+void WizardFooter::setNextButtonText(const QString &text)
 {
-    m_wizard.setButtonText(QWizard::NextButton, nextOpensReview ? tr("Review pla&n") : tr("&Next"));
+    m_nextButton->setText(text);
+    m_nextButton->setVisible(!text.isEmpty());
+}
+
+void WizardFooter::paintEvent(QPaintEvent * /*event*/)
+{
+    QPainter(this).fillRect(0, 0, width(), 1, hairlineColour(palette()));
 }
 
 void WizardFooter::updateButtonsForPage(const PlanPage &page, const QList<Issue> &issues,
                                         bool hasPreviousPage)
 {
     m_backButton->setEnabled(hasPreviousPage && !page.blocksNavigation());
-    for (const QWizard::WizardButton buttonId : {QWizard::NextButton, QWizard::FinishButton})
-        m_wizard.button(buttonId)->setEnabled(page.isComplete());
+    m_nextButton->setEnabled(page.isComplete());
     const int errorCount = page.blockingErrorCount();
     if (const QString notReadyReason = page.reasonNotReady(); !notReadyReason.isEmpty()) {
         showIssue(notReadyReason, u"hint"_s);
@@ -76,13 +80,12 @@ void WizardFooter::updateButtonsForPage(const PlanPage &page, const QList<Issue>
         showIssue(tr("%1 (you can continue)").arg(errorAndWarningCountText(counts)),
                   counts.errors > 0 ? u"error"_s : u"warning"_s);
     } else if (const StepStatus status = page.status();
-               status.state == StepState::Warning && !page.isFinalPage()) {
+               status.state == StepState::Warning && !m_nextButton->isHidden()) {
         showIssue(tr("%1 (you can continue)").arg(status.summary), u"warning"_s);
     } else {
         showIssue({}, {});
     }
-    m_wizard.button(QWizard::NextButton)
-        ->setToolTip(errorCount > 0 ? m_issueButton->text() : QString());
+    m_nextButton->setToolTip(errorCount > 0 ? m_issueButton->text() : QString());
 }
 
 void WizardFooter::showIssue(const QString &text, const QString &iconName)
@@ -91,7 +94,6 @@ void WizardFooter::showIssue(const QString &text, const QString &iconName)
     // The tool tip repeats the text, because the button may truncate it.
     m_issueButton->setToolTip(text);
     m_issueButton->setIcon(iconName.isEmpty() ? QIcon() : icon(iconName));
-    // Hide the button explicitly, because QWizard shows a custom button even if its text is empty.
     m_issueButton->setVisible(!text.isEmpty());
 }
 

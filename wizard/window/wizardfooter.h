@@ -2,23 +2,22 @@
 
 #include "plan/issue.h"
 
-#include <QObject>
+#include <QWidget>
 
 class QPushButton;
 class QToolButton;
-class QWizard;
 
 namespace das {
 
 class PlanPage;
 
-/// Manages the button row below the pages: Back, Next, and a flat button that shows a warning or
+/// The button row below the pages: Back, Next, and a flat button that shows a warning or
 /// the reason why Next is disabled.
-class WizardFooter : public QObject {
+class WizardFooter : public QWidget {
     Q_OBJECT
 
 public:
-    explicit WizardFooter(QWizard &wizard);
+    WizardFooter();
 
     /// Returns the footer's buttons in tab order.
     QList<QWidget *> tabStops() const;
@@ -29,19 +28,23 @@ public:
     /// `issues`.
     void updateButtonsForPage(const PlanPage &page, const QList<Issue> &issues,
                               bool hasPreviousPage);
-    /// Sets whether the Next button is labelled "Review plan".
-    void setNextButtonOpensReviewPage(bool nextOpensReview);
+    /// Sets the text of the Next button. An empty text hides the button.
+    void setNextButtonText(const QString &text);
 
 signals:
     void issueButtonClicked();
     void backClicked();
+    void nextClicked();
+
+protected:
+    void paintEvent(QPaintEvent *event) override;
 
 private:
     void showIssue(const QString &text, const QString &iconName);
 
-    QWizard &m_wizard;
     QToolButton *m_issueButton;
     QPushButton *m_backButton;
+    QPushButton *m_nextButton;
 };
 
 } // namespace das

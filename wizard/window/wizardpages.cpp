@@ -1,21 +1,31 @@
 #include "window/wizardpages.h"
 
 #include "change/computechanges.h"
+#include "widgets/controls.h"
 
-#include <QWizard>
+#include <QVBoxLayout>
 
 #include <algorithm>
 
 namespace das {
 
-WizardPages::WizardPages(QWizard &wizard, PlanSession &session, const QList<PageEntry> &entries)
-    : QObject(&wizard),
-      m_wizard(wizard),
-      m_session(session),
+WizardPages::WizardPages(PlanSession &session, const QList<PageEntry> &entries)
+    : m_session(session),
       m_pageEntries(entries),
       m_pages(entries.size(), nullptr)
 {
+    newLayout<QVBoxLayout>(this);
     connect(&m_pageCreationTimer, &QTimer::timeout, this, &WizardPages::createFirstMissingPage);
+}
+
+void WizardPages::showPage(int id)
+{
+    PlanPage *page = ensurePage(id);
+    if (m_currentId >= 0)
+        m_pages[m_currentId]->hide();
+    m_currentId = id;
+    page->initializePage();
+    page->show();
 }
 
 int WizardPages::pageIdForStep(const QString &stepId) const
@@ -32,7 +42,8 @@ PlanPage *WizardPages::ensurePage(int id)
         PlanPage *page = m_pageEntries[id].create(m_session);
         page->setObjectName(u"page-"_s + m_pageEntries[id].id);
         m_pages[id] = page;
-        m_wizard.setPage(id, page);
+        page->hide();
+        layout()->addWidget(page);
         emit pageCreated(page);
     }
     return m_pages[id];
@@ -53,7 +64,7 @@ QList<Step> WizardPages::steps()
         Step step{.id = entry.id,
                   .title = entry.title(),
                   .status = {.state = StepState::NotVisited},
-                  .isCurrent = id == m_wizard.currentId()};
+                  .isCurrent = id == m_currentId};
         if (const PlanPage *page = m_pages[id]) {
             const StepStatus status = page->status();
             step.status = combineStatusWithIssues(status, m_session.isStepVisited(entry.id),
@@ -86,8 +97,7 @@ int WizardPages::pageIdForSetting(const QString &settingPath)
 
 bool WizardPages::isPageReachable(int id) const
 {
-    const int currentPageId = m_wizard.currentId();
-    return currentPageId < 0 || currentPageId == id || !m_pages[currentPageId]->blocksNavigation();
+    return m_currentId < 0 || m_currentId == id || !m_pages[m_currentId]->blocksNavigation();
 }
 
 int WizardPages::adjacentPageId(int id, bool forward)

@@ -8,26 +8,25 @@
 #include <QObject>
 #include <QTimer>
 
-class QWizard;
-
 namespace das {
 
-/// Creates the wizard's pages lazily, so that the window appears quickly. A page is created on
-/// first use, or from the event loop after the window has appeared.
-class WizardPages : public QObject {
+/// Shows one of the wizard's pages at a time. They are created lazily, so that the window appears
+/// quickly. A page is created on first use, or from the event loop after the window has appeared.
+class WizardPages : public QWidget {
     Q_OBJECT
 
 public:
-    /// Constructs the page collection. A page's ID in QWizard is its index in `entries`.
-    WizardPages(QWizard &wizard, PlanSession &session, const QList<PageEntry> &entries);
+    /// Constructs the page collection. A page's ID is its index in `entries`.
+    WizardPages(PlanSession &session, const QList<PageEntry> &entries);
 
     const QList<PageEntry> &entries() const { return m_pageEntries; }
+    /// Returns the ID of the page that is shown, or -1 before the first call of showPage().
+    int currentId() const { return m_currentId; }
+    void showPage(int id);
     /// Returns the page ID of a step, or -1 if there is no such step.
     int pageIdForStep(const QString &stepId) const;
     /// Returns the page with this ID, creating it if necessary.
     PlanPage *ensurePage(int id);
-    /// Returns the page with this ID, or nullptr if it has not been created yet.
-    PlanPage *existingPage(int id) const { return m_pages[id]; }
     /// Returns all pages in order, creating those that do not exist yet.
     QList<PlanPage *> ensureAllPages();
 
@@ -64,10 +63,10 @@ signals:
 private:
     void createFirstMissingPage();
 
-    QWizard &m_wizard;
     PlanSession &m_session;
     QList<PageEntry> m_pageEntries;
     QList<PlanPage *> m_pages; ///< The page of each entry, or nullptr if it is not created yet.
+    int m_currentId = -1;
     QTimer m_pageCreationTimer;
 };
 
