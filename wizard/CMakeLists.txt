@@ -47,6 +47,7 @@ add_library(das_wizard STATIC
     eventstore/hostspanel.cpp
     look/appstyle.cpp
     look/colours.cpp
+    look/controlpainter.cpp
     look/desktoplook.cpp
     look/grid.cpp
     look/icons.cpp

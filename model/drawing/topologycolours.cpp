@@ -21,7 +21,7 @@ constexpr ThemedColour kWarningColour{0x8a5300, 0xf2b84b};
 constexpr ThemedColour kErrorColour{0xb3261e, 0xff9a91};
 constexpr ThemedColour kReceiverColour{0x2f6fb3, 0x6ca8e8};
 constexpr ThemedColour kAnalyzerColour{0x7a4fb0, 0xb594e6};
-constexpr ThemedColour kIndexerColour{0x0f7b83, 0x4fc1c9};
+constexpr ThemedColour kIndexerColour{0x0d737b, 0x4fc1c9};
 constexpr ThemedColour kDashboardColour{0xa8487e, 0xe38bbb};
 
 /// Interpolates from `a` at `t` = 0 to `b` at `t` = 1.

@@ -146,7 +146,7 @@ private slots:
 
 void TestKeyboard::initTestCase()
 {
-    QApplication::setStyle(new AppStyle(u"fusion"_s));
+    QApplication::setStyle(new AppStyle);
 }
 
 void TestKeyboard::tab_reaches_every_clickable_widget()

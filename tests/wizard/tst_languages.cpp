@@ -2,6 +2,7 @@
 // shortcut key is used twice on a page.
 #include "bundle/samplepackzip.h"
 #include "connections/connectiontests.h"
+#include "look/appstyle.h"
 #include "page/planpage.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
@@ -114,6 +115,8 @@ class TestLanguages : public QObject {
     Q_OBJECT
 
 private slots:
+    void initTestCase() { QApplication::setStyle(new AppStyle); }
+
     void cleanup()
     {
         useLanguage(u"en"_s);

@@ -8,6 +8,8 @@
 #include <QApplication>
 #include <QDir>
 #include <QImage>
+#include <QListView>
+#include <QPushButton>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -48,6 +50,42 @@ class TestAppearance : public QObject {
     Q_OBJECT
 
 private slots:
+    void initTestCase() { QApplication::setStyle(new AppStyle); }
+
+    void item_view_follows_each_change_between_dark_and_light()
+    {
+        QWidget window;
+        auto *view = new QListView(&window);
+        usePaleSelectionColour(*view);
+        for (const bool isDarkTheme : {true, false, true, false}) {
+            const QPalette theme = themePalette(isDarkTheme);
+            QApplication::setPalette(theme);
+            QTRY_COMPARE(view->palette().color(QPalette::Base), theme.color(QPalette::Base));
+            QCOMPARE(view->palette().color(QPalette::Highlight), selectionBackgroundColour(theme));
+        }
+    }
+
+    void main_button_is_filled_only_while_it_is_enabled()
+    {
+        QPushButton button(u"Deploy"_s);
+        const auto fill = [&button] { return button.grab().toImage().pixelColor(8, 8); };
+        QVERIFY(fill() != accentColour(button.palette()));
+        setEmphasis(button, ButtonEmphasis::Main);
+        QCOMPARE(fill(), accentColour(button.palette()));
+        button.setEnabled(false);
+        QVERIFY(fill() != accentColour(button.palette()));
+    }
+
+    void mnemonic_is_underlined_only_with_alt()
+    {
+        QPushButton button(u"&Next"_s);
+        const QImage plain = button.grab().toImage();
+        QTest::keyPress(&button, Qt::Key_Alt);
+        QVERIFY(button.grab().toImage() != plain);
+        QTest::keyRelease(&button, Qt::Key_Alt);
+        QCOMPARE(button.grab().toImage(), plain);
+    }
+
     void values_keep_their_order_in_right_to_left_layouts_data()
     {
         QTest::addColumn<QString>("text");
@@ -80,8 +118,8 @@ private slots:
     void text_colours_have_enough_contrast_data()
     {
         QTest::addColumn<QPalette>("palette");
-        QTest::newRow("light") << createPalette(0xeff0f1, 0xffffff, 0x232629);
-        QTest::newRow("dark") << createPalette(0x2a2e32, 0x1b1e20, 0xfcfcfc);
+        QTest::newRow("light") << themePalette(false);
+        QTest::newRow("dark") << themePalette(true);
     }
     void text_colours_have_enough_contrast()
     {
@@ -89,7 +127,11 @@ private slots:
         const QColor window = palette.color(QPalette::Window);
         const QColor base = palette.color(QPalette::Base);
         QCOMPARE_GE(contrastRatio(secondaryTextColour(palette), window), 4.5);
-        QCOMPARE_GE(contrastRatio(secondaryTextColour(palette, QPalette::Base), base), 4.5);
+        QCOMPARE_GE(contrastRatio(secondaryTextColour(palette), selectionBackgroundColour(palette)),
+                    4.5);
+        QCOMPARE_GE(contrastRatio(palette.color(QPalette::PlaceholderText), base), 4.5);
+        QCOMPARE_GE(contrastRatio(textOnAccentColour(palette), accentColour(palette)), 4.5);
+        QCOMPARE_GE(contrastRatio(outlineColour(palette), base), 3.0);
         QCOMPARE_GE(contrastRatio(successColour(palette), window), 4.5);
         for (const Severity severity : {Severity::Warning, Severity::Error, Severity::Hint}) {
             const QColor colour = severityColour(severity, palette);

@@ -111,8 +111,8 @@ ClusterPanel::ClusterPanel(PlanSession &session, LiveCluster &cluster)
       m_showLogButton(newButton({}, u"showLogButton"_s)),
       m_startOrRestartButton(newButton({}, u"controlServerButton"_s)),
       m_copyPublisherSettingsButton(
-          newButton(tr("Copy settings for &publishers"), u"copyPublishersButton"_s, u"copy"_s)),
-      m_copyPasswordButton(newButton(tr("Copy password"), u"copyAdminPasswordButton"_s, u"copy"_s)),
+          newButton(tr("Copy settings for &publishers"), u"copyPublishersButton"_s)),
+      m_copyPasswordButton(newButton(tr("Copy password"), u"copyAdminPasswordButton"_s)),
       m_issuesView(new IssuesView(u"clusterDetails"_s, tr("Details")))
 {
     m_titleLabel->setObjectName(u"clusterDetailsTitle"_s);

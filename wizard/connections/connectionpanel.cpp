@@ -103,7 +103,6 @@ void ConnectionPanel::refresh()
         m_isPasswordMissing = false;
     if (isRunning)
         m_temporaryStatusText.clear();
-    m_testButton->setIcon(icon(isRunning ? u"close"_s : u"plug"_s));
     m_testButton->setText(isRunning                              ? tr("Sto&p test")
                           : testCounts.lastTestEndedAt.isValid() ? tr("Test aga&in")
                                                                  : tr("Test connect&ion"));

@@ -154,8 +154,7 @@ void DatabasesPage::addHeaderButtons()
 {
     m_removeConnectionButton = newButton(tr("Re&move connection"), u"removeConnectionButton"_s);
     m_removeConnectionButton->setToolTip(tr("Its databases move to the first connection"));
-    QPushButton *addConnectionButton =
-        newButton(tr("&Add connection"), u"addConnectionButton"_s, u"add"_s);
+    QPushButton *addConnectionButton = newButton(tr("&Add connection"), u"addConnectionButton"_s);
     addConnectionButton->setToolTip(tr("For databases on another server"));
     connect(m_removeConnectionButton, &QPushButton::clicked, this,
             &DatabasesPage::removeCurrentConnection);

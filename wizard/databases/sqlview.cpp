@@ -21,7 +21,7 @@ SqlView::SqlView(PlanSession &session, QWidget *parent)
       m_session(session),
       m_hintLabel(new SecondaryLabel),
       m_sqlTextEdit(new QPlainTextEdit),
-      m_copyButton(newButton(tr("Cop&y"), u"copySqlButton"_s, u"copy"_s))
+      m_copyButton(newButton(tr("Cop&y"), u"copySqlButton"_s))
 {
     const Grid grid(this);
     auto *layout = new QVBoxLayout(this);

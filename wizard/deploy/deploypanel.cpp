@@ -25,9 +25,7 @@ QLabel *newHeadlineLabel(const QString &objectName)
 
 } // namespace
 
-DeployPanel::DeployPanel(QWidget *parent)
-    : Panel(parent, Background::ThemeDependent),
-      m_stack(new QStackedWidget)
+DeployPanel::DeployPanel(QWidget *parent) : Panel(parent), m_stack(new QStackedWidget)
 {
     auto *layout = new QVBoxLayout(this);
     const Grid grid(this);
@@ -91,7 +89,7 @@ QWidget *DeployPanel::createMessagePage()
     texts->addWidget(m_detail);
     texts->addStretch();
     row->addLayout(texts, 1);
-    m_openFolderButton = newButton(tr("&Open folder"), u"openFolderButton"_s, u"folder"_s);
+    m_openFolderButton = newButton(tr("&Open folder"), u"openFolderButton"_s);
     m_fixButton = newButton({}, u"writeRemedyButton"_s);
     m_secondaryButton = newButton({}, u"writeAlternativeButton"_s);
     for (QPushButton *button : {m_openFolderButton, m_secondaryButton, m_fixButton})

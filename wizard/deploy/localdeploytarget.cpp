@@ -251,7 +251,7 @@ QString LocalDeployTarget::showProgress(int /*completedCount*/)
 void LocalDeployTarget::addFields()
 {
     QPushButton *chooseButton =
-        newButton(tr("Choose &parent folder..."), u"chooseParentFolderButton"_s, u"folder"_s);
+        newButton(tr("Choose &parent folder..."), u"chooseParentFolderButton"_s);
     connect(chooseButton, &QPushButton::clicked, this, &LocalDeployTarget::chooseParentFolder);
     auto *row = newLayout<QHBoxLayout>(m_fields);
     row->addWidget(chooseButton);

@@ -80,12 +80,12 @@ QWidget *HostsPanel::createButtonRow()
 {
     auto *buttons = new QWidget;
     auto *layout = newLayout<QHBoxLayout>(buttons);
-    QPushButton *addHostButton = newButton(tr("&Add host"), u"addHostButton"_s, u"add"_s);
-    m_addMissingHostsButton = newButton({}, u"addMissingHostsButton"_s, u"fill"_s);
-    QPushButton *pasteButton = newButton(tr("Pas&te"), u"pasteHostsButton"_s, u"paste"_s);
+    QPushButton *addHostButton = newButton(tr("&Add host"), u"addHostButton"_s);
+    m_addMissingHostsButton = newButton({}, u"addMissingHostsButton"_s);
+    QPushButton *pasteButton = newButton(tr("Pas&te"), u"pasteHostsButton"_s);
     pasteButton->setToolTip(
         tr("Paste lines of a hosts file, or names and addresses from a spreadsheet"));
-    m_removeButton = newButton(tr("&Remove"), u"removeHostButton"_s, u"remove"_s);
+    m_removeButton = newButton(tr("&Remove"), u"removeHostButton"_s);
     connect(addHostButton, &QPushButton::clicked, this, &HostsPanel::addHost);
     connect(m_addMissingHostsButton, &QPushButton::clicked, this, &HostsPanel::addMissingHosts);
     connect(pasteButton, &QPushButton::clicked, this, &HostsPanel::paste);

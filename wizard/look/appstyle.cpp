@@ -1,45 +1,57 @@
 #include "look/appstyle.h"
 
 #include "look/colours.h"
+#include "look/controlpainter.h"
 #include "look/grid.h"
 
 #include <QAbstractScrollArea>
+#include <QAbstractSpinBox>
 #include <QApplication>
+#include <QComboBox>
+#include <QHeaderView>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QLocale>
+#include <QMenu>
 #include <QPainter>
 #include <QRegularExpression>
-#include <QStyleFactory>
 #include <QStyleOption>
+#include <QTableView>
 
 namespace das {
 
 namespace {
 
-/// The distance in pixels from a button's edge to its focus frame.
-constexpr int kButtonFocusInset = 3;
+constexpr char kEmphasisProperty[] = "dasEmphasis";
 
-QFont widgetOrDefaultFont(const QWidget *widget)
+/// Returns `count` line heights of the application's font, in pixels.
+int linesInPixels(qreal count)
 {
-    return widget != nullptr ? widget->font() : QApplication::font();
+    return Grid(QApplication::font()).lines(count);
 }
 
-/// Returns `option` with a lighter QPalette::Window colour. Qt's Fusion style derives its outline
-/// colour from QPalette::Window. Without this change, outlines are invisible in a dark theme.
-template <typename Option>
-Option withVisibleOutline(Option option)
+bool hasFrame(const QStyleOption *option)
 {
-    const QColor outlineColour = mixColours(option.palette.color(QPalette::Window),
-                                            option.palette.color(QPalette::WindowText), 0.42);
-    option.palette.setColor(QPalette::Window, outlineColour.lighter(140));
-    return option;
+    const auto *frame = qstyleoption_cast<const QStyleOptionFrame *>(option);
+    return frame != nullptr && frame->lineWidth > 0;
 }
 
-void drawFocusFrame(QPainter *painter, const QStyleOption &option, int inset)
+/// Returns true if `widget` is the line edit inside a spin box or a combo box.
+bool isInsideField(const QWidget *widget)
 {
-    painter->setPen(option.palette.color(QPalette::Highlight));
-    painter->setBrush(Qt::NoBrush);
-    painter->drawRect(option.rect.adjusted(inset, inset, -inset - 1, -inset - 1));
+    return widget != nullptr &&
+           (qobject_cast<const QAbstractSpinBox *>(widget->parent()) != nullptr ||
+            qobject_cast<const QComboBox *>(widget->parent()) != nullptr);
+}
+
+void drawProgress(const QStyleOptionProgressBar &bar, QPainter &painter)
+{
+    QRect done = bar.rect;
+    done.setWidth(done.width() * std::max(0, bar.progress - bar.minimum) /
+                  std::max(1, bar.maximum - bar.minimum));
+    ControlPainter(painter, bar)
+        .paintBox(QStyle::visualRect(bar.direction, bar.rect, done), linesInPixels(1.0 / 6),
+                  accentColour(bar.palette));
 }
 
 } // namespace
@@ -70,9 +82,24 @@ QString withBidiIsolates(const QString &text)
                  bidiIsolateReplacementText);
 }
 
-AppStyle::AppStyle(const QString &baseStyleName)
-    : QProxyStyle(baseStyleName.isEmpty() ? nullptr : QStyleFactory::create(baseStyleName))
+void setEmphasis(QWidget &button, ButtonEmphasis emphasis)
 {
+    button.setProperty(kEmphasisProperty, int(emphasis));
+    button.setFont(scaledFont(button.font(), 1,
+                              emphasis == ButtonEmphasis::Normal ? QFont::Normal : QFont::Bold));
+}
+
+AppStyle::AppStyle() : QProxyStyle(u"fusion"_s) {}
+
+void AppStyle::polish(QApplication *application)
+{
+    QProxyStyle::polish(application);
+    application->installEventFilter(this);
+}
+
+void AppStyle::polish(QPalette &palette)
+{
+    palette = themePalette(isDark(palette));
 }
 
 void AppStyle::polish(QWidget *widget)
@@ -80,99 +107,204 @@ void AppStyle::polish(QWidget *widget)
     QProxyStyle::polish(widget);
     if (auto *label = qobject_cast<QLabel *>(widget))
         label->setTextFormat(Qt::PlainText);
+    else if (qobject_cast<QHeaderView *>(widget) != nullptr)
+        widget->setFont(scaledFont(QApplication::font(), 0.9, QFont::Bold));
+}
+
+bool AppStyle::eventFilter(QObject *watched, QEvent *event)
+{
+    const bool isKey = event->type() == QEvent::KeyPress || event->type() == QEvent::KeyRelease;
+    // After Alt+Tab, another window gets the release of the key.
+    if ((isKey && static_cast<QKeyEvent *>(event)->key() == Qt::Key_Alt) ||
+        event->type() == QEvent::WindowDeactivate) {
+        const bool isPressed = event->type() == QEvent::KeyPress;
+        if (std::exchange(m_isAltPressed, isPressed) != isPressed) {
+            for (QWidget *window : QApplication::topLevelWidgets())
+                window->update();
+        }
+    }
+    return QProxyStyle::eventFilter(watched, event);
 }
 
 QSize AppStyle::sizeFromContents(ContentsType type, const QStyleOption *option, const QSize &size,
                                  const QWidget *widget) const
 {
     QSize result = QProxyStyle::sizeFromContents(type, option, size, widget);
-    if (type == CT_PushButton)
-        result.rwidth() += Grid(widgetOrDefaultFont(widget)).lines(2.0 / 3);
-    return result;
+    if (type == CT_PushButton || type == CT_SpinBox || type == CT_ComboBox)
+        result.rwidth() += linesInPixels(2.0 / 3);
+    else if (type != CT_TabBarTab && (type != CT_LineEdit || !hasFrame(option)))
+        return result;
+    return result.expandedTo({0, Grid(QApplication::font()).controlHeight()});
+}
+
+QRect AppStyle::subElementRect(SubElement element, const QStyleOption *option,
+                               const QWidget *widget) const
+{
+    const QRect rect = QProxyStyle::subElementRect(element, option, widget);
+    if (element == SE_CheckBoxFocusRect || element == SE_RadioButtonFocusRect)
+        return rect.adjusted(-2, -1, 2, 1) & option->rect;
+    if (element != SE_LineEditContents || (!hasFrame(option) && !isInsideField(widget)))
+        return rect;
+    const int padding = linesInPixels(hasFrame(option) ? 1.0 / 3 : 2.0 / 9);
+    return rect.adjusted(padding, 0, -padding, 0);
 }
 
 int AppStyle::pixelMetric(PixelMetric metric, const QStyleOption *option,
                           const QWidget *widget) const
 {
-    if (metric == PM_FocusFrameHMargin || metric == PM_HeaderMargin)
-        return Grid(widgetOrDefaultFont(widget)).lines(1.0 / 3);
-    return QProxyStyle::pixelMetric(metric, option, widget);
+    switch (metric) {
+    case PM_FocusFrameHMargin:
+    case PM_HeaderMargin:
+        return linesInPixels(1.0 / 3);
+    case PM_IndicatorWidth:
+    case PM_IndicatorHeight:
+    case PM_ExclusiveIndicatorWidth:
+    case PM_ExclusiveIndicatorHeight:
+    case PM_MenuButtonIndicator:
+        return linesInPixels(8.0 / 9);
+    case PM_TabBarTabShiftVertical:
+        return 0;
+    default:
+        return QProxyStyle::pixelMetric(metric, option, widget);
+    }
 }
 
 int AppStyle::styleHint(StyleHint hint, const QStyleOption *option, const QWidget *widget,
                         QStyleHintReturn *result) const
 {
     // Do not underline mnemonics in Arabic script, where it breaks the joining of letters. The
-    // mnemonic keys still work.
-    if (hint == SH_UnderlineShortcut && QLocale().script() == QLocale::ArabicScript)
+    // mnemonic keys still work. In a menu, they work without Alt.
+    if (hint == SH_UnderlineShortcut)
+        return (m_isAltPressed || qobject_cast<const QMenu *>(widget) != nullptr) &&
+               QLocale().script() != QLocale::ArabicScript;
+    if (hint == SH_DialogButtonBox_ButtonsHaveIcons || hint == SH_EtchDisabledText)
         return 0;
     return QProxyStyle::styleHint(hint, option, widget, result);
-}
-
-bool AppStyle::isOutlineTooDark(const QStyleOption *option) const
-{
-    return option != nullptr && isDark(option->palette) && baseStyle()->name() == "fusion"_L1;
-}
-
-/// Returns true if the widget has keyboard focus and the base style is Qt's Fusion. Fusion omits
-/// some focus frames, so this style has to draw them.
-bool AppStyle::needsFocusFrame(const QStyleOption *option) const
-{
-    constexpr State kKeyboardFocusFlags = State_HasFocus | State_KeyboardFocusChange;
-    return option != nullptr && (option->state & kKeyboardFocusFlags) == kKeyboardFocusFlags &&
-           baseStyle()->name() == "fusion"_L1;
 }
 
 void AppStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *option,
                              QPainter *painter, const QWidget *widget) const
 {
-    const auto *frame = qstyleoption_cast<const QStyleOptionFrame *>(option);
-    const auto *button = qstyleoption_cast<const QStyleOptionButton *>(option);
-    const bool isLineEdit = element == PE_FrameLineEdit || element == PE_PanelLineEdit;
-    const bool isCheckOrRadioIndicator =
-        element == PE_IndicatorCheckBox || element == PE_IndicatorRadioButton;
-    if (isLineEdit && frame != nullptr && isOutlineTooDark(option)) {
-        const QStyleOptionFrame outlinedOption = withVisibleOutline(*frame);
-        return QProxyStyle::drawPrimitive(element, &outlinedOption, painter, widget);
-    }
-    if (isCheckOrRadioIndicator && button != nullptr && isOutlineTooDark(option)) {
-        const QStyleOptionButton outlinedOption = withVisibleOutline(*button);
-        return QProxyStyle::drawPrimitive(element, &outlinedOption, painter, widget);
+    const auto control = [&] { return ControlPainter(*painter, *option); };
+    switch (element) {
+    case PE_PanelButtonTool:
+        return option->state.testFlag(State_AutoRaise) ? control().paintFlatButton()
+                                                       : control().paintOutlinedButton();
+    case PE_PanelLineEdit:
+        if (hasFrame(option))
+            return control().paintField();
+        if (isInsideField(widget))
+            return;
+        break;
+    case PE_IndicatorCheckBox:
+    case PE_IndicatorItemViewItemCheck:
+        return control().paintCheckBox();
+    case PE_IndicatorRadioButton:
+        return control().paintRadioButton();
+    case PE_FrameFocusRect:
+        return control().paintFocusRing();
+    case PE_Frame:
+        return control().paintBox(
+            option->rect, 0, Qt::transparent,
+            option->state.testFlags(State_HasFocus | State_KeyboardFocusChange)
+                ? accentColour(option->palette)
+                : hairlineColour(option->palette));
+    case PE_PanelMenu:
+        return control().paintBox(option->rect, 0, option->palette.color(QPalette::Base),
+                                  outlineColour(option->palette));
+    case PE_PanelItemViewItem:
+        if (option->state.testFlag(State_Selected))
+            painter->fillRect(option->rect, option->palette.highlight());
+        else
+            QProxyStyle::drawPrimitive(element, option, painter, widget);
+        if (qobject_cast<const QTableView *>(widget) != nullptr)
+            control().paintBottomLine();
+        return;
+    default:
+        break;
     }
     QProxyStyle::drawPrimitive(element, option, painter, widget);
-    // Fusion draws a default button identically with and without focus, so add a focus frame.
-    if (element == PE_PanelButtonCommand && button != nullptr && needsFocusFrame(option) &&
-        button->features.testFlag(QStyleOptionButton::DefaultButton))
-        drawFocusFrame(painter, *option, kButtonFocusInset);
 }
 
 void AppStyle::drawControl(ControlElement element, const QStyleOption *option, QPainter *painter,
                            const QWidget *widget) const
 {
-    const auto *item = qstyleoption_cast<const QStyleOptionViewItem *>(option);
-    if (element == CE_ItemViewItem && item != nullptr) {
-        QStyleOptionViewItem optionWithBidiIsolates(*item);
-        optionWithBidiIsolates.text = withBidiIsolates(optionWithBidiIsolates.text);
-        return QProxyStyle::drawControl(element, &optionWithBidiIsolates, painter, widget);
+    const auto control = [&] { return ControlPainter(*painter, *option); };
+    switch (element) {
+    case CE_ItemViewItem:
+        if (const auto *item = qstyleoption_cast<const QStyleOptionViewItem *>(option)) {
+            QStyleOptionViewItem isolatedItem(*item);
+            isolatedItem.text = withBidiIsolates(item->text);
+            QProxyStyle::drawControl(element, &isolatedItem, painter, widget);
+        }
+        return;
+    case CE_PushButton:
+        if (const auto *button = qstyleoption_cast<const QStyleOptionButton *>(option))
+            drawPushButton(*button, painter, widget);
+        return;
+    case CE_ComboBoxLabel:
+        if (const auto *box = qstyleoption_cast<const QStyleOptionComboBox *>(option)) {
+            QStyleOptionComboBox paddedBox(*box);
+            paddedBox.rect -= marginsMirroredForRtl(linesInPixels(2.0 / 9), 0, 0, 0);
+            QProxyStyle::drawControl(element, &paddedBox, painter, widget);
+        }
+        return;
+    case CE_HeaderSection:
+        painter->fillRect(option->rect, option->state.testFlag(State_Horizontal)
+                                            ? panelColour(option->palette)
+                                            : option->palette.color(QPalette::Base));
+        return control().paintBottomLine();
+    case CE_TabBarTabShape:
+        return control().paintTab();
+    case CE_ProgressBarGroove:
+        return control().paintBox(option->rect, linesInPixels(1.0 / 6),
+                                  hairlineColour(option->palette));
+    case CE_ProgressBarContents:
+        // A bar without a range is animated, which is left to Fusion.
+        if (const auto *bar = qstyleoption_cast<const QStyleOptionProgressBar *>(option);
+            bar != nullptr && bar->maximum > bar->minimum)
+            return drawProgress(*bar, *painter);
+        break;
+    default:
+        break;
     }
-    const auto *button = qstyleoption_cast<const QStyleOptionButton *>(option);
-    m_isDrawingRtlButtonLabel = element == CE_PushButtonLabel && button != nullptr &&
-                                !button->icon.isNull() && button->direction == Qt::RightToLeft;
     QProxyStyle::drawControl(element, option, painter, widget);
-    m_isDrawingRtlButtonLabel = false;
-    if (element == CE_ShapedFrame && needsFocusFrame(option) &&
-        qobject_cast<const QAbstractScrollArea *>(widget) != nullptr)
-        drawFocusFrame(painter, *option, 0);
 }
 
-/// Draws text with two corrections for right-to-left languages. A button's text is placed next to
-/// the button's icon. A sentence runs right to left even if it starts with a Latin word.
+void AppStyle::drawPushButton(QStyleOptionButton button, QPainter *painter,
+                              const QWidget *widget) const
+{
+    const bool isEnabled = button.state.testFlag(State_Enabled);
+    const auto emphasis = widget != nullptr && isEnabled
+                              ? ButtonEmphasis(widget->property(kEmphasisProperty).toInt())
+                              : ButtonEmphasis::Normal;
+    ControlPainter control(*painter, button);
+    if (emphasis != ButtonEmphasis::Normal) {
+        control.paintFilledButton(emphasis == ButtonEmphasis::Main
+                                      ? accentColour(button.palette)
+                                      : severityColour(Severity::Error, button.palette));
+        button.palette.setColor(QPalette::ButtonText, textOnAccentColour(button.palette));
+    } else if (button.features.testFlag(QStyleOptionButton::Flat)) {
+        control.paintFlatButton();
+        if (isEnabled)
+            button.palette.setColor(QPalette::ButtonText, accentColour(button.palette));
+    } else {
+        control.paintOutlinedButton();
+    }
+    if (button.features.testFlag(QStyleOptionButton::HasMenu))
+        control.paintChevron(alignedRect(button.direction, Qt::AlignRight,
+                                         {button.rect.height(), button.rect.height()},
+                                         button.rect));
+    painter->setPen(button.palette.color(QPalette::ButtonText));
+    QProxyStyle::drawControl(CE_PushButtonLabel, &button, painter, widget);
+}
+
+/// Draws a sentence of a right-to-left language from the right, even if it starts with a Latin
+/// word.
 void AppStyle::drawItemText(QPainter *painter, const QRect &rect, int flags,
                             const QPalette &palette, bool isEnabled, const QString &text,
                             QPalette::ColorRole role) const
 {
-    if (m_isDrawingRtlButtonLabel)
-        flags = (flags & ~Qt::AlignLeft) | Qt::AlignRight | Qt::AlignAbsolute;
     const QString displayText = withBidiIsolates(text);
     if ((flags & Qt::TextForceLeftToRight) != 0 && displayText.isRightToLeft()) {
         flags ^= int(Qt::TextForceLeftToRight) | int(Qt::TextForceRightToLeft);
@@ -186,12 +318,30 @@ void AppStyle::drawItemText(QPainter *painter, const QRect &rect, int flags,
 void AppStyle::drawComplexControl(ComplexControl control, const QStyleOptionComplex *option,
                                   QPainter *painter, const QWidget *widget) const
 {
-    const auto *spinBox = qstyleoption_cast<const QStyleOptionSpinBox *>(option);
-    if (control == CC_SpinBox && spinBox != nullptr && isOutlineTooDark(option)) {
-        const QStyleOptionSpinBox outlinedOption = withVisibleOutline(*spinBox);
-        return QProxyStyle::drawComplexControl(control, &outlinedOption, painter, widget);
+    const auto part = [&](SubControl subControl) {
+        return subControlRect(control, option, subControl, widget);
+    };
+    if (control == CC_SpinBox) {
+        ControlPainter field(*painter, *option);
+        field.paintField();
+        if (!part(SC_SpinBoxUp).isEmpty()) {
+            field.paintChevron(part(SC_SpinBoxUp).translated(0, 2), Qt::UpArrow);
+            field.paintChevron(part(SC_SpinBoxDown).translated(0, -2));
+        }
+    } else if (control == CC_ComboBox) {
+        ControlPainter field(*painter, *option);
+        field.paintField();
+        field.paintChevron(part(SC_ComboBoxArrow));
+    } else if (control == CC_ScrollBar) {
+        const int inset = std::min(option->rect.width(), option->rect.height()) / 4 + 1;
+        painter->fillRect(option->rect, option->palette.base());
+        ControlPainter(*painter, *option)
+            .paintBox(part(SC_ScrollBarSlider) - (QMargins() + inset), inset - 1,
+                      option->state.testFlag(State_MouseOver) ? secondaryTextColour(option->palette)
+                                                              : outlineColour(option->palette));
+    } else {
+        QProxyStyle::drawComplexControl(control, option, painter, widget);
     }
-    QProxyStyle::drawComplexControl(control, option, painter, widget);
 }
 
 } // namespace das

@@ -4,6 +4,7 @@
 /// Declares the application's QStyle, which applyStyleAndPalette() installs at startup. Also
 /// declares a helper for drawing right-to-left text in custom-painted widgets.
 #include <QProxyStyle>
+#include <QStyleOptionButton>
 
 namespace das {
 
@@ -12,8 +13,17 @@ namespace das {
 /// unchanged if the application's layout direction is left-to-right.
 QString withBidiIsolates(const QString &text);
 
-/// Adjusts the desktop's style without style sheets. It adds padding to buttons and cells. With
-/// Fusion, it also adds missing focus frames and makes outlines visible in a dark palette.
+/// Says how much a push button stands out. A flat button is drawn as text in the accent colour.
+enum class ButtonEmphasis : quint8 {
+    Normal,      ///< The button has an outline.
+    Main,        ///< The button is filled with the accent colour. A page has at most one.
+    Destructive, ///< The main button of a question whose action stops or destroys something.
+};
+
+void setEmphasis(QWidget &button, ButtonEmphasis emphasis);
+
+/// Draws flat controls on top of Qt's Fusion style, without style sheets. Mnemonics are underlined
+/// only while Alt is pressed.
 ///
 /// The style forces plain text in all labels, message boxes and tool tips. Qt would otherwise
 /// interpret untrusted text from plans, files and servers as HTML.
@@ -21,14 +31,16 @@ class AppStyle : public QProxyStyle {
     Q_OBJECT
 
 public:
-    /// Creates a proxy for the Qt style `baseStyleName`, such as "fusion". An empty name selects
-    /// the desktop's style.
-    explicit AppStyle(const QString &baseStyleName = {});
+    AppStyle();
 
-    using QProxyStyle::polish;
+    void polish(QApplication *application) override;
+    /// Replaces the desktop's palette with the light or the dark theme, whichever is closer.
+    void polish(QPalette &palette) override;
     void polish(QWidget *widget) override;
     QSize sizeFromContents(ContentsType type, const QStyleOption *option, const QSize &size,
                            const QWidget *widget) const override;
+    QRect subElementRect(SubElement element, const QStyleOption *option,
+                         const QWidget *widget) const override;
     int pixelMetric(PixelMetric metric, const QStyleOption *option,
                     const QWidget *widget) const override;
     int styleHint(StyleHint hint, const QStyleOption *option, const QWidget *widget,
@@ -42,13 +54,13 @@ public:
     void drawComplexControl(ComplexControl control, const QStyleOptionComplex *option,
                             QPainter *painter, const QWidget *widget) const override;
 
-private:
-    bool isOutlineTooDark(const QStyleOption *option) const;
-    bool needsFocusFrame(const QStyleOption *option) const;
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
-    /// True while drawControl() draws the label of a right-to-left push button that has an icon.
-    /// drawItemText() then places the text next to the icon.
-    mutable bool m_isDrawingRtlButtonLabel = false;
+private:
+    void drawPushButton(QStyleOptionButton button, QPainter *painter, const QWidget *widget) const;
+
+    bool m_isAltPressed = false;
 };
 
 } // namespace das

@@ -1,7 +1,5 @@
 #include "look/colours.h"
 
-#include <QApplication>
-
 namespace das {
 
 namespace {
@@ -27,36 +25,68 @@ bool isDark(const QPalette &palette)
     return palette.color(QPalette::Active, QPalette::Window).lightness() < 128;
 }
 
-QColor secondaryTextColour(const QPalette &palette, QPalette::ColorRole background)
+QPalette themePalette(bool isDarkTheme)
 {
-    return mixColours(palette.color(QPalette::Active, QPalette::WindowText),
-                      palette.color(QPalette::Active, background), 0.27);
+    const QColor page(isDarkTheme ? 0x181c22 : 0xffffff);
+    QPalette palette(page, page);
+    const auto setColours = [&palette](const QList<QPalette::ColorRole> &roles,
+                                       const QColor &colour) {
+        for (const QPalette::ColorRole role : roles)
+            palette.setColor(role, colour);
+    };
+    const QColor text = colourForTheme(palette, 0x1b2430, 0xeef2f7);
+    const QList textRoles{QPalette::WindowText, QPalette::Text, QPalette::ButtonText,
+                          QPalette::ToolTipText};
+    setColours(textRoles, text);
+    setColours({QPalette::Window, QPalette::Button, QPalette::Base, QPalette::ToolTipBase}, page);
+    setColours({QPalette::AlternateBase}, panelColour(palette));
+    setColours({QPalette::Highlight, QPalette::Link, QPalette::LinkVisited}, accentColour(palette));
+    setColours({QPalette::HighlightedText}, textOnAccentColour(palette));
+    setColours({QPalette::PlaceholderText}, mixColours(page, text, 0.62));
+    for (const QPalette::ColorRole role : textRoles)
+        palette.setColor(QPalette::Disabled, role, outlineColour(palette));
+    return palette;
 }
 
-QColor hairlineColour(const QPalette &palette, QPalette::ColorRole background)
+QColor accentColour(const QPalette &palette)
 {
-    return mixColours(palette.color(QPalette::Active, background),
-                      palette.color(QPalette::Active, QPalette::WindowText),
-                      isDark(palette) ? 0.20 : 0.17);
+    return colourForTheme(palette, 0x1f5fa8, 0x7fb5f5);
+}
+
+QColor textOnAccentColour(const QPalette &palette)
+{
+    return colourForTheme(palette, 0xffffff, 0x0e1a2a);
+}
+
+QColor panelColour(const QPalette &palette)
+{
+    return colourForTheme(palette, 0xf2f5f9, 0x20252d);
+}
+
+QColor secondaryTextColour(const QPalette &palette)
+{
+    return colourForTheme(palette, 0x4d5968, 0xaeb8c6);
+}
+
+QColor hairlineColour(const QPalette &palette)
+{
+    return colourForTheme(palette, 0xd8dee7, 0x38414d);
 }
 
 QColor selectionBackgroundColour(const QPalette &palette)
 {
-    return mixColours(palette.color(QPalette::Active, QPalette::Base),
-                      QApplication::palette().color(QPalette::Active, QPalette::Highlight),
-                      isDark(palette) ? 0.30 : 0.16);
+    return colourForTheme(palette, 0xdce8f7, 0x293b53);
 }
 
-QColor hoverBackgroundColour(const QPalette &palette)
+QColor outlineColour(const QPalette &palette)
 {
-    return mixColours(palette.color(QPalette::Active, QPalette::Base),
-                      palette.color(QPalette::Active, QPalette::Text), 0.05);
+    return colourForTheme(palette, 0x7d8999, 0x788596);
 }
 
-QColor checkBoxBorderColour(const QPalette &palette)
+QColor colourUnderPointer(const QColor &colour, const QPalette &palette, bool isPressed)
 {
-    return mixColours(palette.color(QPalette::Active, QPalette::Base),
-                      palette.color(QPalette::Active, QPalette::Text), 0.52);
+    return mixColours(colour, palette.color(QPalette::Active, QPalette::Text),
+                      isPressed ? 0.12 : 0.06);
 }
 
 QColor successColour(const QPalette &palette)
@@ -74,13 +104,15 @@ QColor severityColour(Severity severity, const QPalette &palette)
     case Severity::Hint:
         break;
     }
-    return colourForTheme(palette, 0x1f5fa8, 0x7fb5f5);
+    return accentColour(palette);
 }
 
 QColor severityBackgroundColour(Severity severity, const QPalette &palette)
 {
-    return mixColours(palette.color(QPalette::Active, QPalette::Base),
-                      severityColour(severity, palette), isDark(palette) ? 0.14 : 0.09);
+    if (severity == Severity::Hint)
+        return selectionBackgroundColour(palette);
+    return severity == Severity::Error ? colourForTheme(palette, 0xf8ebeb, 0x382e32)
+                                       : colourForTheme(palette, 0xfdf2df, 0x393328);
 }
 
 QColor roleColour(Role role, const QPalette &palette)
@@ -91,7 +123,7 @@ QColor roleColour(Role role, const QPalette &palette)
     case Role::Analyzer:
         return colourForTheme(palette, 0x7a4fb0, 0xb594e6);
     case Role::Indexer:
-        return colourForTheme(palette, 0x0f7b83, 0x4fc1c9);
+        return colourForTheme(palette, 0x0d737b, 0x4fc1c9);
     case Role::Dashboard:
         break;
     }
@@ -113,14 +145,13 @@ QColor diffColour(DiffColour colour, const QPalette &palette)
     return colourForTheme(palette, 0xf5bdb8, 0x7a3732);
 }
 
-QPalette itemViewPalette(QPalette palette)
+QPalette itemViewPalette(const QPalette &palette)
 {
-    const QColor selectionColour = selectionBackgroundColour(palette);
-    for (const QPalette::ColorGroup group : {QPalette::Active, QPalette::Inactive}) {
-        palette.setColor(group, QPalette::Highlight, selectionColour);
-        palette.setColor(group, QPalette::HighlightedText, palette.color(group, QPalette::Text));
-    }
-    return palette;
+    // The view inherits all other roles, and so follows a change between light and dark.
+    QPalette selection;
+    selection.setColor(QPalette::Highlight, selectionBackgroundColour(palette));
+    selection.setColor(QPalette::HighlightedText, palette.color(QPalette::Active, QPalette::Text));
+    return selection;
 }
 
 } // namespace das

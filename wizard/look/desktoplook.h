@@ -4,8 +4,8 @@
 
 namespace das {
 
-/// Sets the application's style and palette. The base style is the desktop's style, or Qt's Fusion
-/// if the user has chosen a light or dark colour scheme.
+/// Sets the application's style and palette. The palette is light or dark like the desktop, unless
+/// the user has chosen a colour scheme.
 ///
 /// The environment variable DAS_SETUP_PALETTE ("light" or "dark") overrides the user's colour
 /// scheme. It also sets a constant font size, so that screenshots and tests look the same on every

@@ -18,6 +18,12 @@ public:
     int lines(qreal count = 1) const;
     /// Returns `count` times the width of the letter "x", rounded to whole pixels.
     int chars(qreal count = 1) const;
+    /// Returns the height of a button, a field or a table row.
+    int controlHeight() const { return lines(16.0 / 9); }
+    /// Returns the corner radius of a button or a field.
+    int controlRadius() const { return lines(1.0 / 3); }
+    /// Returns the corner radius of a card or a panel.
+    int boxRadius() const { return lines(4.0 / 9); }
 
 private:
     qreal m_lineHeight;

@@ -2,6 +2,7 @@
 
 #include "look/appstyle.h"
 #include "look/colours.h"
+#include "look/controlpainter.h"
 #include "look/grid.h"
 #include "look/icons.h"
 #include "nodes/nodetablemodel.h"
@@ -37,9 +38,7 @@ int iconSize(const QFont &font)
 /// Returns the background colour of a cell, tinted for an error or warning and for the selection.
 QColor cellBackground(const QStyleOptionViewItem &option, std::optional<Severity> severity)
 {
-    const bool isAlternateRow = option.features.testFlag(QStyleOptionViewItem::Alternate);
-    QColor colour = option.palette.color(QPalette::Active,
-                                         isAlternateRow ? QPalette::AlternateBase : QPalette::Base);
+    QColor colour = option.palette.color(QPalette::Active, QPalette::Base);
     if (severity && *severity != Severity::Hint)
         colour = severityBackgroundColour(*severity, option.palette);
     if (option.state.testFlag(QStyle::State_Selected)) {
@@ -72,7 +71,7 @@ void paintText(QPainter *painter, const QStyleOptionViewItem &option, NodeColumn
 {
     const bool isReadOnlyColumn = column == NodeColumn::HttpsPort;
     painter->setFont(option.font);
-    painter->setPen(isReadOnlyColumn ? secondaryTextColour(option.palette, QPalette::Base)
+    painter->setPen(isReadOnlyColumn ? secondaryTextColour(option.palette)
                                      : option.palette.color(QPalette::Text));
     const Qt::TextElideMode elideMode =
         column == NodeColumn::Home ? Qt::ElideMiddle : Qt::ElideRight;
@@ -95,7 +94,7 @@ void paintRoleCheckBox(QPainter *painter, const QStyleOptionViewItem &option, Ro
     painter->setRenderHint(QPainter::Antialiasing);
     const QColor baseColour = option.palette.color(QPalette::Base);
     if (!isChecked) {
-        painter->setPen(checkBoxBorderColour(option.palette));
+        painter->setPen(outlineColour(option.palette));
         painter->setBrush(baseColour);
         painter->drawRoundedRect(checkBoxRect, cornerRadius, cornerRadius);
         return;
@@ -134,6 +133,7 @@ void NodeDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     const std::optional<Severity> severity = cellIssueSeverity(index);
     painter->save();
     painter->fillRect(cellOption.rect, cellBackground(cellOption, severity));
+    ControlPainter(*painter, cellOption).paintBottomLine();
     const int margin = Grid(cellOption.font).lines(1.0 / 3) + 1;
     QRect rect = cellOption.rect.adjusted(margin, 0, -margin, 0);
     const NodeColumn column = NodeTableModel::columnAt(index.column());

@@ -192,7 +192,6 @@ void NodesPage::buildEmptyTablePlaceholder()
                        tr("Add a node, or paste rows from a spreadsheet."), m_table->viewport());
     const auto addButton = [this](QAction *action, const QString &name) {
         QPushButton *button = newButton(withoutMnemonic(action->text()), name);
-        button->setIcon(action->icon());
         m_emptyTablePlaceholder->buttons()->addWidget(button);
         connect(button, &QPushButton::clicked, action, &QAction::trigger);
     };

@@ -33,7 +33,6 @@ NodeTable::NodeTable(NodeTableModel &nodes) : m_model(nodes), m_delegate(new Nod
     setAccessibleName(tr("Nodes"));
     setModel(&nodes);
     setShowGrid(false);
-    setAlternatingRowColors(true);
     setWordWrap(false);
     setSelectionMode(ExtendedSelection);
     setEditTriggers(DoubleClicked | EditKeyPressed | AnyKeyPressed);
@@ -46,7 +45,6 @@ NodeTable::NodeTable(NodeTableModel &nodes) : m_model(nodes), m_delegate(new Nod
             updateColumnWidths();
     });
     usePaleSelectionColour(*this);
-    updateTablePalette();
     updateRowAndHeaderSizes();
     updateColumnVisibility();
 }
@@ -179,8 +177,6 @@ void NodeTable::changeEvent(QEvent *event)
     QTableView::changeEvent(event);
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
         updateRowAndHeaderSizes();
-    if (event->type() == QEvent::PaletteChange)
-        updateTablePalette();
 }
 
 void NodeTable::focusInEvent(QFocusEvent *event)
@@ -238,7 +234,7 @@ void NodeTable::onRowHeaderDragged(int /*logicalIndex*/, int from, int to)
 
 void NodeTable::updateRowAndHeaderSizes()
 {
-    const int height = Grid(this).lines(5.0 / 3);
+    const int height = Grid(this).controlHeight();
     verticalHeader()->setMinimumSectionSize(height);
     verticalHeader()->setDefaultSectionSize(height);
     verticalHeader()->setFixedWidth(Grid(this).lines(2));
@@ -246,16 +242,6 @@ void NodeTable::updateRowAndHeaderSizes()
     horizontalHeader()->setTextElideMode(Qt::ElideRight);
     horizontalHeader()->setMinimumSectionSize(Grid(this).lines(2));
     updateColumnWidths();
-}
-
-void NodeTable::updateTablePalette()
-{
-    // Give the empty part of the row header, below the last row, the table's background colour.
-    QPalette rowHeaderPalette = QApplication::palette();
-    rowHeaderPalette.setColor(QPalette::Window,
-                              rowHeaderPalette.color(QPalette::Active, QPalette::Base));
-    verticalHeader()->setPalette(rowHeaderPalette);
-    horizontalHeader()->setPalette(QApplication::palette());
 }
 
 QList<NodeColumn> NodeTable::shownColumns() const

@@ -56,7 +56,6 @@ protected:
 private:
     void buildHeaders();
     void updateRowAndHeaderSizes();
-    void updateTablePalette();
     /// Returns the columns of the current column set, except those hidden by
     /// setInapplicableColumns().
     QList<NodeColumn> shownColumns() const;

@@ -26,7 +26,7 @@ constexpr int kMaxVisibleRows = 9;
 
 void applyMutedTextStyle(QStandardItem &item)
 {
-    item.setForeground(secondaryTextColour(QApplication::palette(), QPalette::Base));
+    item.setForeground(secondaryTextColour(QApplication::palette()));
 }
 
 /// Styles the item as a value that was generated rather than pasted: italic secondary text.

@@ -1,11 +1,15 @@
 #include "page/dialogs.h"
 
+#include "look/appstyle.h"
+#include "look/grid.h"
 #include "widgets/textviewer.h"
 
+#include <QDialogButtonBox>
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QInputDialog>
+#include <QLabel>
 #include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
@@ -24,6 +28,7 @@ namespace das {
 
 namespace {
 
+constexpr qreal kDialogWidthLines = 27;
 const QString kLastFolderSettingsKey = u"folders/last"_s;
 
 QString folderSettingsKey(const QString &fileCategory)
@@ -67,6 +72,13 @@ QMessageBox *newMessageBox(QWidget *window, const QString &text, const QString &
     auto *box = new QMessageBox(window);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setText(text);
+    // QMessageBox has no function for the font of its text, and takes its width from that label.
+    for (QLabel *label : box->findChildren<QLabel *>()) {
+        if (label->text() != text)
+            continue;
+        label->setFont(scaledFont(label->font(), 1.2, QFont::Bold));
+        label->setMinimumWidth(Grid(box).lines(kDialogWidthLines));
+    }
     box->setInformativeText(detail);
     return box;
 }
@@ -78,6 +90,9 @@ void openAcceptRejectMessageBox(QMessageBox *box, const QString &acceptText,
     QPushButton *acceptButton = box->addButton(acceptText, acceptRole);
     QPushButton *rejectButton = box->addButton(rejectText, QMessageBox::RejectRole);
     box->setDefaultButton(acceptRole == QMessageBox::DestructiveRole ? rejectButton : acceptButton);
+    setEmphasis(*acceptButton, acceptRole == QMessageBox::DestructiveRole
+                                   ? ButtonEmphasis::Destructive
+                                   : ButtonEmphasis::Main);
     box->setEscapeButton(rejectButton);
     QObject::connect(box, &QMessageBox::finished, box, [box, acceptButton, reportIsAccepted] {
         reportIsAccepted(box->clickedButton() == acceptButton);
@@ -128,6 +143,7 @@ void Dialogs::askToSave(const QString &planName, const std::function<void(SaveAn
     QPushButton *discardButton =
         box->addButton(tr("&Close without saving"), QMessageBox::DestructiveRole);
     QPushButton *keepEditingButton = box->addButton(tr("&Keep editing"), QMessageBox::RejectRole);
+    setEmphasis(*saveButton, ButtonEmphasis::Main);
     box->setDefaultButton(saveButton);
     box->setEscapeButton(keepEditingButton);
     connect(box, &QMessageBox::finished, box, [box, saveButton, discardButton, callback] {
@@ -163,6 +179,9 @@ void Dialogs::askForPassword(const QString &label, const QString &acceptText,
     dialog->setLabelText(label);
     dialog->setTextEchoMode(QLineEdit::Password);
     dialog->setOkButtonText(acceptText);
+    dialog->resize(Grid(dialog).lines(kDialogWidthLines), dialog->sizeHint().height());
+    if (const auto *buttons = dialog->findChild<QDialogButtonBox *>())
+        setEmphasis(*buttons->button(QDialogButtonBox::Ok), ButtonEmphasis::Main);
     connect(dialog, &QDialog::finished, dialog, [dialog, callback](int result) {
         callback(result == QDialog::Accepted ? dialog->textValue() : QString());
     });

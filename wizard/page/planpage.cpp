@@ -23,7 +23,7 @@ namespace das {
 
 namespace {
 
-constexpr qreal kTitleFontScale = 1.5;
+constexpr qreal kTitleFontScale = 1.6;
 
 } // namespace
 
@@ -200,7 +200,8 @@ void PlanPage::buildHeader()
 void PlanPage::updateMetrics()
 {
     const Grid grid(this);
-    layout()->setContentsMargins(grid.lines(1.5), grid.lines(1.25), grid.lines(1.5), grid.lines(1));
+    layout()->setContentsMargins(grid.lines(4.0 / 3), grid.lines(1.25), grid.lines(4.0 / 3),
+                                 grid.lines(1));
     layout()->setSpacing(grid.lines(1));
     m_headerTextLayout->setSpacing(grid.lines(1.0 / 6));
     m_headerButtonLayout->setSpacing(grid.lines(1.0 / 2));

@@ -24,7 +24,7 @@ constexpr int kSummaryLinesOnReviewPage = 6;
 } // namespace
 
 ChangeSummary::ChangeSummary(PlanPage &page, PlanSession &session, NodeComparison &comparison)
-    : Panel(nullptr, Background::ThemeDependent),
+    : Panel(nullptr),
       m_page(page),
       m_session(session),
       m_changes(PlannedChanges::of(session)),

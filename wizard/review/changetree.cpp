@@ -84,7 +84,7 @@ public:
         painter->save();
         const Grid grid(item.font);
         const QColor textColour = item.palette.color(QPalette::Active, QPalette::Text);
-        const QColor secondaryColour = secondaryTextColour(item.palette, QPalette::Base);
+        const QColor secondaryColour = secondaryTextColour(item.palette);
         const QFont smallFont = scaledFont(item.font, 0.9);
         QRect line = item.rect.adjusted(grid.lines(1.0 / 6), 0, -grid.lines(1.0 / 3), 0);
         if (isSettingChangeRow(index)) {

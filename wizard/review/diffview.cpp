@@ -173,8 +173,7 @@ void DiffView::highlightChangedLines()
         if (row.kind == RowKind::Heading) {
             highlightRows(i, i, palette().color(QPalette::AlternateBase));
             highlightRange(i, 0, row.text.size(), palette().color(QPalette::AlternateBase));
-            m_highlightSelections.last().format.setForeground(
-                secondaryTextColour(palette(), QPalette::Base));
+            m_highlightSelections.last().format.setForeground(secondaryTextColour(palette()));
         }
         if (!isAddedOrRemoved(row.kind)) {
             ++i;
@@ -284,7 +283,7 @@ void DiffView::paintGutter(const QRect &dirty) const
         blockRect = QRectF(blockRect.left(), blockRect.bottom(), blockRect.width(),
                            blockBoundingRect(block).height());
     }
-    painter.setPen(hairlineColour(palette(), QPalette::Base));
+    painter.setPen(hairlineColour(palette()));
     const int edge = kCurrentHunkBarWidth + 2 * lineNumberWidth();
     painter.drawLine(edge, dirty.top(), edge, dirty.bottom());
 }
@@ -305,7 +304,7 @@ void DiffView::paintGutterRow(QPainter &painter, const QRect &row, int number) c
     const int width = lineNumberWidth();
     QRect cell(kCurrentHunkBarWidth, row.top(), width - Grid(this).chars(0.8),
                fontMetrics().height());
-    painter.setPen(secondaryTextColour(palette(), QPalette::Base));
+    painter.setPen(secondaryTextColour(palette()));
     if (line.oldLineNumber > 0)
         painter.drawText(cell, Qt::AlignRight | Qt::AlignVCenter,
                          QString::number(line.oldLineNumber));

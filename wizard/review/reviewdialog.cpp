@@ -1,6 +1,7 @@
 #include "review/reviewdialog.h"
 
 #include "deploy/review.h"
+#include "look/appstyle.h"
 #include "look/grid.h"
 #include "review/changesjob.h"
 #include "review/changesview.h"
@@ -49,6 +50,8 @@ ReviewDialog::ReviewDialog(const Review &review, const ClusterPreview &preview,
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(u"reviewDialog"_s);
     setWindowTitle(tr("Review"));
+    setEmphasis(*m_acceptButton,
+                review.stopsServers ? ButtonEmphasis::Destructive : ButtonEmphasis::Main);
     QLabel *question = newHeading(questionOfReview(review), 1.2);
     question->setObjectName(u"reviewQuestion"_s);
     question->setWordWrap(true);

@@ -1,9 +1,11 @@
 #include "review/reviewsummaryview.h"
 
+#include "look/colours.h"
 #include "support/literals.h"
 #include "widgets/fieldhelp.h"
 
 #include <QAbstractTextDocumentLayout>
+#include <QPainter>
 #include <QtMath>
 
 #include <algorithm>
@@ -36,6 +38,14 @@ void ReviewSummaryView::setMaxVisibleLineCount(int count)
 {
     m_maxVisibleLineCount = count;
     fitHeightToText();
+}
+
+void ReviewSummaryView::paintEvent(QPaintEvent *event)
+{
+    // The view has no frame that could show the focus.
+    if (hasFocus())
+        QPainter(viewport()).fillRect(viewport()->rect(), selectionBackgroundColour(palette()));
+    QTextEdit::paintEvent(event);
 }
 
 void ReviewSummaryView::fitHeightToText()

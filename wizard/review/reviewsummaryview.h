@@ -16,6 +16,9 @@ public:
     void setLines(const QStringList &lines);
     void setMaxVisibleLineCount(int count);
 
+protected:
+    void paintEvent(QPaintEvent *event) override;
+
 private:
     void fitHeightToText();
 

@@ -84,7 +84,7 @@ QWidget *ImportIssues::createUnmanagedSettingsSection()
 
 QLayout *ImportIssues::buildFooter()
 {
-    QPushButton *copyButton = newButton(tr("C&opy all"), u"copyReadingButton"_s, u"copy"_s);
+    QPushButton *copyButton = newButton(tr("C&opy all"), u"copyReadingButton"_s);
     connect(copyButton, &QPushButton::clicked, this, &ImportIssues::copyAll);
     QPushButton *closeButton = newButton(tr("Close"), u"closeReadingButton"_s);
     connect(closeButton, &QPushButton::clicked, this, &ImportIssues::closeAndReturnFocus);

@@ -103,7 +103,7 @@ void PatternPicture::paintEvent(QPaintEvent * /*event*/)
     }
     painter.drawLine(QPointF(first, connectingLineY), QPointF(last, connectingLineY));
     const qreal radius = grid.lines(kNodeBoxCornerRadius);
-    QPen edge(checkBoxBorderColour(palette()));
+    QPen edge(outlineColour(palette()));
     if (m_pattern == Pattern::Custom)
         edge.setStyle(Qt::DashLine);
     for (const NodeBox &box : boxes) {

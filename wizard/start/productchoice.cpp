@@ -66,7 +66,7 @@ protected:
             option->text.prepend(u"   "_s);
         else
             option->palette.setColor(QPalette::Disabled, QPalette::Text,
-                                     secondaryTextColour(option->palette, QPalette::Base));
+                                     secondaryTextColour(option->palette));
     }
 };
 

@@ -254,13 +254,13 @@ void StartPage::addDeploymentPatternCards()
 
 void StartPage::addSandboxAndExampleButtons()
 {
-    QPushButton *sandbox = newButton(tr("&Try it on this computer"), u"sandboxButton"_s, u"plug"_s);
+    QPushButton *sandbox = newButton(tr("&Try it on this computer"), u"sandboxButton"_s);
     setHelp(*sandbox,
             tr("Starts MariaDB and Subversion on this computer, and opens a plan with two "
                "nodes in ~/das-setup. If you have chosen the zip from WSO2, the nodes "
                "can start too."));
     connect(sandbox, &QPushButton::clicked, this, &StartPage::startSandbox);
-    QPushButton *example = newButton(tr("Open e&xample"), u"exampleButton"_s, u"file"_s);
+    QPushButton *example = newButton(tr("Open e&xample"), u"exampleButton"_s);
     setHelp(*example, tr("Opens the plan of WSO2's guide, with seven nodes and HBase. Its hosts do "
                          "not exist."));
     connect(example, &QPushButton::clicked, this, &StartPage::openExample);
@@ -301,10 +301,9 @@ void StartPage::addImportPanel()
 
 void StartPage::addRecentPlans()
 {
-    QPushButton *open = newButton(tr("&Open plan..."), u"openPlanButton"_s, u"folder"_s);
+    QPushButton *open = newButton(tr("&Open plan..."), u"openPlanButton"_s);
     connect(open, &QPushButton::clicked, this, [this] { emit openPlanRequested({}); });
-    m_importButton =
-        newButton(tr("&Import existing cluster..."), u"readClusterButton"_s, u"server"_s);
+    m_importButton = newButton(tr("&Import existing cluster..."), u"readClusterButton"_s);
     connect(m_importButton, &QPushButton::clicked, this, [this] { openImportPopover({}); });
     addButtonRow(tr("Existing plan or cluster"), {m_importButton, open});
 }

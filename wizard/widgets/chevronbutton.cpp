@@ -46,7 +46,7 @@ void ChevronButton::paintEvent(QPaintEvent * /*event*/)
     if (isEnabled() && (underMouse() || isDown())) {
         painter.setPen(Qt::NoPen);
         painter.setBrush(isDown() ? selectionBackgroundColour(palette())
-                                  : hoverBackgroundColour(palette()));
+                                  : colourUnderPointer(panelColour(palette()), palette()));
         painter.drawRoundedRect(rect(), radius, radius);
     }
     if (hasFocus()) {

@@ -15,7 +15,7 @@ namespace das {
 
 ChoiceCard::ChoiceCard(const QString &title, const QString &explanation, const QString &objectName,
                        QWidget *picture, QWidget *parent)
-    : Panel(parent, Background::ThemeDependent),
+    : Panel(parent),
       m_radioButton(new QRadioButton(title)),
       m_explanation(new SecondaryLabel(explanation))
 {

@@ -14,8 +14,8 @@
 #include <QRegularExpression>
 #include <QScrollArea>
 #include <QTabBar>
-#include <QTimer>
 #include <QToolButton>
+#include <QToolTip>
 
 namespace das {
 
@@ -40,10 +40,8 @@ private:
     void applyPalette()
     {
         const QPalette desiredPalette = itemViewPalette(QApplication::palette());
-        for (const QPalette::ColorRole role : {QPalette::Highlight, QPalette::Base}) {
-            if (m_view.palette().color(role) != desiredPalette.color(role))
-                return m_view.setPalette(desiredPalette);
-        }
+        if (m_view.palette().highlight() != desiredPalette.highlight())
+            m_view.setPalette(desiredPalette);
     }
 
     QAbstractItemView &m_view;
@@ -59,13 +57,18 @@ protected:
 
 } // namespace
 
-QPushButton *newButton(const QString &text, const QString &objectName, const QString &iconName)
+QPushButton *newButton(const QString &text, const QString &objectName)
 {
     auto *button = new QPushButton(text);
     button->setObjectName(objectName);
     button->setAutoDefault(false);
-    if (!iconName.isEmpty())
-        button->setIcon(icon(iconName));
+    return button;
+}
+
+QPushButton *newLinkButton(const QString &text, const QString &objectName)
+{
+    QPushButton *button = newButton(text, objectName);
+    button->setFlat(true);
     return button;
 }
 
@@ -91,10 +94,8 @@ QToolButton *newToolButton(const QString &iconName, const QString &text, const Q
 void copyToClipboardWithFeedback(const QString &text, QAbstractButton &button)
 {
     QGuiApplication::clipboard()->setText(text);
-    button.setIcon(icon(u"ok"_s));
+    QToolTip::showText(button.mapToGlobal(button.rect().center()), Text::tr("Copied"), &button);
     announce(button, Text::tr("Copied"));
-    QTimer::singleShot(std::chrono::seconds(2), &button,
-                       [&button] { button.setIcon(icon(u"copy"_s)); });
 }
 
 QTabBar *newTabBar(const QString &objectName, const QString &accessibleName,
@@ -148,7 +149,7 @@ void paintCard(QPainter &painter, const QWidget &widget, const QRect &rect,
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(borderPen);
     painter.setBrush(fillColour);
-    const qreal radius = Grid(&widget).lines(1.0 / 5);
+    const qreal radius = Grid(&widget).boxRadius();
     const qreal inset = borderPen.widthF() / 2;
     painter.drawRoundedRect(QRectF(rect).adjusted(inset, inset, -inset, -inset), radius, radius);
 }

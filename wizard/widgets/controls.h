@@ -21,9 +21,10 @@ class QToolButton;
 namespace das {
 
 /// Creates a push button that never becomes the default button, so pressing Enter in a field does
-/// not click it. `iconName` may be empty.
-QPushButton *newButton(const QString &text, const QString &objectName,
-                       const QString &iconName = {});
+/// not click it.
+QPushButton *newButton(const QString &text, const QString &objectName);
+/// Creates a button for a small action, which is drawn as text in the accent colour.
+QPushButton *newLinkButton(const QString &text, const QString &objectName);
 
 /// Sets `label` as the text of a button that corrects a validation issue. To keep the button
 /// narrow, a jar path such as "/opt/lib/driver.jar" is shortened to "driver.jar". The tool tip then
@@ -33,7 +34,7 @@ void setFixButtonText(QAbstractButton &button, const QString &label);
 /// Creates a flat icon button that uses `text` as its tool tip and accessible name.
 QToolButton *newToolButton(const QString &iconName, const QString &text, const QString &objectName);
 
-/// Puts `text` on the clipboard, and confirms this with a check mark on `button` for two seconds.
+/// Puts `text` on the clipboard, and confirms this with a tool tip at `button`.
 void copyToClipboardWithFeedback(const QString &text, QAbstractButton &button);
 
 /// Creates a plain QTabBar. The caller switches the content when the current tab changes.

@@ -47,7 +47,7 @@ void ElidedLabel::paintEvent(QPaintEvent * /*event*/)
 {
     QPainter painter(this);
     painter.setPen(m_textColour == TextColour::Secondary
-                       ? secondaryTextColour(palette(), QPalette::Base)
+                       ? secondaryTextColour(palette())
                        : palette().color(QPalette::Active, QPalette::WindowText));
     const int height = lineHeight();
     int top = 0;

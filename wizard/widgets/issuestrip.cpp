@@ -104,7 +104,7 @@ bool IssueStrip::isCollapsed() const
 
 int IssueStrip::collapsedHeight() const
 {
-    return Grid(this).lines(5.0 / 3) + 4;
+    return Grid(this).controlHeight() + 4;
 }
 
 /// Returns the height in pixels of the issue list when it is not collapsed. This widget has no

@@ -107,7 +107,7 @@ public:
         QPoint position = QStyle::visualRect(option.direction, option.rect, textRect).topLeft();
         painter->setPen(option.palette.color(QPalette::Active, QPalette::Text));
         layout.title.draw(painter, position);
-        painter->setPen(secondaryTextColour(option.palette, QPalette::Base));
+        painter->setPen(secondaryTextColour(option.palette));
         position.ry() += layout.title.height();
         layout.detail.draw(painter, position);
         position.ry() += layout.detail.height();
@@ -125,7 +125,7 @@ private:
                                            : option.palette.color(QPalette::Base));
         if (!isFirstRow)
             painter->fillRect(option.rect.left(), option.rect.top(), option.rect.width(), 1,
-                              hairlineColour(option.palette, QPalette::Base));
+                              hairlineColour(option.palette));
         if (option.state.testFlag(QStyle::State_HasFocus)) {
             painter->setPen(
                 QPen(QApplication::palette().color(QPalette::Active, QPalette::Highlight), 2));

@@ -1,6 +1,5 @@
 #include "widgets/panel.h"
 
-#include "look/colours.h"
 #include "widgets/controls.h"
 
 #include <QEvent>
@@ -8,7 +7,7 @@
 
 namespace das {
 
-Panel::Panel(QWidget *parent, Background background) : QFrame(parent), m_background(background)
+Panel::Panel(QWidget *parent) : QFrame(parent)
 {
     updateMetrics();
 }
@@ -21,13 +20,8 @@ void Panel::setHighlighted(bool highlighted)
 
 void Panel::paintEvent(QPaintEvent * /*event*/)
 {
-    const bool hasWindowBackground =
-        m_background == Background::Window ||
-        (m_background == Background::ThemeDependent && isDark(palette()));
-    const QColor fillColour =
-        palette().color(QPalette::Active, hasWindowBackground ? QPalette::Window : QPalette::Base);
     QPainter painter(this);
-    paintCard(painter, *this, rect(), fillColour, m_isHighlighted);
+    paintCard(painter, *this, rect(), palette().color(QPalette::Base), m_isHighlighted);
 }
 
 void Panel::changeEvent(QEvent *event)

@@ -37,8 +37,7 @@ PathList::PathList(const QString &id, int visibleRowCount, const PathListTexts &
     usePaleSelectionColour(*m_list);
     auto *layout = newLayout<QHBoxLayout>(this);
     layout->addWidget(m_list, 1);
-    QPushButton *addButton =
-        newButton(texts.addButtonText, u"add%1Button"_s.arg(capitalizedId), u"add"_s);
+    QPushButton *addButton = newButton(texts.addButtonText, u"add%1Button"_s.arg(capitalizedId));
     addButton->setAccessibleName(texts.addButtonAccessibleName);
     m_removeButton = newButton(tr("Re&move"), u"remove%1Button"_s.arg(capitalizedId));
     m_removeButton->setEnabled(false);

@@ -41,7 +41,6 @@ void distributeColumnWidths(QTableView &table, const std::function<int(int)> &pr
 PlanTable::PlanTable(const QString &objectName, QWidget *parent) : QTableView(parent)
 {
     setObjectName(objectName);
-    setAlternatingRowColors(true);
     setShowGrid(false);
     setWordWrap(false);
     setTextElideMode(Qt::ElideMiddle);
@@ -156,7 +155,7 @@ int PlanTable::heightForRows(int rows) const
 
 void PlanTable::updateSizesFromFont()
 {
-    const int rowHeight = Grid(this).lines(5.0 / 3);
+    const int rowHeight = Grid(this).controlHeight();
     verticalHeader()->setMinimumSectionSize(rowHeight);
     verticalHeader()->setDefaultSectionSize(rowHeight);
     horizontalHeader()->setFixedHeight(rowHeight);

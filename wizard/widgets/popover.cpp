@@ -125,7 +125,7 @@ void Popover::paintEvent(QPaintEvent * /*event*/)
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
     painter.setBrush(QColor(0, 0, 0, isDark(palette()) ? 13 : 5));
-    const qreal radius = Grid(this).lines(1.0 / 5);
+    const qreal radius = Grid(this).boxRadius();
     for (int shadowLayer = 0; shadowLayer < kShadowWidth; ++shadowLayer)
         painter.drawRoundedRect(
             rect().adjusted(shadowLayer, shadowLayer, -shadowLayer, -shadowLayer),

@@ -83,8 +83,9 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     const qreal radius = Grid(QApplication::font()).lines(1.0 / 6);
     painter->setPen(Qt::NoPen);
     if (isCurrentStep || (isEnabled && option.state.testFlag(QStyle::State_MouseOver))) {
-        painter->setBrush(isCurrentStep ? selectionBackgroundColour(option.palette)
-                                        : hoverBackgroundColour(option.palette));
+        painter->setBrush(isCurrentStep
+                              ? selectionBackgroundColour(option.palette)
+                              : colourUnderPointer(panelColour(option.palette), option.palette));
         painter->drawRoundedRect(geometry.highlightRect, radius, radius);
     }
     const QColor accent = QApplication::palette().color(QPalette::Active, QPalette::Highlight);
@@ -113,7 +114,7 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
                           withBidiIsolates(shortenedToFit(text, font, rect.width())));
     };
     const QColor textColour = option.palette.color(QPalette::Active, QPalette::Text);
-    const QColor secondaryColour = secondaryTextColour(option.palette, QPalette::Base);
+    const QColor secondaryColour = secondaryTextColour(option.palette);
     drawTextLine(
         geometry.title.translated(0, titleVerticalOffset),
         scaledFont(QApplication::font(), 1, isCurrentStep ? QFont::DemiBold : QFont::Normal),

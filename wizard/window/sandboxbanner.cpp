@@ -27,14 +27,14 @@ SandboxBanner::SandboxBanner(SetupWizard &wizard, PlanSession &session)
     m_text->setWordWrap(true);
     // The text is selectable, because an error message can contain a command to copy.
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    auto *panel = new Panel(this, Panel::Background::ThemeDependent);
+    auto *panel = new Panel(this);
     panel->setHighlighted(true);
     auto *row = newLayout<QHBoxLayout>(panel);
     row->addWidget(m_text, 1);
     row->addWidget(m_button);
     const Grid grid(&wizard);
     newLayout<QHBoxLayout>(this)->addWidget(panel);
-    layout()->setContentsMargins(grid.lines(1.5), grid.lines(1.0 / 2), grid.lines(1.5), 0);
+    layout()->setContentsMargins(grid.lines(4.0 / 3), grid.lines(1.0 / 2), grid.lines(4.0 / 3), 0);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
 
     connect(m_button, &QPushButton::clicked, this, &SandboxBanner::onButtonClicked);

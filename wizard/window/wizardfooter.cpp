@@ -1,5 +1,6 @@
 #include "window/wizardfooter.h"
 
+#include "look/appstyle.h"
 #include "look/icons.h"
 #include "page/planpage.h"
 #include "widgets/controls.h"
@@ -23,6 +24,7 @@ WizardFooter::WizardFooter()
     m_issueButton->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     m_issueButton->setMinimumWidth(1); // This button shrinks first when the footer is too narrow.
     m_nextButton->setDefault(true);
+    setEmphasis(*m_nextButton, ButtonEmphasis::Main);
 
     const Grid grid(this);
     auto *row = newLayout<QHBoxLayout>(this);
