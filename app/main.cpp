@@ -9,6 +9,7 @@
 #include "session/startplan.h"
 #include "steps/stepnames.h"
 #include "support/text.h"
+#include "widgets/applogo.h"
 #include "window/planfiles.h"
 #include "window/setupwizard.h"
 #include "window/wizardwindow.h"
@@ -20,7 +21,6 @@
 #include <QDeadlineTimer>
 #include <QDir>
 #include <QEventLoop>
-#include <QIcon>
 #include <QTextStream>
 #include <QTimer>
 
@@ -142,7 +142,6 @@ int main(int argc, char *argv[])
                               .arg(parser.value(pageOptionName), das::stepIds().join(u", "_s)),
                           ExitUsage);
 
-    Q_INIT_RESOURCE(appicon);
     das::DesktopKeyring keyring(kKeyringTimeout);
     das::PlanSession session;
     if (const QString plan = parser.positionalArguments().value(0); plan.isEmpty())
@@ -165,7 +164,7 @@ int main(int argc, char *argv[])
     QObject::connect(&wizard, &das::SetupWizard::opened, &wizard, [&] {
         // Rendering the icon and loading the keyring library are slow, so do both only after the
         // window has appeared.
-        QApplication::setWindowIcon(QIcon(u":/das/appicon/das-setup-wizard.svg"_s));
+        QApplication::setWindowIcon(das::applicationIcon());
         das::RememberedPasswords::of(session).setKeyring(keyring);
         das::GeneratedPasswords::of(session).setKeyring(keyring);
         if (!parser.isSet(pageOptionName))

@@ -110,6 +110,7 @@ add_library(das_wizard STATIC
     cluster/clusterpanel.cpp
     cluster/livecluster.cpp
     cluster/verdictbar.cpp
+    widgets/applogo.cpp
     widgets/celldelegate.cpp
     widgets/chevronbutton.cpp
     widgets/choicecard.cpp

@@ -67,9 +67,9 @@ void TestScreenReader::every_control_of_every_page_has_a_name()
     const QJsonObject pages =
         m_reader.read(pageTable().last().id, QStringList{u"pages"_s} + titles).object();
     QCOMPARE(pages.keys().size(), titles.size());
-    // Every page shows Next, Back, the plan menu, Undo, Redo, the issues button, the step list and
-    // one list item for each step.
-    const qsizetype controlCountOutsidePage = 7 + titles.size();
+    // Every page shows Back, the plan menu, the issues button, the step list and one list item for
+    // each step.
+    const qsizetype controlCountOutsidePage = 4 + titles.size();
     for (const QString &title : titles) {
         int controlCount = 0;
         QString previousControlName;

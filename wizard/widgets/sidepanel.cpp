@@ -2,6 +2,7 @@
 
 #include "look/colours.h"
 #include "steps/stepmodel.h"
+#include "widgets/applogo.h"
 #include "widgets/chevronbutton.h"
 #include "widgets/controls.h"
 #include "widgets/secondarylabel.h"
@@ -10,50 +11,25 @@
 
 #include <QApplication>
 #include <QEvent>
+#include <QGridLayout>
 #include <QHBoxLayout>
 #include <QMenu>
 #include <QPainter>
-#include <QUndoStack>
 #include <QVBoxLayout>
 
 namespace das {
 
-namespace {
-
-QToolButton *newUndoRedoButton(QUndoStack &stack, bool isUndo)
-{
-    const QString id = isUndo ? u"undo"_s : u"redo"_s;
-    QToolButton *button = newToolButton(id, {}, id + u"Button"_s);
-    button->setFocusPolicy(Qt::TabFocus);
-    const auto syncButtonWithStack = [button, &stack, isUndo] {
-        const bool canUndoOrRedo = isUndo ? stack.canUndo() : stack.canRedo();
-        const QString name = isUndo ? SidePanel::tr("Undo") : SidePanel::tr("Redo");
-        const QString commandText = isUndo ? stack.undoText() : stack.redoText();
-        button->setEnabled(canUndoOrRedo);
-        button->setToolTip(canUndoOrRedo ? name + u' ' + commandText : name);
-        button->setAccessibleName(button->toolTip());
-    };
-    QObject::connect(&stack, &QUndoStack::indexChanged, button, syncButtonWithStack);
-    QObject::connect(button, &QToolButton::clicked, &stack,
-                     isUndo ? &QUndoStack::undo : &QUndoStack::redo);
-    syncButtonWithStack();
-    return button;
-}
-
-} // namespace
-
-SidePanel::SidePanel(StepModel &steps, QUndoStack &undoStack, QMenu *planMenu, QWidget *parent)
+SidePanel::SidePanel(StepModel &steps, QMenu *planMenu, QWidget *parent)
     : QWidget(parent),
       m_stepModel(steps),
       m_stepList(new StepList(steps))
 {
     setObjectName(u"sidePanel"_s);
-    setBackgroundRole(QPalette::Base);
     auto *layout = new QVBoxLayout(this);
     // Leave one pixel for the line that separates the side panel from the page.
     layout->setContentsMargins(marginsMirroredForRtl(0, 0, 1, 0));
     layout->setSpacing(0);
-    layout->addWidget(createHeader(undoStack, planMenu));
+    layout->addWidget(createHeader(planMenu));
     layout->addWidget(m_stepList, 1);
     m_footer = createFooter();
     layout->addWidget(m_footer);
@@ -88,13 +64,13 @@ void SidePanel::setIssueCounts(const IssueCounts &counts)
 
 QList<QWidget *> SidePanel::tabStops() const
 {
-    return {m_planMenuButton, m_undoButton, m_redoButton, m_stepList, m_issuesButton};
+    return {m_planMenuButton, m_stepList, m_issuesButton};
 }
 
 void SidePanel::paintEvent(QPaintEvent * /*event*/)
 {
     QPainter painter(this);
-    painter.fillRect(rect(), palette().color(QPalette::Active, QPalette::Base));
+    painter.fillRect(rect(), panelColour(palette()));
     const QRect line =
         QStyle::visualRect(layoutDirection(), rect(), QRect(width() - 1, 0, 1, height()));
     painter.fillRect(line, hairlineColour(palette()));
@@ -107,35 +83,28 @@ void SidePanel::changeEvent(QEvent *event)
         updateStepListWidth();
 }
 
-QWidget *SidePanel::createHeader(QUndoStack &undoStack, QMenu *planMenu)
+QWidget *SidePanel::createHeader(QMenu *planMenu)
 {
     const Grid grid(QApplication::font());
     auto *header = new QWidget;
-    auto *column = new QVBoxLayout(header);
-    column->setContentsMargins(marginsMirroredForRtl(grid.lines(5.0 / 9), grid.lines(3.0 / 5),
-                                                     grid.lines(1.0 / 3), grid.lines(1.0 / 3)));
-    column->setSpacing(grid.lines(1.0 / 9));
-    auto *row = new QHBoxLayout;
-    row->setSpacing(0);
+    auto *cells = newLayout<QGridLayout>(header, 2.0 / 9);
+    cells->setVerticalSpacing(0);
+    cells->setContentsMargins(marginsMirroredForRtl(grid.lines(8.0 / 9), grid.lines(1.1),
+                                                    grid.lines(1.0 / 3), grid.lines(1.1)));
+    cells->setColumnStretch(1, 1);
+    cells->addWidget(new AppLogo(grid.controlHeight()), 0, 0, 2, 1);
     m_planMenuButton = new ChevronButton(Qt::DownArrow);
     m_planMenuButton->setObjectName(u"planButton"_s);
-    m_planMenuButton->setFont(scaledFont(QApplication::font(), 1, QFont::DemiBold));
+    m_planMenuButton->setFont(scaledFont(QApplication::font(), 1.2, QFont::DemiBold));
     connect(m_planMenuButton, &QToolButton::clicked, this, [this, planMenu] {
         planMenu->popup(m_planMenuButton->mapToGlobal(QPoint(0, m_planMenuButton->height())));
     });
-    m_undoButton = newUndoRedoButton(undoStack, true);
-    m_redoButton = newUndoRedoButton(undoStack, false);
-    row->addWidget(m_planMenuButton);
-    row->addStretch();
-    row->addWidget(m_undoButton);
-    row->addWidget(m_redoButton);
-    column->addLayout(row);
+    cells->addWidget(m_planMenuButton, 0, 1);
     m_saveStateLabel = new SecondaryLabel;
     m_saveStateLabel->setObjectName(u"planState"_s);
     m_saveStateLabel->setFontScale(0.9);
-    m_saveStateLabel->setWordWrap(false);
     m_saveStateLabel->setContentsMargins(marginsMirroredForRtl(grid.lines(1.0 / 3), 0, 0, 0));
-    column->addWidget(m_saveStateLabel);
+    cells->addWidget(m_saveStateLabel, 1, 1);
     return header;
 }
 
@@ -175,12 +144,12 @@ QWidget *SidePanel::createFooter()
 void SidePanel::updateStepListWidth()
 {
     const QFontMetrics metrics(scaledFont(QApplication::font(), 1, QFont::DemiBold));
-    int widestTitleWidth = metrics.horizontalAdvance(tr("Deployment synchronizer"));
+    int widestTitleWidth = 0;
     for (int row = 0; row < m_stepModel.rowCount(); ++row)
         widestTitleWidth = std::max(
             widestTitleWidth, metrics.horizontalAdvance(m_stepModel.index(row).data().toString()));
-    constexpr int kStepIconWidth = 20;
-    m_stepListWidth = widestTitleWidth + kStepIconWidth + Grid(QApplication::font()).lines(7.0 / 3);
+    const Grid grid(QApplication::font());
+    m_stepListWidth = std::max(grid.lines(11), widestTitleWidth + grid.lines(4));
     updatePanelWidth();
 }
 

@@ -7,7 +7,6 @@
 class QLabel;
 class QMenu;
 class QToolButton;
-class QUndoStack;
 
 namespace das {
 
@@ -15,13 +14,13 @@ class SecondaryLabel;
 class StepList;
 class StepModel;
 
-/// The panel at the side of the wizard's window. It shows the plan's name and menu, the undo and
-/// redo buttons, the list of steps and the issue counts.
+/// The panel at the side of the wizard's window. It shows the plan's name and menu, the
+/// list of steps and the issue counts.
 class SidePanel : public QWidget {
     Q_OBJECT
 
 public:
-    SidePanel(StepModel &steps, QUndoStack &undoStack, QMenu *planMenu, QWidget *parent = nullptr);
+    SidePanel(StepModel &steps, QMenu *planMenu, QWidget *parent = nullptr);
 
     /// Shows the plan's name and its `saveStatusText`, such as "Unsaved changes" or "Saved 14:02".
     void showPlanName(const QString &name, const QString &saveStatusText);
@@ -40,15 +39,13 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    QWidget *createHeader(QUndoStack &undoStack, QMenu *planMenu);
+    QWidget *createHeader(QMenu *planMenu);
     QWidget *createFooter();
     void updateStepListWidth();
     void updatePanelWidth();
 
     StepModel &m_stepModel;
     QToolButton *m_planMenuButton = nullptr;
-    QToolButton *m_undoButton = nullptr;
-    QToolButton *m_redoButton = nullptr;
     SecondaryLabel *m_saveStateLabel = nullptr;
     StepList *m_stepList;
     QList<QWidget *> m_issueCountIcons;

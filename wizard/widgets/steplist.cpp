@@ -22,14 +22,10 @@ struct StepRowGeometry {
     {
         const Grid grid(QApplication::font());
         highlightRect = row.adjusted(grid.lines(1.0 / 3), 0, -grid.lines(1.0 / 3), 0);
-        currentStepMarker =
-            QRect(highlightRect.left(), highlightRect.top() + highlightRect.height() / 7, 3,
-                  highlightRect.height() - 2 * (highlightRect.height() / 7));
-        const int iconSize = 16;
-        icon = QRect(row.left() + iconSize,
-                     row.top() + grid.lines(1.0 / 6) + (grid.lines() - iconSize) / 2, iconSize,
+        const int iconSize = grid.lines(11.0 / 9);
+        icon = QRect(row.left() + grid.lines(), row.top() + (row.height() - iconSize) / 2, iconSize,
                      iconSize);
-        title = QRect(icon.right() + 1 + grid.lines(1.0 / 2), row.top() + grid.lines(1.0 / 6), 0,
+        title = QRect(icon.right() + 1 + grid.lines(1.0 / 2), row.top() + grid.lines(1.0 / 4), 0,
                       grid.lines());
         title.setRight(row.right() - grid.lines(1.0 / 3));
         summary = title.translated(0, grid.lines());
@@ -37,7 +33,6 @@ struct StepRowGeometry {
     }
 
     QRect highlightRect;
-    QRect currentStepMarker;
     QRect icon;
     QRect title;
     QRect summary;
@@ -55,6 +50,19 @@ QString shortenedToFit(const QString &text, const QFont &font, int width)
         shortenedText.truncate(shortenedText.lastIndexOf(u", "_s));
     }
     return shortenedText;
+}
+
+/// Paints the number of a step in a circle, which is filled for the current step.
+void paintStepNumber(QPainter &painter, const QRectF &rect, const QModelIndex &step,
+                     const QPalette &palette)
+{
+    const bool isCurrent = step.data(StepModel::CurrentRole).toBool();
+    painter.setPen(isCurrent ? accentColour(palette) : outlineColour(palette));
+    painter.setBrush(isCurrent ? QBrush(accentColour(palette)) : QBrush());
+    painter.drawEllipse(rect.adjusted(1, 1, -1, -1));
+    painter.setPen(isCurrent ? textOnAccentColour(palette) : secondaryTextColour(palette));
+    painter.setFont(scaledFont(QApplication::font(), 0.9));
+    painter.drawText(rect, Qt::AlignCenter, QString::number(step.row() + 1));
 }
 
 /// Paints a step with its state icon, title and summary.
@@ -80,7 +88,7 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     const bool isCurrentStep = index.data(StepModel::CurrentRole).toBool();
     const bool isEnabled = index.flags().testFlag(Qt::ItemIsEnabled);
     const bool isFocusedRow = option.state.testFlag(QStyle::State_HasFocus);
-    const qreal radius = Grid(QApplication::font()).lines(1.0 / 6);
+    const qreal radius = Grid(QApplication::font()).controlRadius();
     painter->setPen(Qt::NoPen);
     if (isCurrentStep || (isEnabled && option.state.testFlag(QStyle::State_MouseOver))) {
         painter->setBrush(isCurrentStep
@@ -89,8 +97,6 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         painter->drawRoundedRect(geometry.highlightRect, radius, radius);
     }
     const QColor accent = QApplication::palette().color(QPalette::Active, QPalette::Highlight);
-    if (isCurrentStep)
-        painter->fillRect(toVisualRect(geometry.currentStepMarker), accent);
     if (isFocusedRow && option.widget != nullptr && option.widget->hasFocus()) {
         painter->setPen(QPen(accent, 2));
         painter->setBrush(Qt::NoBrush);
@@ -99,11 +105,12 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     }
     const auto state = index.data(StepModel::StateRole).value<StepState>();
     const QString summary = index.data(StepModel::SummaryRole).toString();
-    // Centre the icon and the title vertically if there is no summary.
+    // Centre the title vertically if there is no summary.
     const int titleVerticalOffset = summary.isEmpty() ? geometry.summary.height() / 2 : 0;
-    if (const auto *view = qobject_cast<const QAbstractItemView *>(option.widget))
-        paintStateIcon(*painter, toVisualRect(geometry.icon.translated(0, titleVerticalOffset)),
-                       stepIconName(state), *view);
+    if (state == StepState::NotVisited)
+        paintStepNumber(*painter, toVisualRect(geometry.icon), index, option.palette);
+    else if (const auto *view = qobject_cast<const QAbstractItemView *>(option.widget))
+        paintStateIcon(*painter, toVisualRect(geometry.icon), stepIconName(state), *view);
     const auto alignment = static_cast<int>(
         QStyle::visualAlignment(option.direction, Qt::AlignLeft | Qt::AlignVCenter));
     const auto drawTextLine = [&](const QRect &rect, const QFont &font, const QColor &colour,
@@ -129,7 +136,7 @@ QSize StepDelegate::sizeHint(const QStyleOptionViewItem &option,
     const Grid grid(QApplication::font());
     const int width = option.rect.width();
     const int summary = QFontMetrics(scaledFont(QApplication::font(), 0.9)).height();
-    return {width, QFontMetrics(QApplication::font()).height() + summary + grid.lines(2.0 / 5)};
+    return {width, QFontMetrics(QApplication::font()).height() + summary + grid.lines(5.0 / 9)};
 }
 
 } // namespace
@@ -146,6 +153,7 @@ StepList::StepList(StepModel &model, QWidget *parent) : QListView(parent)
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     setSpacing(Grid(this).lines(1.0 / 8));
+    viewport()->setAutoFillBackground(false);
     setMouseTracking(true);
     connect(this, &QListView::clicked, this, &StepList::activateStep);
 }

@@ -49,7 +49,7 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
     addSidePanel();
     arrangeWidgets();
     connectPages();
-    addWizardActions(*this, m_session);
+    addWizardActions(*this);
     connectSession();
     restoreWizardGeometry(*this);
     refreshSidePanel();
@@ -238,8 +238,8 @@ void SetupWizard::connectPage(PlanPage &page)
 
 void SetupWizard::addSidePanel()
 {
-    auto *menu = createPlanMenu(*this, *m_planFiles);
-    m_sidePanel = new SidePanel(*m_stepModel, m_session.undoStack(), menu, this);
+    auto *menu = createPlanMenu(*this, *m_planFiles, m_session.undoStack());
+    m_sidePanel = new SidePanel(*m_stepModel, menu, this);
     connect(m_sidePanel, &SidePanel::stepChosen, this, &SetupWizard::goToStep);
     connect(m_sidePanel, &SidePanel::allIssuesRequested, this,
             [this] { issuesPopover().togglePopover(m_sidePanel->issuesButton()); });

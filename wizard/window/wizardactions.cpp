@@ -94,7 +94,7 @@ void addColourSchemeActions(QMenu &menu, SetupWizard &wizard)
 
 } // namespace
 
-void addWizardActions(SetupWizard &wizard, PlanSession &session)
+void addWizardActions(SetupWizard &wizard)
 {
     new UndoKeyFilter(wizard);
     const auto addShortcut = [&wizard](const QKeySequence &keys, auto function) {
@@ -116,16 +116,13 @@ void addWizardActions(SetupWizard &wizard, PlanSession &session)
     addShortcut(Qt::Key_F8, [&wizard] { wizard.goToAdjacentIssue(true); });
     addShortcut(QKeyCombination(Qt::SHIFT, Qt::Key_F8),
                 [&wizard] { wizard.goToAdjacentIssue(false); });
-    addShortcut(QKeySequence::Undo, [&session] { session.undoStack().undo(); });
-    addShortcut(QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_Z),
-                [&session] { session.undoStack().redo(); });
     addShortcut(QKeyCombination(Qt::CTRL, Qt::Key_T), [&wizard] {
         if (PlanPage *page = wizard.page(wizard.currentStepId()))
             page->testConnections();
     });
 }
 
-QMenu *createPlanMenu(SetupWizard &wizard, PlanFiles &files)
+QMenu *createPlanMenu(SetupWizard &wizard, PlanFiles &files, QUndoStack &undoStack)
 {
     auto *menu = new QMenu(&wizard);
     const auto addMenuAction = [menu, &wizard](const QString &text, const QKeySequence &keys,
@@ -144,6 +141,13 @@ QMenu *createPlanMenu(SetupWizard &wizard, PlanFiles &files)
     addMenuAction(SetupWizard::tr("Save plan &as..."),
                   QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_S),
                   [&files] { files.saveAs(); });
+    menu->addSeparator();
+    QAction *undo = undoStack.createUndoAction(menu, SetupWizard::tr("Undo"));
+    QAction *redo = undoStack.createRedoAction(menu, SetupWizard::tr("Redo"));
+    undo->setShortcuts(QKeySequence::Undo);
+    redo->setShortcut(QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_Z));
+    menu->addActions({undo, redo});
+    wizard.addActions({undo, redo});
     menu->addSeparator();
     QMenu *languageMenu = menu->addMenu(SetupWizard::tr("&Language"));
     addLanguageActions(*languageMenu, wizard);
