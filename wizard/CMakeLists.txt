@@ -51,7 +51,6 @@ add_library(das_wizard STATIC
     look/desktoplook.cpp
     look/grid.cpp
     look/icons.cpp
-    nodes/keypairrows.cpp
     nodes/nodeactions.cpp
     nodes/nodecolumns.cpp
     nodes/nodedelegate.cpp
@@ -62,7 +61,6 @@ add_library(das_wizard STATIC
     nodes/nodetablemodel.cpp
     nodes/pastepopover.cpp
     nodes/rangeexpansion.cpp
-    nodes/securityform.cpp
     nodes/suggestions.cpp
     page/clustertasks.cpp
     page/dialogs.cpp
@@ -87,6 +85,9 @@ add_library(das_wizard STATIC
     review/reviewpage.cpp
     review/reviewsummaryview.cpp
     review/worddiff.cpp
+    security/keypairrows.cpp
+    security/securityform.cpp
+    security/securitypage.cpp
     session/clusterkeys.cpp
     session/deploymentstate.cpp
     session/derivedvalues.cpp

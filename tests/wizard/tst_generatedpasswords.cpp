@@ -1,5 +1,5 @@
-#include "nodes/nodespage.h"
 #include "plan/secretsfile.h"
+#include "security/securitypage.h"
 #include "session/generatedpasswords.h"
 #include "support/fakekeyring.h"
 #include "support/fileio.h"
@@ -27,9 +27,9 @@ ClusterPlan planWithCustomAdminPassword()
     return plan;
 }
 
-/// Shows the Security tab of a new plan.
-struct SecurityTabFixture {
-    explicit SecurityTabFixture(KeyringReply::Kind keyringStatus = KeyringReply::Done)
+/// Shows the Security page of a new plan.
+struct SecurityPageFixture {
+    explicit SecurityPageFixture(KeyringReply::Kind keyringStatus = KeyringReply::Done)
     {
         keyring.replyStatus = keyringStatus;
         passwords().setKeyring(keyring);
@@ -53,7 +53,7 @@ struct SecurityTabFixture {
 
     QTemporaryDir folder;
     FakeKeyring keyring; // The keyring must outlive the session.
-    ShownPageFixture<NodesPage> screen{planWithCustomAdminPassword()};
+    ShownPageFixture<SecurityPage> screen{planWithCustomAdminPassword()};
 };
 
 } // namespace
@@ -64,7 +64,7 @@ class TestGeneratedPasswords : public QObject {
 private slots:
     void only_an_edit_in_an_existing_plan_changes_the_password_of_the_nodes()
     {
-        SecurityTabFixture tab;
+        SecurityPageFixture tab;
         PlanSession &session = tab.screen.session;
         auto *field = tab.screen.page->findChild<QLineEdit *>(u"adminPasswordEdit"_s);
         field->setText(u"for-a-new-cluster"_s);
@@ -81,7 +81,7 @@ private slots:
 
     void each_new_plan_gets_its_own_password()
     {
-        SecurityTabFixture fixture;
+        SecurityPageFixture fixture;
         const QString firstPassword = fixture.password();
         QCOMPARE(firstPassword.size(), 20);
         QCOMPARE(fixture.screen.find<QLineEdit>("adminPasswordEdit")->text(), firstPassword);
@@ -94,7 +94,7 @@ private slots:
 
     void keyring_keeps_the_password_when_the_hosts_change()
     {
-        SecurityTabFixture fixture;
+        SecurityPageFixture fixture;
         const QString password = fixture.password();
         PlanSession &session = fixture.screen.session;
         QVERIFY_OK(session.save(fixture.planFile()));
@@ -119,7 +119,7 @@ private slots:
     void password_is_saved_to_a_file_if_the_keyring_is_unusable()
     {
         QFETCH(int, status);
-        SecurityTabFixture fixture{KeyringReply::Kind(status)};
+        SecurityPageFixture fixture{KeyringReply::Kind(status)};
         fixture.screen.fill("adminPasswordEdit", u"Typed-Passw0rd"_s);
         QVERIFY_OK(fixture.screen.session.save(fixture.planFile()));
         QVERIFY_OK(fixture.savePasswordsAndWait());
@@ -135,7 +135,7 @@ private slots:
 
     void copy_of_a_plan_gets_the_password_too()
     {
-        SecurityTabFixture fixture;
+        SecurityPageFixture fixture;
         const QString password = fixture.password();
         for (const QString &name : {u"orders"_s, u"copy"_s}) {
             QVERIFY_OK(fixture.screen.session.save(fixture.planFile(name)));
@@ -146,7 +146,7 @@ private slots:
 
     void opened_plan_gets_no_new_password_until_the_user_asks()
     {
-        SecurityTabFixture fixture(KeyringReply::NoKeyring);
+        SecurityPageFixture fixture(KeyringReply::NoKeyring);
         QVERIFY_OK(fixture.screen.session.save(fixture.planFile()));
         QVERIFY_OK(fixture.savePasswordsAndWait());
         auto *generateAction = fixture.screen.find<QAction>("adminPasswordEditGenerate");
@@ -162,7 +162,7 @@ private slots:
 
     void undo_restores_the_admin_password_after_its_option_was_turned_off()
     {
-        SecurityTabFixture fixture;
+        SecurityPageFixture fixture;
         const QString password = fixture.password();
         QVERIFY_OK(fixture.screen.session.save(fixture.planFile()));
         QVERIFY_OK(fixture.savePasswordsAndWait());
@@ -175,7 +175,7 @@ private slots:
 
     void saving_the_password_fails_without_a_keyring_or_a_writable_file()
     {
-        SecurityTabFixture fixture(KeyringReply::NoKeyring);
+        SecurityPageFixture fixture(KeyringReply::NoKeyring);
         QVERIFY_ERROR(fixture.savePasswordsAndWait(), u"Save the plan first"_s);
         QVERIFY(QDir(fixture.folder.path()).mkdir(u"orders.secrets.json"_s));
         QVERIFY_OK(fixture.screen.session.save(fixture.planFile()));

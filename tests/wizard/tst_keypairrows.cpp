@@ -1,7 +1,7 @@
-#include "nodes/nodespage.h"
 #include "plan/planjson.h"
 #include "plan/secretsfile.h"
 #include "review/plannedchanges.h"
+#include "security/securitypage.h"
 #include "session/clusterkeys.h"
 #include "session/startplan.h"
 #include "support/fileio.h"
@@ -30,7 +30,7 @@ ClusterPlan planWithKeystore(const QString &keystore)
     return plan;
 }
 
-/// Shows the Security tab of a saved plan.
+/// Shows the Security page of a saved plan.
 struct KeyPairFixture {
     explicit KeyPairFixture(const QString &keystore) : screen(planWithKeystore(keystore))
     {
@@ -56,7 +56,7 @@ struct KeyPairFixture {
     }
 
     QTemporaryDir folder;
-    ShownPageFixture<NodesPage> screen;
+    ShownPageFixture<SecurityPage> screen;
 };
 
 } // namespace

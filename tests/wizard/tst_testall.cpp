@@ -162,7 +162,7 @@ private slots:
         // value.
         QVERIFY(fixture.driver.isNextEnabled());
         fixture.driver.clickBack();
-        QCOMPARE(fixture.driver.step(), u"deployment-synchronizer"_s);
+        QCOMPARE(fixture.driver.step(), u"security"_s);
         fixture.driver.fill(u"clusterDomainEdit"_s, u"other.domain"_s);
         QCOMPARE(fixture.driver.session().plan().cluster.domain, u"other.domain"_s);
         fixture.driver.next();

@@ -154,7 +154,9 @@ void TestWalkthrough::going_back_and_forward_keeps_every_input()
     }
     QCOMPARE(m_user->driver().step(), u"start"_s);
     for (qsizetype i = 1; i < ids.size(); ++i) {
-        advanceToPage(ids[i]);
+        // Next skips the Security page, which has nothing left to ask.
+        if (ids[i] != "security"_L1)
+            advanceToPage(ids[i]);
         if (QTest::currentTestFailed())
             return;
         QCOMPARE(m_user->plan(), m_samplePlan);
@@ -257,7 +259,7 @@ void TestWalkthrough::enterClusterSettings()
     m_user->fill(u"clusterDomainEdit"_s, m_samplePlan.cluster.domain);
     m_user->fill(u"sparkMasterCountEdit"_s, QString::number(m_samplePlan.spark.masterCount));
     m_user->fill(u"sparkSymbolicLinkEdit"_s, m_samplePlan.spark.symbolicLink);
-    QVERIFY(m_user->driver().wizard().goToStep(u"deployment-synchronizer"_s));
+    QVERIFY(m_user->driver().wizard().goToStep(u"security"_s));
     advanceToPage(u"review"_s);
 }
 

@@ -97,7 +97,7 @@ QList<IssueRow> rowsForClusterUrls(const ProductProfile &profile, const ClusterP
     lines.append(ClusterPanel::tr("Management console: %1").arg(consoleUrl(profile, plan)));
     lines.append(plan.security.hasCustomAdminPassword
                      ? ClusterPanel::tr("Sign in as the administrator, usually admin. The password "
-                                        "is under Nodes, Security.")
+                                        "is on the Security page.")
                      : ClusterPanel::tr("The default user is admin, with the password admin."));
     return {createIssueRow(u"hint"_s, lines.first(), lines.sliced(1).join(QChar::LineSeparator))};
 }

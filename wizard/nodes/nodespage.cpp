@@ -7,7 +7,6 @@
 #include "nodes/nodetable.h"
 #include "nodes/nodetablemodel.h"
 #include "nodes/pastepopover.h"
-#include "nodes/securityform.h"
 #include "widgets/controls.h"
 #include "widgets/emptystate.h"
 #include "widgets/form.h"
@@ -30,10 +29,8 @@ namespace das {
 namespace {
 
 const QStringList kAdvancedTabSettingPaths{u"cluster"_s, u"spark"_s, u"eventProcessor"_s};
-const QStringList kSecurityTabSettingPaths{u"security"_s, u"admin"_s, u"keystore"_s};
-/// The position of the Security tab in the tab bar. Tabs 0 and 1 show the node table.
-constexpr int kSecurityTabIndex = 2;
-constexpr int kAdvancedTabIndex = 3;
+/// The position of the Advanced tab in the tab bar. Tabs 0 and 1 show the node table.
+constexpr int kAdvancedTabIndex = 2;
 
 QToolButton *addToolButton(QLayout *toolbarLayout, QAction *action, bool showsText)
 {
@@ -57,9 +54,8 @@ NodesPage::NodesPage(PlanSession &session)
       m_model(new NodeTableModel(session, this)),
       m_table(new NodeTable(*m_model)),
       m_nodeActions(new NodeActions(session, *m_model, *m_table)),
-      m_tabBar(newTabBar(
-          u"nodesViewTabs"_s, tr("View"),
-          {tr("Roles and ports"), tr("Names and paths"), tr("Security"), tr("Advanced")})),
+      m_tabBar(newTabBar(u"nodesViewTabs"_s, tr("View"),
+                         {tr("Roles and ports"), tr("Names and paths"), tr("Advanced")})),
       // Also list the issues of the deployment pattern, such as too few nodes for high
       // availability, because the user adds and removes nodes on this page.
       m_issueStrip(newIssueStrip({u"nodes"_s, u"pattern"_s}, u"nodesFindings"_s))
@@ -78,9 +74,6 @@ NodesPage::NodesPage(PlanSession &session)
     connect(m_nodeActions, &NodeActions::rowsPasted, this, &NodesPage::openPastePopover);
     setTabOrder(m_tabBar, m_table);
     m_issueStrip->collapseToMakeRoomFor(*m_table);
-    m_securityForm = new SecurityForm(session, *this);
-    m_securityForm->hide();
-    tableLayout->addWidget(m_securityForm, 1);
     m_advancedForm = addForm(tableLayout);
     m_advancedForm->addGap();
     m_advancedForm->hide();
@@ -104,11 +97,7 @@ bool NodesPage::focusField(const QString &planKey)
         m_tabBar->setCurrentIndex(kAdvancedTabIndex);
         return PlanPage::focusField(planKey);
     }
-    if (matchesAnySettingPrefix(planKey, kSecurityTabSettingPaths)) {
-        m_tabBar->setCurrentIndex(kSecurityTabIndex);
-        return m_securityForm->focusField(planKey);
-    }
-    if (m_tabBar->currentIndex() >= kSecurityTabIndex)
+    if (m_tabBar->currentIndex() == kAdvancedTabIndex)
         m_tabBar->setCurrentIndex(0);
     m_table->setFocus(Qt::OtherFocusReason);
     m_table->goToCell(m_model->cellForKey(planKey));
@@ -139,7 +128,6 @@ void NodesPage::load(const ClusterPlan &plan)
     m_table->setInapplicableColumns(inapplicableColumns);
     m_emptyTablePlaceholder->setVisible(plan.nodes.isEmpty());
     m_nodeActions->updateActionsEnabled();
-    m_securityForm->load(plan);
     m_advancedForm->load(plan);
     // Hide the option to persist the event processor's state if this DAS version does not support
     // persistence in a high-availability cluster (facts: event processing, state).
@@ -240,16 +228,15 @@ void NodesPage::addAdvancedTabFields()
                            "keystore password."));
 }
 
-/// Shows the tab at `tabIndex`. The Security and Advanced tabs show a form, so they hide the node
+/// Shows the tab at `tabIndex`. The Advanced tab shows a form, so it hides the node
 /// table and its tool buttons.
 void NodesPage::showTab(int tabIndex)
 {
-    const bool isTableTab = tabIndex < kSecurityTabIndex;
+    const bool isTableTab = tabIndex < kAdvancedTabIndex;
     for (QWidget *tool :
          m_tabBar->parentWidget()->findChildren<QWidget *>(Qt::FindDirectChildrenOnly))
         tool->setVisible(isTableTab || tool == m_tabBar);
     m_table->setVisible(isTableTab);
-    m_securityForm->setVisible(tabIndex == kSecurityTabIndex);
     m_advancedForm->setVisible(tabIndex == kAdvancedTabIndex);
     if (isTableTab)
         m_table->setColumnSet(static_cast<NodeColumnSet>(tabIndex));
@@ -259,16 +246,13 @@ void NodesPage::showTab(int tabIndex)
 /// Marks each tab that contains an error or a warning with an icon, except for the current tab.
 void NodesPage::updateTabIcons()
 {
-    const auto worstSeverityInFormTab = [this](int tabIndex) {
-        const QList<Issue> issues = session().issuesForSettings(
-            tabIndex == kSecurityTabIndex ? kSecurityTabSettingPaths : kAdvancedTabSettingPaths);
-        // The first issue is the most severe one, because the list is sorted with errors first.
-        return issues.isEmpty() ? Severity::Hint : issues.first().severity;
-    };
+    const QList<Issue> issues = session().issuesForSettings(kAdvancedTabSettingPaths);
+    // The first issue is the most severe one, because the list is sorted with errors first.
+    const Severity advancedSeverity = issues.isEmpty() ? Severity::Hint : issues.first().severity;
     for (int tabIndex = 0; tabIndex < m_tabBar->count(); ++tabIndex) {
         const std::optional<Severity> worstSeverity =
-            tabIndex >= kSecurityTabIndex
-                ? worstSeverityInFormTab(tabIndex)
+            tabIndex == kAdvancedTabIndex
+                ? advancedSeverity
                 : m_model->worstSeverityInColumns(static_cast<NodeColumnSet>(tabIndex));
         const bool showsIcon = worstSeverity && *worstSeverity != Severity::Hint &&
                                tabIndex != m_tabBar->currentIndex();

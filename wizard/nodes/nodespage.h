@@ -51,7 +51,6 @@ private:
     PastePopover *m_pastePopover = nullptr;
     EmptyState *m_emptyTablePlaceholder = nullptr;
     QToolButton *m_addNodeButton = nullptr;
-    Form *m_securityForm = nullptr;
     Form *m_advancedForm = nullptr;
     QLabel *m_analyzerCountLabel = nullptr;
     FormRow *m_eventProcessorPersistenceRow = nullptr;

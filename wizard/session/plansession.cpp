@@ -93,10 +93,10 @@ Fix adaptFixAdviceToGui(const Fix &fix)
         return {PlanSession::tr("Click Download on the Review page"), fix.apply};
     if (fix.label.contains("das-setup keys --renew"_L1))
         return {PlanSession::tr("With the keystore in the plan, click Renew certificate on the "
-                                "Security tab of the Nodes page")};
+                                "Security page")};
     if (fix.label.contains("das-setup keys"_L1) && fix.label.contains("JKS"_L1))
         return {PlanSession::tr("With the keystore in the plan, click Convert to JKS on the "
-                                "Security tab of the Nodes page")};
+                                "Security page")};
     if (!fix.label.contains("das-setup keys"_L1))
         return fix;
     if (const Result<QString> keytool = findKeytool(); !keytool)

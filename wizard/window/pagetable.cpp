@@ -7,6 +7,7 @@
 #include "eventstore/eventstorepage.h"
 #include "nodes/nodespage.h"
 #include "review/reviewpage.h"
+#include "security/securitypage.h"
 #include "start/startpage.h"
 
 namespace das {
@@ -30,6 +31,7 @@ const QList<PageEntry> &pageTable()
         makePageEntry<DatabasesPage>(u"databases"_s, StepSection::Plan),
         makePageEntry<EventStorePage>(u"event-store"_s, StepSection::Plan),
         makePageEntry<DeploymentSyncPage>(u"deployment-synchronizer"_s, StepSection::Plan),
+        makePageEntry<SecurityPage>(u"security"_s, StepSection::Plan),
         makePageEntry<ReviewPage>(u"review"_s, StepSection::Review),
         makePageEntry<DeployPage>(u"write"_s, StepSection::Deliver),
         makePageEntry<ClusterPage>(u"cluster"_s, StepSection::Deliver),

@@ -1,9 +1,9 @@
-#include "nodes/securityform.h"
+#include "security/securityform.h"
 
-#include "nodes/keypairrows.h"
 #include "page/planpage.h"
 #include "plan/databases.h"
 #include "plan/secretsfile.h"
+#include "security/keypairrows.h"
 #include "session/deploymentstate.h"
 #include "session/generatedpasswords.h"
 #include "widgets/fieldhelp.h"
@@ -15,7 +15,6 @@ namespace das {
 
 SecurityForm::SecurityForm(PlanSession &session, PlanPage &page) : Form(session, &page)
 {
-    addGap();
     FormRow *row = addRow();
     row->addCheckBox(u"security/ownAdminLogin"_s, u"ownAdminPasswordCheck"_s);
     row->setExplanation(tr("The servers take the password at the cluster's first start. After "

@@ -1,4 +1,4 @@
-#include "nodes/keypairrows.h"
+#include "security/keypairrows.h"
 
 #include "pack/keytool.h"
 #include "page/planpage.h"

@@ -13,7 +13,7 @@ class FormRow;
 class PlanPage;
 class PlanSession;
 
-/// The form rows for the cluster's key pair, on the Security tab of the Nodes page. With them, the
+/// The form rows for the cluster's key pair, on the Security page. With them, the
 /// user replaces WSO2's default key, chooses a keystore file, and renews or exports the
 /// certificate.
 class KeyPairRows : public QObject {

@@ -6,7 +6,7 @@ namespace das {
 
 class PlanPage;
 
-/// The Security tab of the Nodes page. Here the user replaces WSO2's default administrator password
+/// The fields of the Security page. Here the user replaces WSO2's default administrator password
 /// and key pair, which are the same in every download.
 class SecurityForm : public Form {
     Q_OBJECT
