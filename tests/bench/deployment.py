@@ -26,7 +26,7 @@ MAX_WATCHED_HOSTS = 10  # The first refresh searches the whole large log on ever
 LOG_PATH = 'repository/logs/wso2carbon.log'
 LOG_LINE = b'TID: [-1234] [] [2026-01-01 12:00:00,000]  INFO {org.example} -  An ordinary line of a busy server {org.example}\n'
 SMALL_LOG_TASK = 'a minute of `status --watch`, 1 MB of log'
-LARGE_LOG_TASK = 'a minute of `status --watch`, 1 GB of log'
+LARGE_LOG_TASK = 'a minute of `status --watch`, 100 MB of log'
 
 
 def cpu_seconds(is_on_hosts):
@@ -97,28 +97,27 @@ def require_running_nodes(computer, status_json):
         sys.exit(f'{status_json}\n"status" has not reported all nodes as running.')
 
 
-def share_log(computer, megabytes):
-    """Extends the log of the first host, and gives all other hosts a hard link to it. Returns its path."""
-    log = computer.hosts[0].installation / LOG_PATH
-    with open(log, 'ab') as file:
-        while file.tell() < megabytes * 10**6:
-            file.write(LOG_LINE * 1000)
-    for host in computer.hosts[1:]:
-        (host.installation / LOG_PATH).unlink()
-        os.link(log, host.installation / LOG_PATH)
-    return log
+def extend_logs(computer, megabytes):
+    """Extends the log of each host to this size, and returns the paths."""
+    logs = [host.installation / LOG_PATH for host in computer.hosts]
+    for log in logs:
+        with open(log, 'ab') as file:
+            while file.tell() < megabytes * 10**6:
+                file.write(LOG_LINE * 1000)
+    return logs
 
 
-def measure_watch(computer, plan, log):
-    """Returns the CPU seconds of a minute after the first refresh. The log grows by a hundred lines before each refresh."""
+def measure_watch(computer, plan, logs):
+    """Returns the CPU seconds of a minute after the first refresh. Each log grows by a hundred lines before each refresh."""
     words = computer.command_line('status', plan, '--watch', '--json')
     with subprocess.Popen(words, env=computer.environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True) as watch:
 
         def await_refresh():
             # Version 2.0 prints an array instead of an object.
             require_running_nodes(computer, ''.join(itertools.takewhile(lambda line: line not in ('}\n', ']\n'), watch.stdout)))
-            with open(log, 'ab') as file:
-                file.write(LOG_LINE * 100)
+            for log in logs:
+                with open(log, 'ab') as file:
+                    file.write(LOG_LINE * 100)
 
         def await_refreshes_until(end):
             while time.monotonic() < end:
@@ -141,8 +140,8 @@ def measure(program, host_count):
     results['`status`'] = cpu_seconds_of(lambda: require_running_nodes(computer, computer.run_setup('status', plan, '--json').stdout))
     results['`deploy --local`'] = measure_local_deployment(computer, plan)
     if host_count <= MAX_WATCHED_HOSTS:
-        results[SMALL_LOG_TASK] = measure_watch(computer, plan, share_log(computer, megabytes=1))
-        results[LARGE_LOG_TASK] = measure_watch(computer, plan, share_log(computer, megabytes=1000))
+        results[SMALL_LOG_TASK] = measure_watch(computer, plan, extend_logs(computer, megabytes=1))
+        results[LARGE_LOG_TASK] = measure_watch(computer, plan, extend_logs(computer, megabytes=100))
     return results
 
 
