@@ -109,7 +109,9 @@ add_library(das_wizard STATIC
     steps/stepstatus.cpp
     cluster/clusterpage.cpp
     cluster/clusterpanel.cpp
+    cluster/detailrows.cpp
     cluster/livecluster.cpp
+    cluster/logdialog.cpp
     cluster/verdictbar.cpp
     widgets/applogo.cpp
     widgets/celldelegate.cpp

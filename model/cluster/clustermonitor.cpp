@@ -71,11 +71,10 @@ void ClusterMonitor::observeServices()
     m_nextServiceObservation.setRemainingTime(kInterval);
 }
 
-Result<QString> readServerLog(const DeploymentInput &work, const NodeAccess &options,
-                              const QString &node, int maxLines)
+Result<QString> readServerLog(ClusterInspector &inspector, const QString &node, int maxLines)
 {
     constexpr qsizetype kMaxLineLength = 2000;
-    const NodeOutput result = ClusterInspector(work, options).run({{node, {u"log"_s}}}).first();
+    const NodeOutput result = inspector.run({{node, {u"log"_s}}}).first();
     if (result.failure)
         return fail(result.failure->remedy.isEmpty()
                         ? result.failure->cause

@@ -50,7 +50,6 @@ private:
 
 /// Returns the last `maxLines` lines that the server of `node` has logged in its last run. Very
 /// long lines are shortened. Fails if the node cannot be reached or has no installation folder.
-Result<QString> readServerLog(const DeploymentInput &work, const NodeAccess &options,
-                              const QString &node, int maxLines);
+Result<QString> readServerLog(ClusterInspector &inspector, const QString &node, int maxLines);
 
 } // namespace das

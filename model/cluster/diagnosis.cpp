@@ -8,6 +8,8 @@
 #include "rules/ruletools.h"
 #include "support/text.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace das {
@@ -185,21 +187,14 @@ NodeDiagnosis diagnoseNode(const ProductProfile &profile, const ClusterPlan &pla
     return node;
 }
 
-QString runningNodesSentence(const QList<NodeDiagnosis> &nodes)
+/// Returns the most harmful failure as a sentence, or an empty string if no job fails.
+QString worstFailureSentence(const QList<FunctionVerdict> &verdicts)
 {
-    const int count = int(nodes.size());
-    const auto countNodes = [&nodes](ServerState state) {
-        return int(std::ranges::count(nodes, state, &NodeDiagnosis::state));
-    };
-    const int running = countNodes(ServerState::Running);
-    if (countNodes(ServerState::Unknown) + countNodes(ServerState::Unreachable) == count)
-        return Text::tr("It is unknown whether the nodes are running.");
-    if (running == count)
-        return count == 2 ? Text::tr("Both nodes are running.")
-                          : Text::tr("All %n nodes are running.", nullptr, count);
-    if (countNodes(ServerState::Stopped) == count)
-        return Text::tr("No node is running.");
-    return Text::tr("%n of %1 nodes are running.", nullptr, running).arg(count);
+    const auto worst = std::ranges::max_element(verdicts, {}, [](const FunctionVerdict &job) {
+        return std::pair(job.verdict, job.function);
+    });
+    return worst != verdicts.end() && worst->verdict == Verdict::Failing ? worst->failureSentence()
+                                                                         : QString();
 }
 
 } // namespace
@@ -267,16 +262,52 @@ bool ClusterDiagnosis::isWorking() const
            std::ranges::none_of(issues, &ClusterIssue::isError);
 }
 
+bool ClusterDiagnosis::isObserved() const
+{
+    return std::ranges::any_of(nodes, &NodeDiagnosis::isObserved);
+}
+
+QString ClusterDiagnosis::headline() const
+{
+    static const QRegularExpression fullStop(u"[.\u3002]$"_s);
+    if (!isObserved())
+        return Text::tr("The cluster is not observed");
+    if (QString failure = worstFailureSentence(verdicts); !failure.isEmpty())
+        return failure.remove(fullStop);
+    if (const int errors = count(Severity::Error); errors > 0)
+        return Text::tr("The cluster has %n errors", nullptr, errors);
+    if (std::ranges::count(nodes, ServerState::Starting, &NodeDiagnosis::state) > 0)
+        return Text::tr("Servers are starting");
+    return std::ranges::count(verdicts, Verdict::Unknown, &FunctionVerdict::verdict) > 0
+               ? Text::tr("Not everything could be checked")
+               : Text::tr("The cluster works");
+}
+
+QString ClusterDiagnosis::runningNodesSentence() const
+{
+    const int total = int(nodes.size());
+    const auto countNodes = [this](ServerState state) {
+        return int(std::ranges::count(nodes, state, &NodeDiagnosis::state));
+    };
+    const int running = countNodes(ServerState::Running);
+    if (!isObserved())
+        return Text::tr("It is unknown whether the nodes are running.");
+    if (running == total)
+        return total == 2 ? Text::tr("Both nodes are running.")
+                          : Text::tr("All %n nodes are running.", nullptr, total);
+    if (countNodes(ServerState::Stopped) == total)
+        return Text::tr("No node is running.");
+    return Text::tr("%n of %1 nodes are running.", nullptr, running).arg(total);
+}
+
 QString ClusterDiagnosis::summary() const
 {
-    QStringList sentences{runningNodesSentence(nodes)};
+    QStringList sentences{runningNodesSentence()};
     // That all nodes are running must not be the headline of a cluster that fails.
-    const auto failing = std::ranges::max_element(verdicts, {}, [](const FunctionVerdict &job) {
-        return std::pair(job.verdict, job.function);
-    });
-    if (failing != verdicts.end() && failing->verdict == Verdict::Failing &&
+    if (const QString failure = worstFailureSentence(verdicts);
+        !failure.isEmpty() &&
         std::ranges::count(nodes, ServerState::Running, &NodeDiagnosis::state) == nodes.size())
-        sentences = {failing->failureSentence()};
+        sentences = {failure};
     if (const int errors = count(Severity::Error); errors > 0)
         sentences.append(Text::tr("There are %n errors.", nullptr, errors));
     else if (const int warnings = count(Severity::Warning); warnings > 0)

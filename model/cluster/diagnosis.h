@@ -48,6 +48,11 @@ struct NodeDiagnosis {
     QList<ClusterIssue> issues = {};
     ClusterFunctions functions = {}; ///< The jobs that the running server was observed to do.
 
+    /// Returns true if it is known whether the server runs.
+    bool isObserved() const
+    {
+        return state != ServerState::Unknown && state != ServerState::Unreachable;
+    }
     bool hasError() const;
     /// Returns true if the node has the issue `id`, also as a consequence of another one.
     bool hasIssue(QLatin1StringView id) const;
@@ -96,6 +101,12 @@ struct ClusterDiagnosis {
     /// Returns the result in a few translated sentences, such as "6 of 7 nodes are running.
     /// There are 2 errors."
     QString summary() const;
+    /// Returns true if the state of at least one server is known.
+    bool isObserved() const;
+    /// Returns the worst verdict as a translated title, such as "Events are not being stored".
+    QString headline() const;
+    /// Returns a translated sentence such as "6 of 7 nodes are running."
+    QString runningNodesSentence() const;
 };
 
 /// Diagnoses each node of `plan`. A node that `state` does not contain is ServerState::Unknown.

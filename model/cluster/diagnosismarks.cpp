@@ -64,6 +64,37 @@ StatusMark statusMarkForEventStep(const QList<TestEventStep> &eventSteps, TestEv
     return mostImportantStatusMark(marks);
 }
 
+/// Gives the card of each service the state of its worst server.
+void showServicesInDiagram(const QList<ServiceState> &services, const ClusterPlan &plan,
+                           TopologyState &state)
+{
+    for (const ServiceState &service : services) {
+        const DiagramElementState server = diagramStateForService(service, services);
+        if (service.kind == ServiceKind::ZooKeeper)
+            state.elements[zooKeeperServerKey(service.host)] = server;
+        DiagramElementState &card = state.elements[cardIdOfService(service, plan)];
+        if (mostImportantStatusMark({card.mark, server.mark}) != card.mark)
+            card = server;
+    }
+}
+
+/// Marks the arrow of each failing job, unless it shows a step of a test event.
+void showFailingJobsInDiagram(const QList<FunctionVerdict> &verdicts, TopologyState &state)
+{
+    const QMap<ClusterFunction, QString> arrowIds{
+        {ClusterFunction::Receiving, kPublisherToReceiverArrowId},
+        {ClusterFunction::Storing, kReceiverToStoreArrowId},
+        {ClusterFunction::Searching, kStoreToIndexerArrowId}};
+    for (const FunctionVerdict &job : verdicts) {
+        const QString arrow = arrowIds.value(job.function);
+        if (job.verdict == Verdict::Failing && !arrow.isEmpty() &&
+            state.element(arrow).mark == StatusMark::None)
+            state.elements[arrow].mark = StatusMark::Error;
+    }
+}
+
+} // namespace
+
 QString cardIdOfService(const ServiceState &service, const ClusterPlan &plan)
 {
     if (service.kind == ServiceKind::Database)
@@ -85,22 +116,6 @@ DiagramElementState diagramStateForService(const ServiceState &service,
     return {StatusMark::Error, isReplaced ? Text::tr("Partly down") : Text::tr("Down"),
             service.message};
 }
-
-/// Gives the card of each service the state of its worst server.
-void showServicesInDiagram(const QList<ServiceState> &services, const ClusterPlan &plan,
-                           TopologyState &state)
-{
-    for (const ServiceState &service : services) {
-        const DiagramElementState server = diagramStateForService(service, services);
-        if (service.kind == ServiceKind::ZooKeeper)
-            state.elements[zooKeeperServerKey(service.host)] = server;
-        DiagramElementState &card = state.elements[cardIdOfService(service, plan)];
-        if (mostImportantStatusMark({card.mark, server.mark}) != card.mark)
-            card = server;
-    }
-}
-
-} // namespace
 
 DiagramElementState diagramStateForDiagnosis(const NodeDiagnosis &node)
 {
@@ -132,6 +147,8 @@ DiagramElementState diagramStateForDiagnosis(const NodeDiagnosis &node)
 
 StatusMark clusterStatusMark(const ClusterDiagnosis &diagnosis)
 {
+    if (!diagnosis.isObserved())
+        return StatusMark::Unknown;
     QList<StatusMark> marks;
     for (const NodeDiagnosis &node : diagnosis.nodes)
         marks.append(diagramStateForDiagnosis(node).mark);
@@ -139,7 +156,7 @@ StatusMark clusterStatusMark(const ClusterDiagnosis &diagnosis)
         marks.append(issue.isError() ? StatusMark::Error : StatusMark::Warning);
     if (std::ranges::count(diagnosis.verdicts, Verdict::Unknown, &FunctionVerdict::verdict) > 0)
         marks.append(StatusMark::Warning);
-    return marks.isEmpty() ? StatusMark::Unknown : mostImportantStatusMark(marks);
+    return mostImportantStatusMark(marks);
 }
 
 DiagramElementState diagramStateForVerdict(const FunctionVerdict &verdict)
@@ -174,8 +191,8 @@ TopologyState topologyStateForDiagnosis(const ClusterPlan &plan, const ClusterDi
     const QStringList diagramBoxIds = nodeBoxIds(plan);
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         const NodeDiagnosis *node = diagnosis.find(plan.nodes[i].id);
-        state.elements[diagramBoxIds[i]] =
-            diagramStateForDiagnosis(node == nullptr ? NodeDiagnosis() : *node);
+        state.elements[diagramBoxIds[i]] = diagramStateForDiagnosis(
+            node == nullptr || !diagnosis.isObserved() ? NodeDiagnosis() : *node);
     }
     state.elements[kPublisherToReceiverArrowId].mark =
         statusMarkForEventStep(eventSteps, TestEventStepKind::Send);
@@ -185,6 +202,7 @@ TopologyState topologyStateForDiagnosis(const ClusterPlan &plan, const ClusterDi
         statusMarkForEventStep(eventSteps, TestEventStepKind::Index);
     if (state.element(kReceiverToStoreArrowId).mark == StatusMark::Passed)
         state.elements[eventStoreBoxId(plan)] = {StatusMark::Passed, Text::tr("Test event stored")};
+    showFailingJobsInDiagram(diagnosis.verdicts, state);
     showServicesInDiagram(diagnosis.services, plan, state);
     return state;
 }

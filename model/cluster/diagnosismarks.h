@@ -14,6 +14,12 @@ namespace das {
 /// gets the status icon StatusMark::Passed.
 DiagramElementState diagramStateForDiagnosis(const NodeDiagnosis &node);
 
+/// Returns the ID of the card that shows `service`. Several servers can share a card.
+QString cardIdOfService(const ServiceState &service, const ClusterPlan &plan);
+/// Returns how one of `services` is shown.
+DiagramElementState diagramStateForService(const ServiceState &service,
+                                           const QList<ServiceState> &services);
+
 /// Returns the status icon for the whole cluster. It is StatusMark::Passed only if every node and
 /// every verdict has passed, and no service has an issue.
 StatusMark clusterStatusMark(const ClusterDiagnosis &diagnosis);
@@ -24,8 +30,8 @@ DiagramElementState diagramStateForVerdict(const FunctionVerdict &verdict);
 StatusMark markForEventStepOutcome(TestEventStepOutcome outcome);
 
 /// Returns the status icons of the topology diagram for a running cluster. A node that is missing
-/// from `diagnosis` is shown as unknown. The arrows show the results of `eventSteps`, the steps of
-/// a test event.
+/// from `diagnosis` is shown as unknown, and so are all nodes if none was reached. The arrows show
+/// the results of `eventSteps`, the steps of a test event, and otherwise the failing jobs.
 TopologyState topologyStateForDiagnosis(const ClusterPlan &plan, const ClusterDiagnosis &diagnosis,
                                         const QList<TestEventStep> &eventSteps);
 

@@ -172,11 +172,11 @@ run_inspect() {
 
 print_last_run() {
     print_log_files | while IFS= read -r file; do
-        cat -- "$file"
-    done | tail -c 33554432
+        tail -c 262144 -- "$file"
+    done | tail -c 262144
 }
 
-# Prints at most the last 32 MB of the log files of the server's last run.
+# Prints at most the last 256 kB of the log files of the server's last run.
 run_log() {
     find_home
     call_as_owner print_last_run

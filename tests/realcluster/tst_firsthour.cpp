@@ -3,7 +3,6 @@
 #include "support/keyboarduser.h"
 #include "support/scenario.h"
 #include "support/testmain.h"
-#include "widgets/elidedlabel.h"
 
 #include <QAbstractButton>
 #include <QApplication>
@@ -110,7 +109,7 @@ private:
     void test_event_is_stored_and_indexed()
     {
         m_keyboardUser.simulatedUser().click(u"sendTestEventButton"_s);
-        const auto *title = driver().find<ElidedLabel>(u"clusterDetailsTitle"_s);
+        const auto *title = driver().find<QLabel>(u"clusterDetailsTitle"_s);
         QTRY_VERIFY_WITH_TIMEOUT(title->text().startsWith("Test event at"_L1),
                                  kDeploymentTimeoutMs);
         QVERIFY2(title->text().endsWith("was stored and indexed"_L1), qPrintable(title->text()));

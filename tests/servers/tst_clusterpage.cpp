@@ -23,14 +23,14 @@
 #include "support/wizarddriver.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/issuesview.h"
-#include "widgets/stateicon.h"
 
 #include <QApplication>
 #include <QDir>
 #include <QInputDialog>
 #include <QLabel>
+#include <QMenu>
+#include <QPlainTextEdit>
 #include <QPushButton>
-#include <QTextBrowser>
 #include <QTimer>
 
 #include <csignal>
@@ -54,7 +54,7 @@ struct ClusterPageFixture {
     }
 
     QString label(const QString &node) const { return view->card(u"node:"_s + node).label; }
-    QString headline() { return driver.find<QLabel>(u"clusterHeadline"_s)->text(); }
+    QString headline() { return driver.find<QLabel>(u"pageTitle"_s)->text(); }
     StepStatus status() { return driver.wizard().page(u"cluster"_s)->status(); }
     QString firstIssueTitle()
     {
@@ -86,6 +86,12 @@ struct ClusterPageFixture {
     bool waitForNodeState(const QString &node, const QString &state) const
     {
         return QTest::qWaitFor([&] { return label(node).section(u", "_s, 1, 1) == state; },
+                               kCheckTimeoutMs);
+    }
+
+    bool waitUntilCommandHasEnded()
+    {
+        return QTest::qWaitFor([this] { return driver.find(u"startAndStopButton"_s)->isEnabled(); },
                                kCheckTimeoutMs);
     }
 
@@ -152,7 +158,7 @@ private slots:
     {
         const test::FakeNodes nodes;
         ClusterPageFixture page(remoteHaPairPlan());
-        QCOMPARE(page.headline(), u"Nodes not checked yet"_s);
+        QCOMPARE(page.headline(), u"The cluster is not observed"_s);
         QCOMPARE(page.label(u"node1"_s), u"node1, Unknown"_s);
         QVERIFY(!page.hasGreenIcon());
         QVERIFY(!page.driver.find(u"sendTestEventButton"_s)->isEnabled());
@@ -168,7 +174,30 @@ private slots:
         ClusterPlan plan = m_plan;
         plan.nodes[0].ip = u"203.0.113.9"_s;
         ClusterPageFixture page(plan);
-        QCOMPARE(page.headline(), u"Nodes not checked yet"_s);
+        QCOMPARE(page.headline(), u"The cluster is not observed"_s);
+    }
+
+    void cluster_without_access_is_grey_and_leads_to_the_ssh_settings()
+    {
+        const test::FakeNodes nodes;
+        const ClusterPlan plan = remoteHaPairPlan();
+        for (const NodePlan &node : plan.nodes)
+            nodes.setUnknownHostKey(node.ip, "SHA256:abc");
+        ClusterPageFixture page(plan);
+        page.driver.dialogs().shouldAcceptQuestions = false;
+        page.driver.click(u"checkClusterButton"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(page.driver.find(u"sshSettingsButton"_s)->isVisible(),
+                                 kCheckTimeoutMs);
+        page.driver.saveScreenshot(u"cluster-no-access"_s);
+        QCOMPARE(page.headline(), u"The cluster is not observed"_s);
+        QCOMPARE(page.status().summary, u"Not observed"_s);
+        QCOMPARE(
+            std::ranges::count(page.view->diagram().icons, ColourRole::Error, &DiagramIcon::colour),
+            0);
+        QCOMPARE(page.driver.find<IssuesView>(u"clusterDetails"_s)->rows().value(0).icon,
+                 u"todo"_s);
+        page.driver.click(u"sshSettingsButton"_s);
+        QVERIFY(page.driver.find(u"sshDeployUserEdit"_s)->hasFocus());
     }
 
     void declined_host_key_leaves_the_node_unreachable()
@@ -181,7 +210,7 @@ private slots:
         QVERIFY(page.waitForNodeState(u"node2"_s, u"Unreachable"_s));
         QCOMPARE(page.driver.dialogs().confirmationQuestions.size(), 1);
         page.view->selectCard(u"node:node2"_s);
-        QVERIFY(!page.driver.find(u"controlServerButton"_s)->isEnabled());
+        QVERIFY(!page.driver.find(u"restartServerButton"_s)->isVisible());
 
         page.driver.dialogs().shouldAcceptQuestions = true;
         page.driver.click(u"checkClusterButton"_s);
@@ -275,7 +304,7 @@ private slots:
         page.driver.click(u"sendTestEventButton"_s);
         QCOMPARE(ClusterPageFixture::enterPassword(isPasswordRight ? u"other"_s : u"wrong"_s),
                  u"Password of the DAS user admin"_s);
-        const auto *title = page.driver.find<ElidedLabel>(u"clusterDetailsTitle"_s);
+        const auto *title = page.driver.find<QLabel>(u"clusterDetailsTitle"_s);
         QTRY_VERIFY_WITH_TIMEOUT(title->text().startsWith("Test event at"_L1), kCheckTimeoutMs);
         page.driver.saveScreenshot(isPasswordRight ? u"cluster-event"_s
                                                    : u"cluster-event-denied"_s);
@@ -318,6 +347,7 @@ private slots:
         DAS_RUN_STEP(restart_asks_for_confirmation());
         DAS_RUN_STEP(log_is_limited_to_its_last_lines());
         DAS_RUN_STEP(dead_region_server_turns_its_card_and_the_verdicts_red());
+        DAS_RUN_STEP(all_servers_are_stopped_and_started());
         DAS_RUN_STEP(no_status_is_green_when_all_servers_are_down());
     }
 
@@ -347,8 +377,9 @@ private:
         QCOMPARE(page.label(u"receiver2"_s), u"receiver2, Running, Standby"_s);
         QCOMPARE(page.status().summary, u"7 of 7 running"_s);
         QVERIFY(page.status().state == StepState::Complete);
-        QVERIFY(page.driver.find<ElidedLabel>(u"clusterObservation"_s)->text().contains(u':'));
-        QVERIFY(page.firstIssueTitle().contains("https://"_L1));
+        QVERIFY(page.driver.find<QLabel>(u"pageSubtitle"_s)->text().contains(u':'));
+        QCOMPARE(page.headline(), u"The cluster works"_s);
+        QCOMPARE(page.firstIssueTitle(), u"Dashboard"_s);
 
         page.driver.wizard().goToStep(u"nodes"_s);
         QTRY_VERIFY(page.status().state == StepState::NotVisited);
@@ -363,20 +394,28 @@ private:
         QVERIFY(page.waitForNodeState(u"indexer2"_s, u"Running"_s));
         QVERIFY(killServer(u"indexer2"_s));
         QVERIFY(page.waitForNodeState(u"indexer2"_s, u"Stopped"_s));
-        QCOMPARE(page.view->selectedCard().id, u"node:indexer2"_s);
+        QVERIFY2(page.firstIssueTitle().startsWith("indexer2"_L1),
+                 qPrintable(page.firstIssueTitle()));
+        page.view->selectCard(u"node:indexer2"_s);
         QCOMPARE(page.view->selectedCard().fill, ColourRole::ErrorTint);
         QVERIFY(page.status().state == StepState::Error);
         page.driver.saveScreenshot(u"cluster-node-stopped"_s);
 
         page.driver.click(u"showLogButton"_s);
-        const auto findLogViewer = [&] {
-            return page.driver.wizard().findChild<QTextBrowser *>(u"helpText"_s);
-        };
-        QTRY_VERIFY_WITH_TIMEOUT(findLogViewer() != nullptr, kCheckTimeoutMs);
-        QVERIFY(findLogViewer()->toPlainText().contains("WSO2 Carbon started"_L1));
-        findLogViewer()->window()->close();
+        auto *log = page.driver.find<QPlainTextEdit>(u"logText"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(log->toPlainText().contains("WSO2 Carbon started"_L1),
+                                 kCheckTimeoutMs);
+        const QString path = m_plan.node(u"indexer2")->home + u"/repository/logs/wso2carbon.log"_s;
+        for (const QByteArray &line :
+             {QByteArray("A long line. ").repeated(30) + "End", "More"_ba}) {
+            QVERIFY(writeFile(path, *readFile(path) + QByteArray(line + '\n').repeated(100),
+                              kPublicFileMode));
+            QTRY_VERIFY_WITH_TIMEOUT(log->toPlainText().endsWith(QLatin1StringView(line)),
+                                     kCheckTimeoutMs);
+        }
+        log->window()->close();
 
-        page.driver.click(u"controlServerButton"_s);
+        page.driver.click(u"startServerButton"_s);
         QCOMPARE(page.label(u"indexer2"_s), u"indexer2, Starting"_s);
         QVERIFY(page.waitForNodeState(u"indexer2"_s, u"Running"_s));
         QCOMPARE(page.driver.dialogs().shownDialogTexts, QStringList());
@@ -389,20 +428,24 @@ private:
         const int oldProcessId = serverProcessIdForNode(u"dashboard"_s);
         page.view->selectCard(u"node:dashboard"_s);
         page.driver.dialogs().shouldAcceptQuestions = false;
-        page.driver.click(u"controlServerButton"_s);
-        QCOMPARE(page.driver.dialogs().confirmationQuestions, QStringList{u"Restart dashboard?"_s});
-        QVERIFY(page.label(u"dashboard"_s).contains("Running"_L1));
+        page.driver.click(u"restartServerButton"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(page.driver.dialogs().confirmationQuestions.size(), 1,
+                                  kCheckTimeoutMs);
+        QVERIFY(page.waitUntilCommandHasEnded());
+        QCOMPARE(serverProcessIdForNode(u"dashboard"_s), oldProcessId);
 
         page.driver.dialogs().shouldAcceptQuestions = true;
-        page.driver.click(u"controlServerButton"_s);
+        page.driver.click(u"restartServerButton"_s);
+        QVERIFY(page.waitUntilCommandHasEnded());
         QVERIFY(page.waitForNodeState(u"dashboard"_s, u"Running"_s));
         QVERIFY(serverProcessIdForNode(u"dashboard"_s) != oldProcessId);
     }
 
     void log_is_limited_to_its_last_lines()
     {
-        const Result<QString> log = readServerLog({m_plan, {}, {}, profileById(m_plan.product)},
-                                                  {.isLocal = true}, u"dashboard"_s, 1);
+        const DeploymentInput work{m_plan, {}, {}, profileById(m_plan.product)};
+        ClusterInspector inspector(work, {.isLocal = true});
+        const Result<QString> log = readServerLog(inspector, u"dashboard"_s, 1);
         QVERIFY(log);
         QVERIFY2(log->contains("WSO2 Carbon started"_L1) && !log->contains(u'\n'),
                  qPrintable(*log));
@@ -417,11 +460,34 @@ private:
         QTRY_COMPARE_WITH_TIMEOUT(storing(), u"Working"_s, kCheckTimeoutMs);
         m_hbase->regionServer.reset();
         QTRY_COMPARE_WITH_TIMEOUT(storing(), u"Failing"_s, kCheckTimeoutMs);
-        QVERIFY(page.headline().startsWith("Events are not being stored."_L1));
+        QCOMPARE(page.headline(), u"Events are not being stored"_s);
+        QCOMPARE(page.arrowColour(kReceiverToStoreArrowId), ColourRole::Error);
         QCOMPARE(page.view->card(kHBaseCardId).fill, ColourRole::ErrorTint);
         QVERIFY(page.firstIssueTitle().startsWith("HBase region server is down"_L1));
         QVERIFY(page.status().state == StepState::Error);
         page.driver.saveScreenshot(u"cluster-hbase-down"_s);
+        page.driver.wizard().resize(1024, 700);
+        page.view->selectCard(kHBaseCardId);
+        QVERIFY2(page.firstIssueTitle().startsWith("ZooKeeper at"_L1),
+                 qPrintable(page.firstIssueTitle()));
+        page.driver.saveScreenshot(u"cluster-small"_s);
+    }
+
+    void all_servers_are_stopped_and_started()
+    {
+        ClusterPageFixture page(m_plan);
+        QVERIFY(page.waitUntilCommandHasEnded());
+        const QList<QAction *> actions =
+            page.driver.find<QPushButton>(u"startAndStopButton"_s)->menu()->actions();
+        actions.last()->trigger();
+        QVERIFY(page.waitUntilCommandHasEnded());
+        QCOMPARE(page.status().summary, u"0 of 7 running"_s);
+        actions.first()->trigger();
+        QVERIFY(page.waitUntilCommandHasEnded());
+        QVERIFY2(page.status().summary == "7 of 7 running"_L1,
+                 qPrintable(page.driver.dialogs().shownDialogTexts.last()));
+        QCOMPARE(page.driver.dialogs().confirmationQuestions,
+                 QStringList{u"Stop these servers?"_s});
     }
 
     void no_status_is_green_when_all_servers_are_down()
@@ -434,7 +500,8 @@ private:
             QVERIFY(killServer(node.id));
         QTRY_COMPARE_WITH_TIMEOUT(page.status().summary, u"0 of 7 running"_s, kCheckTimeoutMs);
         QVERIFY(!page.hasGreenIcon());
-        QCOMPARE(page.driver.find<StateIcon>(u"clusterIcon"_s)->iconName(), u"error"_s);
+        QVERIFY(page.status().state == StepState::Error);
+        QVERIFY(!page.driver.find(u"openDashboardButton"_s)->isEnabled());
         page.driver.saveScreenshot(u"cluster-dead"_s);
     }
 };

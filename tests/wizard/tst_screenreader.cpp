@@ -64,12 +64,16 @@ void TestScreenReader::initTestCase()
 void TestScreenReader::every_control_of_every_page_has_a_name()
 {
     const QStringList titles = pageTitles();
-    const QJsonObject pages =
-        m_reader.read(pageTable().last().id, QStringList{u"pages"_s} + titles).object();
+    // The reader goes back from page to page, but the Cluster page has no Back button.
+    QJsonObject pages =
+        m_reader.read(u"write"_s, QStringList{u"pages"_s} + titles.first(titles.size() - 1))
+            .object();
+    pages.insert(titles.last(),
+                 m_reader.read(u"cluster"_s, {u"pages"_s, titles.last()})[titles.last()]);
     QCOMPARE(pages.keys().size(), titles.size());
-    // Every page shows Back, the plan menu, the issues button, the step list and one list item for
+    // Every page shows the plan menu, the issues button, the step list and one list item for
     // each step.
-    const qsizetype controlCountOutsidePage = 4 + titles.size();
+    const qsizetype controlCountOutsidePage = 3 + titles.size();
     for (const QString &title : titles) {
         int controlCount = 0;
         QString previousControlName;

@@ -149,7 +149,7 @@ void TestWalkthrough::going_back_and_forward_keeps_every_input()
     const QStringList ids = m_user->driver().wizard().stepIds();
     for (qsizetype i = ids.size() - 1; i > 0; --i) {
         QCOMPARE(m_user->driver().step(), ids[i]);
-        m_user->click(u"backButton"_s);
+        m_user->press(Qt::Key_Left, Qt::AltModifier);
         QCOMPARE(m_user->plan(), m_samplePlan);
     }
     QCOMPARE(m_user->driver().step(), u"start"_s);

@@ -7,19 +7,14 @@
 #include "cluster/verdictbar.h"
 #include "cluster/verdicts.h"
 #include "diagram/diagramview.h"
-#include "drawing/primitives.h"
 #include "drawing/topologylayout.h"
+#include "look/appstyle.h"
 #include "widgets/controls.h"
-#include "widgets/elidedlabel.h"
-#include "widgets/screenreader.h"
-#include "widgets/stateicon.h"
-#include "widgets/textviewer.h"
 
 #include <QDesktopServices>
 #include <QHBoxLayout>
-#include <QLabel>
+#include <QMenu>
 #include <QPushButton>
-#include <QTextBrowser>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -46,35 +41,56 @@ StepState stepStateForStatusIcon(StatusMark mark)
     return StepState::NotVisited;
 }
 
+QString activityOfCommand(DeploymentKind kind)
+{
+    if (kind == DeploymentKind::Start)
+        return ClusterPage::tr("Starting");
+    return kind == DeploymentKind::Stop ? ClusterPage::tr("Stopping")
+                                        : ClusterPage::tr("Restarting");
+}
+
+QString sentenceForCommand(const ServerCommand &command)
+{
+    if (command.kind == DeploymentKind::Start)
+        return ClusterPage::tr("A start is in progress.");
+    if (!command.isConfirmed)
+        return ClusterPage::tr("Checking the nodes...");
+    return command.kind == DeploymentKind::Stop ? ClusterPage::tr("A stop is in progress.")
+                                                : ClusterPage::tr("A restart is in progress.");
+}
+
 } // namespace
 
 ClusterPage::ClusterPage(PlanSession &session)
     : PlanPage(session, u"cluster"_s, tr("The live state of the nodes.")),
       m_cluster(new LiveCluster(session, *this)),
+      m_verdictBar(new VerdictBar),
+      m_drawingAndDetails(newLayout<QHBoxLayout>()),
       m_diagramView(new DiagramView)
 {
     m_cluster->setParent(this);
     m_diagramView->setObjectName(u"clusterView"_s);
     addHeaderButtons();
-    addSummaryRow();
-    body()->addWidget(m_diagramView, 1);
     m_detailsPanel = new ClusterPanel(session, *m_cluster);
-    body()->addWidget(m_detailsPanel);
+    body()->addWidget(m_verdictBar);
+    body()->addLayout(m_drawingAndDetails, 1);
+    m_drawingAndDetails->addWidget(m_diagramView, 1);
+    m_drawingAndDetails->addWidget(m_detailsPanel);
+
     connect(m_cluster, &LiveCluster::changed, this, &ClusterPage::handleClusterChange);
-    connect(m_cluster, &LiveCluster::logTailReceived, this, &ClusterPage::showLog);
-    connect(m_diagramView, &DiagramView::selectionChanged, this,
-            &ClusterPage::showSelectedNodeDetails);
+    connect(m_detailsPanel, &ClusterPanel::overviewRequested, this,
+            [this] { m_diagramView->selectCard({}); });
+    connect(m_diagramView, &DiagramView::selectionChanged, this, &ClusterPage::showDetails);
     connect(m_diagramView, &DiagramView::selectionActivated, this, [this] { focusNextChild(); });
-    connect(m_detailsPanel, &ClusterPanel::nodeCommandRequested, this,
-            &ClusterPage::confirmAndRunNodeCommand);
+    connect(m_detailsPanel, &ClusterPanel::commandRequested, this, &ClusterPage::runCommand);
     connect(m_detailsPanel, &ClusterPanel::goToFieldRequested, this, &PlanPage::goToFieldRequested);
 }
 
 StepStatus ClusterPage::status() const
 {
     const ClusterDiagnosis &lastKnownDiagnosis = m_cluster->lastDiagnosis();
-    if (lastKnownDiagnosis.nodes.isEmpty())
-        return {.summary = tr("Not checked"), .state = StepState::NotVisited};
+    if (!lastKnownDiagnosis.isObserved())
+        return {.summary = tr("Not observed"), .state = StepState::NotVisited};
     const auto runningCount =
         std::ranges::count(lastKnownDiagnosis.nodes, ServerState::Running, &NodeDiagnosis::state);
     const QString summary =
@@ -118,15 +134,25 @@ bool ClusterPage::goToNextItem(bool forward)
 
 void ClusterPage::load(const ClusterPlan & /*plan*/)
 {
-    showClusterSummary();
+    updateHeader();
+    updateHeaderButtons();
     updateDiagram();
-    showSelectedNodeDetails();
+    showDetails();
 }
 
 void ClusterPage::showEvent(QShowEvent *event)
 {
     PlanPage::showEvent(event);
     m_cluster->setPollingEnabled(true);
+}
+
+void ClusterPage::resizeEvent(QResizeEvent *event)
+{
+    constexpr qreal kMinWidthForColumnLines = 50;
+    PlanPage::resizeEvent(event);
+    const bool isWide = width() >= Grid(this).lines(kMinWidthForColumnLines);
+    m_drawingAndDetails->setDirection(isWide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    m_detailsPanel->setOrientation(isWide ? Qt::Vertical : Qt::Horizontal);
 }
 
 void ClusterPage::hideEvent(QHideEvent *event)
@@ -139,9 +165,9 @@ void ClusterPage::addHeaderButtons()
 {
     m_sendTestEventButton = newButton(tr("Send &test event"), u"sendTestEventButton"_s);
     m_openDashboardButton = newButton(tr("Open &dashboard"), u"openDashboardButton"_s);
-    m_openConsoleButton = newButton(tr("&Open console"), u"openConsoleButton"_s);
-    for (QPushButton *button : {m_sendTestEventButton, m_openDashboardButton, m_openConsoleButton})
-        headerButtonLayout()->addWidget(button, 0, Qt::AlignBottom);
+    m_startAndStopButton = createStartAndStopButton();
+    for (QPushButton *button : {m_sendTestEventButton, m_openDashboardButton, m_startAndStopButton})
+        headerButtonLayout()->addWidget(button, 0, Qt::AlignTop);
     connect(m_sendTestEventButton, &QPushButton::clicked, this, [this] {
         m_diagramView->selectCard({});
         // Move the focus away from the button, which is disabled until the test has ended.
@@ -151,77 +177,61 @@ void ClusterPage::addHeaderButtons()
     connect(m_openDashboardButton, &QPushButton::clicked, this, [this] {
         QDesktopServices::openUrl(QUrl(dashboardUrl(*session().profile(), plan())));
     });
-    connect(m_openConsoleButton, &QPushButton::clicked, this,
-            [this] { QDesktopServices::openUrl(QUrl(consoleUrl(*session().profile(), plan()))); });
 }
 
-void ClusterPage::addSummaryRow()
+QPushButton *ClusterPage::createStartAndStopButton()
 {
-    m_summaryIcon = new StateIcon;
-    m_summaryIcon->setObjectName(u"clusterIcon"_s);
-    m_summaryIcon->setAlignedToFirstLine(false);
-    m_summaryIcon->setIconSize(Grid(this).lines(1.2));
-    m_summaryHeadline = newHeading({}, 1.15);
-    m_summaryHeadline->setObjectName(u"clusterHeadline"_s);
-    m_summaryDetail = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
-    m_summaryDetail->setObjectName(u"clusterObservation"_s);
-    m_summaryDetail->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    m_checkStatusButton = newButton({}, u"checkClusterButton"_s);
-    auto *row = newLayout<QHBoxLayout>();
-    row->addWidget(m_summaryIcon);
-    row->addWidget(m_summaryHeadline);
-    row->addWidget(m_summaryDetail, 1);
-    row->addWidget(m_checkStatusButton);
-    body()->addLayout(row);
-    m_verdictBar = new VerdictBar;
-    body()->addWidget(m_verdictBar);
-    connect(m_checkStatusButton, &QPushButton::clicked, m_cluster, &LiveCluster::checkStatusNow);
+    QPushButton *button = newButton(tr("Start &and stop"), u"startAndStopButton"_s);
+    auto *menu = new QMenu(button);
+    menu->addAction(tr("&Start all"), this, [this] { runCommand({DeploymentKind::Start}); });
+    menu->addAction(tr("&Restart one by one..."), this,
+                    [this] { runCommand({DeploymentKind::Restart}); });
+    menu->addAction(tr("St&op all..."), this, [this] { runCommand({DeploymentKind::Stop}); });
+    button->setMenu(menu);
+    return button;
 }
 
 void ClusterPage::handleClusterChange()
 {
-    if (isVisible()) {
+    if (isVisible())
         load(plan());
-        selectNewlyFailedNode();
-    }
     if (const StepStatus current = status();
         std::exchange(m_lastEmittedStepStatus, current) != current)
         emit statusChanged();
 }
 
-void ClusterPage::showClusterSummary()
+void ClusterPage::updateHeader()
 {
     const ClusterDiagnosis &diagnosis = m_cluster->diagnosis();
-    const bool canConnect = m_cluster->canConnect();
-    StatusMark mark = clusterStatusMark(diagnosis);
-    QString headline = tr("Nodes not checked yet");
-    QString detail = canConnect ? tr("Checking connects over SSH and changes nothing.")
-                                : tr("Enter the address and folder of each node first.");
-    if (!diagnosis.nodes.isEmpty()) {
-        headline = diagnosis.summary();
-        detail = tr("Observed at %1").arg(m_cluster->observedAt().toString(u"HH:mm:ss"_s));
-    } else if (m_cluster->isPolling()) {
-        mark = StatusMark::Busy;
-        headline = tr("Checking the nodes...");
-        detail.clear();
-    }
-    m_summaryIcon->setIcon(statusMarkIconName(mark));
-    m_summaryDetail->setText(detail);
-    m_verdictBar->setVerdicts(diagnosis.nodes.isEmpty() ? judgeFunctions({}, plan(), {})
-                                                        : diagnosis.verdicts);
-    if (headline != m_summaryHeadline->text()) {
-        m_summaryHeadline->setText(headline);
-        announce(*m_summaryHeadline, headline);
-    }
-    m_checkStatusButton->setText(m_cluster->isPolling() ? tr("Chec&k again") : tr("Chec&k nodes"));
-    m_checkStatusButton->setEnabled(canConnect);
-    m_openConsoleButton->setEnabled(canConnect);
-    m_openDashboardButton->setEnabled(canConnect &&
+    m_verdictBar->setVerdicts(diagnosis.isObserved() ? diagnosis.verdicts
+                                                     : judgeFunctions({}, plan(), {}));
+    if (diagnosis.nodes.isEmpty())
+        return setHeader(
+            m_cluster->isPolling() ? tr("Checking the nodes...") : diagnosis.headline(),
+            m_cluster->canConnect() ? tr("Checking changes nothing on the nodes.")
+                                    : tr("Enter the address and folder of each node first."));
+    const std::optional<ServerCommand> &command = m_cluster->runningCommand();
+    const QStringList sentences{
+        diagnosis.runningNodesSentence(),
+        command ? sentenceForCommand(*command)
+                : tr("Checked at %1.").arg(m_cluster->observedAt().toString(u"HH:mm:ss"_s))};
+    setHeader(diagnosis.headline(), sentences.join(u' '));
+}
+
+void ClusterPage::updateHeaderButtons()
+{
+    const ClusterDiagnosis &diagnosis = m_cluster->diagnosis();
+    m_startAndStopButton->setEnabled(diagnosis.isObserved() && !m_cluster->runningCommand());
+    const bool isAnyRunning =
+        std::ranges::count(diagnosis.nodes, ServerState::Running, &NodeDiagnosis::state) > 0;
+    // Without access to the nodes, the dashboard may work nevertheless.
+    m_openDashboardButton->setEnabled(m_cluster->canConnect() &&
+                                      (isAnyRunning || !diagnosis.isObserved()) &&
                                       !dashboardUrl(*session().profile(), plan()).isEmpty());
+    setEmphasis(*m_openDashboardButton,
+                diagnosis.isWorking() ? ButtonEmphasis::Main : ButtonEmphasis::Normal);
     const std::optional<TestEventState> &event = m_cluster->latestEventTest();
-    m_sendTestEventButton->setEnabled(
-        !(event && event->isRunning) &&
-        std::ranges::count(diagnosis.nodes, ServerState::Running, &NodeDiagnosis::state) > 0);
+    m_sendTestEventButton->setEnabled(isAnyRunning && !(event && event->isRunning));
 }
 
 void ClusterPage::updateDiagram()
@@ -230,64 +240,26 @@ void ClusterPage::updateDiagram()
     TopologyState state = topologyStateForDiagnosis(
         plan(), m_cluster->diagnosis(), event ? event->result.eventSteps : QList<TestEventStep>());
     const QStringList boxIds = nodeBoxIds(plan());
-    const QHash<QString, DeploymentKind> &commands = m_cluster->runningCommands();
-    for (qsizetype i = 0; i < boxIds.size(); ++i) {
-        if (const auto command = commands.find(plan().nodes[i].id); command != commands.end())
-            state.elements[boxIds[i]] = {StatusMark::Busy, *command == DeploymentKind::Start
-                                                               ? tr("Starting")
-                                                               : tr("Restarting")};
+    const std::optional<ServerCommand> &command = m_cluster->runningCommand();
+    const bool isUnderWay =
+        command && (command->isConfirmed || command->kind == DeploymentKind::Start);
+    for (qsizetype i = 0; isUnderWay && i < boxIds.size(); ++i) {
+        if (plan().nodes[i].id == command->node)
+            state.elements[boxIds[i]] = {StatusMark::Busy, activityOfCommand(command->kind)};
     }
     m_diagramView->setDiagram(layoutTopology(plan(), session().profile(), state));
 }
 
-/// Selects a node that has just failed in the cluster diagram, so that the user notices it. An
-/// existing selection is kept. Nothing is selected while the details panel shows a test event.
-void ClusterPage::selectNewlyFailedNode()
+void ClusterPage::showDetails()
 {
-    const QList<NodeDiagnosis> &nodes = m_cluster->diagnosis().nodes;
-    if (nodes.isEmpty())
-        return;
-    const QStringList previouslyFailedNodes = std::exchange(m_failedNodes, {});
-    for (qsizetype i = 0; i < nodes.size(); ++i) {
-        if (diagramStateForDiagnosis(nodes[i]).mark != StatusMark::Error)
-            continue;
-        m_failedNodes.append(nodes[i].node);
-        if (!previouslyFailedNodes.contains(nodes[i].node) &&
-            m_diagramView->selectedCard().id.isEmpty() && !m_cluster->latestEventTest())
-            m_diagramView->selectCard(nodeBoxIds(plan()).value(i));
-    }
+    m_detailsPanel->showCard(m_diagramView->selectedCard().id);
 }
 
-void ClusterPage::showSelectedNodeDetails()
+void ClusterPage::runCommand(const ServerCommand &command)
 {
-    m_detailsPanel->showNode(
-        plan().nodes.value(nodeBoxIds(plan()).indexOf(m_diagramView->selectedCard().id)).id);
-}
-
-void ClusterPage::confirmAndRunNodeCommand(const QString &node, DeploymentKind command)
-{
-    const auto runIfConfirmed = [this, node, command](bool isConfirmed) {
-        if (!isConfirmed)
-            return;
-        // Move the focus away from the button, which is disabled while the command runs.
-        m_diagramView->setFocus();
-        m_cluster->startOrRestartServer(node, command);
-    };
-    if (command == DeploymentKind::Start)
-        return runIfConfirmed(true);
-    dialogs().confirm(tr("Restart %1?").arg(node),
-                      tr("The server stops, and does no work until it has started again. This can "
-                         "take several minutes."),
-                      tr("&Restart"), tr("Cancel"), runIfConfirmed);
-}
-
-void ClusterPage::showLog(const QString &node, const QString &text)
-{
-    QTextBrowser *logViewer = openTextViewer(window(), tr("End of the log of %1").arg(node));
-    logViewer->window()->resize(window()->size() * 0.9);
-    logViewer->setFont(monospaceFont());
-    logViewer->setPlainText(text.isEmpty() ? tr("The server has not written a log.") : text);
-    logViewer->moveCursor(QTextCursor::End);
+    // Move the focus away from the button, which is disabled while the command runs.
+    m_diagramView->setFocus();
+    m_cluster->controlServers(command);
 }
 
 } // namespace das

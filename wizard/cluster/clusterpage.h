@@ -1,18 +1,16 @@
 #pragma once
 
-#include "deploy/deployment.h"
 #include "page/planpage.h"
 
-class QLabel;
+class QBoxLayout;
 class QPushButton;
 
 namespace das {
 
 class ClusterPanel;
 class DiagramView;
-class ElidedLabel;
 class LiveCluster;
-class StateIcon;
+struct ServerCommand;
 class VerdictBar;
 
 /// The wizard's last page. It shows the live state of each node in a diagram of the cluster.
@@ -23,6 +21,7 @@ public:
     explicit ClusterPage(PlanSession &session);
 
     StepStatus status() const override;
+    bool hasFooter() const override { return false; }
     QString helpText() const override;
     /// Selects the next node that has an error or a warning.
     bool goToNextItem(bool forward) override;
@@ -30,32 +29,28 @@ public:
 protected:
     void load(const ClusterPlan &plan) override;
     void showEvent(QShowEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
     void hideEvent(QHideEvent *event) override;
 
 private:
     void addHeaderButtons();
-    void addSummaryRow();
+    QPushButton *createStartAndStopButton();
     void handleClusterChange();
-    void showClusterSummary();
+    void updateHeader();
+    void updateHeaderButtons();
     void updateDiagram();
-    void selectNewlyFailedNode();
-    void showSelectedNodeDetails();
-    void confirmAndRunNodeCommand(const QString &node, DeploymentKind command);
-    void showLog(const QString &node, const QString &text);
+    void showDetails();
+    void runCommand(const ServerCommand &command);
 
     LiveCluster *m_cluster;
     QPushButton *m_openDashboardButton = nullptr;
-    QPushButton *m_openConsoleButton = nullptr;
+    QPushButton *m_startAndStopButton = nullptr;
     QPushButton *m_sendTestEventButton = nullptr;
-    StateIcon *m_summaryIcon = nullptr;
-    QLabel *m_summaryHeadline = nullptr;
-    ElidedLabel *m_summaryDetail = nullptr;
-    QPushButton *m_checkStatusButton = nullptr;
-    VerdictBar *m_verdictBar = nullptr;
+    VerdictBar *m_verdictBar;
+    QBoxLayout *m_drawingAndDetails;
     DiagramView *m_diagramView;
     ClusterPanel *m_detailsPanel = nullptr;
     StepStatus m_lastEmittedStepStatus;
-    QStringList m_failedNodes; ///< The nodes that had an error at the previous status check.
 };
 
 } // namespace das

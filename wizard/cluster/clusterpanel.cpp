@@ -1,20 +1,24 @@
 #include "cluster/clusterpanel.h"
 
 #include "bundle/clientsteps.h"
+#include "cluster/detailrows.h"
 #include "cluster/diagnosismarks.h"
-#include "drawing/primitives.h"
+#include "cluster/logdialog.h"
+#include "look/appstyle.h"
+#include "look/colours.h"
 #include "session/plansession.h"
-#include "steps/stepstatus.h"
 #include "widgets/controls.h"
-#include "widgets/elidedlabel.h"
 #include "widgets/fieldhelp.h"
-#include "widgets/panel.h"
 #include "widgets/passwordfield.h"
 #include "widgets/screenreader.h"
 
-#include <QHBoxLayout>
+#include <QBoxLayout>
+#include <QDesktopServices>
+#include <QLabel>
+#include <QPainter>
 #include <QPushButton>
-#include <QVBoxLayout>
+#include <QToolButton>
+#include <QUrl>
 
 #include <algorithm>
 
@@ -22,84 +26,16 @@ namespace das {
 
 namespace {
 
-constexpr qreal kIssueListHeightLines = 4.5;
+constexpr qreal kDetailsColumnWidthLines = 15;
+constexpr qreal kDetailsRowHeightLines = 9.5;
 
-IssueRow createIssueRow(const QString &icon, const QString &title, const QString &detail = {})
+QWidget *newButtonColumn(const QList<QPushButton *> &buttons)
 {
-    return {.icon = icon,
-            .title = title,
-            .detail = detail,
-            .clipboardText = (title + u' ' + detail).trimmed()};
-}
-
-/// Returns a row for `cause`, which has the remedy, and a row for each of its consequences. The
-/// rows name their node unless it is `shownNode`.
-QList<IssueRow> rowsForCause(const ClusterIssue &cause, const QString &shownNode)
-{
-    const auto titleOf = [&shownNode](const ClusterIssue &issue) {
-        return issue.node == shownNode ? issue.message : issue.messageWithNode();
-    };
-    QList<IssueRow> rows{toIssueRow(cause)};
-    rows.first().title = titleOf(cause);
-    for (const ClusterIssue &consequence : distinctConsequences(cause))
-        rows.append(createIssueRow(u"hint"_s,
-                                   ClusterPanel::tr("Consequence: %1").arg(titleOf(consequence)),
-                                   consequence.detail));
-    return rows;
-}
-
-/// Returns the rows for all causes that affect `node`, including those outside it.
-QList<IssueRow> nodeDiagnosisRows(const NodeDiagnosis &node, const ClusterDiagnosis &cluster)
-{
-    QList<IssueRow> rows;
-    for (const ClusterIssue &cause : cluster.causes()) {
-        if (cause.node == node.node || (cause.node.isEmpty() && cause.isError()) ||
-            std::ranges::count(cause.consequences, node.node, &ClusterIssue::node) > 0)
-            rows += rowsForCause(cause, node.node);
-    }
-    if (node.state == ServerState::Unknown && rows.isEmpty())
-        return {createIssueRow(statusMarkIconName(StatusMark::Unknown),
-                               ClusterPanel::tr("The state is not known"))};
-    const QString details = node.details.join(u" · "_s);
-    if (rows.isEmpty())
-        rows.append(createIssueRow(statusMarkIconName(diagramStateForDiagnosis(node).mark),
-                                   ClusterPanel::tr("No issues were found"), details));
-    else if (!details.isEmpty())
-        rows.append(createIssueRow(u"hint"_s, ClusterPanel::tr("Details"), details));
-    return rows;
-}
-
-/// Returns one list row for each step of the test that sends an event through the cluster.
-///
-/// Steps that have not passed come before those that have. Within each of these two groups, the
-/// newest step comes first, and clean-up steps come last.
-QList<IssueRow> rowsForTestEventSteps(QList<TestEventStep> eventSteps)
-{
-    std::ranges::reverse(eventSteps);
-    std::ranges::stable_sort(eventSteps, {}, [](const TestEventStep &eventStep) {
-        return std::pair(eventStep.outcome == TestEventStepOutcome::Passed,
-                         eventStep.kind == TestEventStepKind::CleanUp);
-    });
-    QList<IssueRow> rows;
-    for (const TestEventStep &eventStep : std::as_const(eventSteps)) {
-        rows.append(createIssueRow(statusMarkIconName(markForEventStepOutcome(eventStep.outcome)),
-                                   u"%1 (%2)"_s.arg(eventStepTitle(eventStep.kind), eventStep.node),
-                                   withFixInstructions(eventStep.message, {eventStep.remedy})));
-    }
-    return rows;
-}
-
-QList<IssueRow> rowsForClusterUrls(const ProductProfile &profile, const ClusterPlan &plan)
-{
-    QStringList lines;
-    if (const QString url = dashboardUrl(profile, plan); !url.isEmpty())
-        lines.append(ClusterPanel::tr("Dashboard: %1").arg(url));
-    lines.append(ClusterPanel::tr("Management console: %1").arg(consoleUrl(profile, plan)));
-    lines.append(plan.security.hasCustomAdminPassword
-                     ? ClusterPanel::tr("Sign in as the administrator, usually admin. The password "
-                                        "is on the Security page.")
-                     : ClusterPanel::tr("The default user is admin, with the password admin."));
-    return {createIssueRow(u"hint"_s, lines.first(), lines.sliced(1).join(QChar::LineSeparator))};
+    auto *widget = new QWidget;
+    auto *column = newLayout<QVBoxLayout>(widget, 1.0 / 4);
+    for (QPushButton *button : buttons)
+        column->addWidget(button, 0, button->isFlat() ? Qt::AlignLeft : Qt::Alignment());
+    return widget;
 }
 
 } // namespace
@@ -107,82 +43,135 @@ QList<IssueRow> rowsForClusterUrls(const ProductProfile &profile, const ClusterP
 ClusterPanel::ClusterPanel(PlanSession &session, LiveCluster &cluster)
     : m_session(session),
       m_cluster(cluster),
-      m_titleLabel(new ElidedLabel(1, ElidedLabel::TextColour::Text, QFont::DemiBold)),
-      m_showLogButton(newButton({}, u"showLogButton"_s)),
-      m_startOrRestartButton(newButton({}, u"controlServerButton"_s)),
-      m_copyPublisherSettingsButton(
-          newButton(tr("Copy settings for &publishers"), u"copyPublishersButton"_s)),
-      m_copyPasswordButton(newButton(tr("Copy password"), u"copyAdminPasswordButton"_s)),
+      m_contentLayout(newLayout<QVBoxLayout>()),
+      m_titleLabel(newHeading({}, 1.2)),
       m_issuesView(new IssuesView(u"clusterDetails"_s, tr("Details")))
 {
+    const Grid grid(this);
     m_titleLabel->setObjectName(u"clusterDetailsTitle"_s);
-    m_titleLabel->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    m_issuesView->setFixedHeight(Grid(this).lines(kIssueListHeightLines));
-    auto *column = newLayout<QVBoxLayout>(this, 1.0 / 4);
-    auto *titleRow = newLayout<QHBoxLayout>();
-    titleRow->addWidget(m_titleLabel, 1);
-    for (QPushButton *button : {m_showLogButton, m_startOrRestartButton, m_copyPasswordButton,
-                                m_copyPublisherSettingsButton})
-        titleRow->addWidget(button);
-    column->addLayout(titleRow);
-    // Wrap the list in a Panel widget, which gives it the same border as the cluster diagram.
-    auto *card = new Panel;
-    const int margin = Grid(this).lines(1.0 / 6);
-    card->setContentsMargins(margin, margin, margin, margin);
+    m_titleLabel->setWordWrap(true);
     m_issuesView->setFrameShape(QFrame::NoFrame);
-    newLayout<QVBoxLayout>(card)->addWidget(m_issuesView);
-    column->addWidget(card);
-    connect(m_showLogButton, &QPushButton::clicked, this,
-            [this] { m_cluster.readLog(m_shownNodeId); });
-    connect(m_startOrRestartButton, &QPushButton::clicked, this,
-            [this] { emit nodeCommandRequested(m_shownNodeId, m_startButtonCommand); });
-    connect(m_copyPublisherSettingsButton, &QPushButton::clicked, this,
-            &ClusterPanel::copyEventPublisherSettings);
-    setHelp(*m_copyPasswordButton, tr("Copies the administrator's password to the clipboard."));
-    connect(m_copyPasswordButton, &QPushButton::clicked, this,
-            [this] { copyPasswordToClipboard(m_session.secrets().value(kAdminPasswordName)); });
-    connect(&session, &PlanSession::secretsChanged, this, &ClusterPanel::updateCopyPasswordButton);
+    m_issuesView->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_issuesView->viewport()->setAutoFillBackground(false);
+    QToolButton *overviewButton =
+        newToolButton(u"close"_s, tr("Show the whole cluster"), u"clusterOverviewButton"_s);
+    m_overviewButton = overviewButton;
+    m_nodeButtons = createNodeButtons();
+    m_clusterButtons = createClusterButtons();
+
+    auto *column = newLayout<QVBoxLayout>(this, 1.0 / 4);
+    column->setContentsMargins(QMargins() + grid.lines(4.0 / 9));
+    auto *titleRow = newLayout<QHBoxLayout>();
+    titleRow->setContentsMargins(
+        marginsMirroredForRtl(grid.lines(2.0 / 3), grid.lines(1.0 / 3), 0, 0));
+    titleRow->addWidget(m_titleLabel, 1);
+    titleRow->addWidget(overviewButton, 0, Qt::AlignTop);
+    column->addLayout(titleRow);
+    column->addLayout(m_contentLayout, 1);
+    m_contentLayout->addWidget(m_issuesView, 1);
+    m_contentLayout->addWidget(m_nodeButtons, 0, Qt::AlignTop);
+    m_contentLayout->addWidget(m_clusterButtons, 0, Qt::AlignTop);
+
+    connect(overviewButton, &QToolButton::clicked, this, &ClusterPanel::overviewRequested);
+    connect(&session, &PlanSession::secretsChanged, this, &ClusterPanel::updateButtons);
     connect(m_issuesView, &IssuesView::chosen, this, &ClusterPanel::goToFieldRequested);
 }
 
-void ClusterPanel::showNode(const QString &node)
+void ClusterPanel::showCard(const QString &cardId)
 {
-    m_shownNodeId = node;
-    m_showLogButton->setVisible(!node.isEmpty());
-    m_startOrRestartButton->setVisible(!node.isEmpty());
-    m_copyPublisherSettingsButton->setVisible(node.isEmpty());
-    updateCopyPasswordButton();
-    if (node.isEmpty())
+    const ClusterPlan &plan = m_session.plan();
+    const NodePlan node = plan.nodes.value(nodeBoxIds(plan).indexOf(cardId));
+    m_shownNodeId = node.id;
+    m_overviewButton->setVisible(!cardId.isEmpty());
+    updateButtons();
+    if (!node.id.isEmpty())
+        return showNode(node);
+    const QList<IssueRow> services = rowsForServices(cardId, m_cluster.diagnosis(), plan);
+    if (services.isEmpty())
         return showClusterOverview();
+    m_titleLabel->setText(tr("Servers"));
+    m_issuesView->setRows(services);
+}
 
-    const NodeDiagnosis *found = m_cluster.diagnosis().find(node);
+void ClusterPanel::setOrientation(Qt::Orientation orientation)
+{
+    const bool isColumn = orientation == Qt::Vertical;
+    const Grid grid(this);
+    m_contentLayout->setDirection(isColumn ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    // The width suits the longest button, so that the drawing does not move with the selection.
+    const int width = std::max(grid.lines(kDetailsColumnWidthLines),
+                               m_copyPublisherSettingsButton->sizeHint().width() + grid.lines());
+    setMinimumSize(width, grid.lines(kDetailsRowHeightLines));
+    setMaximumWidth(isColumn ? width : QWIDGETSIZE_MAX);
+}
+
+void ClusterPanel::paintEvent(QPaintEvent * /*event*/)
+{
+    QPainter painter(this);
+    paintCard(painter, *this, rect(), panelColour(palette()));
+}
+
+QWidget *ClusterPanel::createNodeButtons()
+{
+    const auto newCommandButton = [this](DeploymentKind kind, const QString &text,
+                                         const QString &name) {
+        QPushButton *button = newButton(text, name);
+        connect(button, &QPushButton::clicked, this, [this, kind] {
+            emit commandRequested({kind, m_shownNodeId});
+        });
+        return button;
+    };
+    m_startButton = newCommandButton(DeploymentKind::Start, tr("&Start"), u"startServerButton"_s);
+    m_restartButton =
+        newCommandButton(DeploymentKind::Restart, tr("Re&start..."), u"restartServerButton"_s);
+    m_stopButton = newCommandButton(DeploymentKind::Stop, tr("St&op..."), u"stopServerButton"_s);
+    m_showLogButton = newButton(tr("Show &log"), u"showLogButton"_s);
+    connect(m_showLogButton, &QPushButton::clicked, this, &ClusterPanel::openLog);
+    return newButtonColumn({m_showLogButton, m_startButton, m_restartButton, m_stopButton});
+}
+
+QWidget *ClusterPanel::createClusterButtons()
+{
+    m_signInButton = newButton(tr("S&ign in to the nodes"), u"checkClusterButton"_s);
+    connect(m_signInButton, &QPushButton::clicked, this, [this] {
+        m_issuesView->setFocus(); // The button is about to disappear.
+        m_cluster.checkStatusNow();
+    });
+    m_sshSettingsButton = newButton(tr("Change SS&H settings"), u"sshSettingsButton"_s);
+    connect(m_sshSettingsButton, &QPushButton::clicked, this,
+            [this] { emit goToFieldRequested(u"ssh/user"_s); });
+    m_openConsoleButton = newLinkButton(tr("&Open console"), u"openConsoleButton"_s);
+    connect(m_openConsoleButton, &QPushButton::clicked, this, [this] {
+        QDesktopServices::openUrl(QUrl(consoleUrl(*m_session.profile(), m_session.plan())));
+    });
+    m_copyPasswordButton = newLinkButton(tr("Copy password"), u"copyAdminPasswordButton"_s);
+    setHelp(*m_copyPasswordButton, tr("Copies the administrator's password to the clipboard."));
+    connect(m_copyPasswordButton, &QPushButton::clicked, this,
+            [this] { copyPasswordToClipboard(m_session.secrets().value(kAdminPasswordName)); });
+    m_copyPublisherSettingsButton =
+        newLinkButton(tr("Copy settings for &publishers"), u"copyPublishersButton"_s);
+    connect(m_copyPublisherSettingsButton, &QPushButton::clicked, this,
+            &ClusterPanel::copyEventPublisherSettings);
+    return newButtonColumn({m_openConsoleButton, m_copyPasswordButton,
+                            m_copyPublisherSettingsButton, m_sshSettingsButton, m_signInButton});
+}
+
+void ClusterPanel::showNode(const NodePlan &node)
+{
+    const NodeDiagnosis *found = m_cluster.diagnosis().find(node.id);
     const NodeDiagnosis diagnosis = found == nullptr ? NodeDiagnosis() : *found;
-    const bool hasNodeResponded =
-        diagnosis.state != ServerState::Unknown && diagnosis.state != ServerState::Unreachable;
-    m_titleLabel->setText(tr("%1 (%2): %3")
-                              .arg(node, m_session.plan().node(node)->ip,
-                                   diagramStateForDiagnosis(diagnosis).status));
-    m_issuesView->setRows(nodeDiagnosisRows(diagnosis, m_cluster.diagnosis()));
-    m_startButtonCommand = m_cluster.runningCommands().value(
-        node, hasNodeResponded && diagnosis.state != ServerState::Stopped ? DeploymentKind::Restart
-                                                                          : DeploymentKind::Start);
-    m_startOrRestartButton->setText(
-        m_startButtonCommand == DeploymentKind::Start ? tr("&Start") : tr("Re&start..."));
-    // A running command holds the lock of all nodes, so no second one can begin.
-    m_startOrRestartButton->setEnabled(hasNodeResponded && m_cluster.runningCommands().isEmpty());
-    // The button stays enabled while the log is read, so that it keeps the focus.
-    m_showLogButton->setText(m_cluster.isReadingLog() ? tr("Reading log...") : tr("Show &log"));
-    m_showLogButton->setEnabled(hasNodeResponded);
+    m_titleLabel->setText(
+        tr("%1 (%2): %3").arg(node.id, node.ip, diagramStateForDiagnosis(diagnosis).status));
+    m_issuesView->setRows(rowsForNode(diagnosis, m_cluster.diagnosis()));
+    for (QPushButton *button : {m_startButton, m_restartButton, m_stopButton}) {
+        button->setVisible((button == m_startButton) == (diagnosis.state == ServerState::Stopped));
+        button->setEnabled(!m_cluster.runningCommand());
+    }
 }
 
 void ClusterPanel::showClusterOverview()
 {
-    const bool canShowClusterUrls = m_cluster.canConnect();
-    QList<IssueRow> rows;
-    for (const ClusterIssue &cause : m_cluster.diagnosis().causes()) {
-        if (cause.severity != Severity::Hint)
-            rows += rowsForCause(cause, {});
-    }
+    QList<IssueRow> rows = rowsForCluster(m_cluster.diagnosis());
     QString title = rows.isEmpty() ? tr("Addresses") : tr("Issues");
     if (const std::optional<TestEventState> &event = m_cluster.latestEventTest()) {
         rows = rowsForTestEventSteps(event->result.eventSteps) + rows;
@@ -193,17 +182,32 @@ void ClusterPanel::showClusterOverview()
         if (!event->isRunning && title != m_titleLabel->text())
             announce(*this, title);
     }
-    if (canShowClusterUrls)
-        rows += rowsForClusterUrls(*m_session.profile(), m_session.plan());
+    if (m_cluster.canConnect() && m_cluster.diagnosis().count(Severity::Error) == 0)
+        rows += rowsForAddresses(*m_session.profile(), m_session.plan());
     m_titleLabel->setText(title);
     m_issuesView->setRows(rows);
-    m_copyPublisherSettingsButton->setEnabled(canShowClusterUrls);
 }
 
-void ClusterPanel::updateCopyPasswordButton()
+void ClusterPanel::updateButtons()
 {
-    m_copyPasswordButton->setVisible(m_shownNodeId.isEmpty() &&
-                                     m_session.secrets().contains(kAdminPasswordName));
+    const ClusterDiagnosis &diagnosis = m_cluster.diagnosis();
+    const NodeDiagnosis *node = diagnosis.find(m_shownNodeId);
+    const bool showsObservedNode = node != nullptr && node->isObserved();
+    m_nodeButtons->setVisible(showsObservedNode);
+    m_clusterButtons->setVisible(!showsObservedNode && m_cluster.canConnect());
+    const bool lacksAccess = !std::ranges::all_of(diagnosis.nodes, &NodeDiagnosis::isObserved);
+    m_signInButton->setVisible(lacksAccess || !m_cluster.isPolling());
+    setEmphasis(*m_signInButton,
+                diagnosis.isObserved() ? ButtonEmphasis::Normal : ButtonEmphasis::Main);
+    m_sshSettingsButton->setVisible(lacksAccess);
+    m_copyPasswordButton->setVisible(m_session.secrets().contains(kAdminPasswordName));
+}
+
+void ClusterPanel::openLog()
+{
+    auto *dialog = new LogDialog(m_shownNodeId, window());
+    m_cluster.followLog(m_shownNodeId, *dialog);
+    dialog->show();
 }
 
 void ClusterPanel::copyEventPublisherSettings()

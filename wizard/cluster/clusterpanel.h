@@ -3,43 +3,61 @@
 #include "cluster/livecluster.h"
 #include "widgets/issuesview.h"
 
+class QBoxLayout;
+class QLabel;
 class QPushButton;
 
 namespace das {
 
-class ElidedLabel;
-
-/// The panel below the diagram on the Cluster page. For a selected node, it shows the node's issues
-/// and the buttons that start the server and show its log. If no node is selected, it shows the
-/// result of the last test event and the cluster's addresses.
+/// The panel beside the drawing on the Cluster page. It shows the details and the actions of the
+/// selected card. Without a selection, it shows the last test event, and the causes of all issues
+/// or else the cluster's addresses.
 class ClusterPanel : public QWidget {
     Q_OBJECT
 
 public:
     ClusterPanel(PlanSession &session, LiveCluster &cluster);
 
-    /// Shows the node with the ID `node`, or the whole cluster if it is empty.
-    void showNode(const QString &node);
+    /// Shows the node or the service of a card of the drawing, or else the whole cluster.
+    void showCard(const QString &cardId);
+    /// Arranges the panel as a column beside the drawing, or as a row below it.
+    void setOrientation(Qt::Orientation orientation);
 
 signals:
-    void nodeCommandRequested(const QString &node, das::DeploymentKind command);
+    void commandRequested(const das::ServerCommand &command);
     void goToFieldRequested(const QString &planKey);
+    void overviewRequested();
+
+protected:
+    void paintEvent(QPaintEvent *event) override;
 
 private:
+    QWidget *createNodeButtons();
+    QWidget *createClusterButtons();
+    void showNode(const NodePlan &node);
     void showClusterOverview();
-    void updateCopyPasswordButton();
+    void updateButtons();
+    void openLog();
     void copyEventPublisherSettings();
 
     PlanSession &m_session;
     LiveCluster &m_cluster;
     QString m_shownNodeId;
-    DeploymentKind m_startButtonCommand = DeploymentKind::Start;
-    ElidedLabel *m_titleLabel;
-    QPushButton *m_showLogButton;
-    QPushButton *m_startOrRestartButton;
-    QPushButton *m_copyPublisherSettingsButton;
-    QPushButton *m_copyPasswordButton;
+    QBoxLayout *m_contentLayout;
+    QLabel *m_titleLabel;
     IssuesView *m_issuesView;
+    QWidget *m_overviewButton = nullptr;
+    QWidget *m_nodeButtons = nullptr;
+    QWidget *m_clusterButtons = nullptr;
+    QPushButton *m_showLogButton = nullptr;
+    QPushButton *m_startButton = nullptr;
+    QPushButton *m_restartButton = nullptr;
+    QPushButton *m_stopButton = nullptr;
+    QPushButton *m_signInButton = nullptr;
+    QPushButton *m_sshSettingsButton = nullptr;
+    QPushButton *m_openConsoleButton = nullptr;
+    QPushButton *m_copyPublisherSettingsButton = nullptr;
+    QPushButton *m_copyPasswordButton = nullptr;
 };
 
 } // namespace das

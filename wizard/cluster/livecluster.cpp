@@ -1,5 +1,6 @@
 #include "cluster/livecluster.h"
 
+#include "cluster/logdialog.h"
 #include "page/dialogs.h"
 #include "review/interactiverun.h"
 #include "session/deploymentstate.h"
@@ -67,51 +68,66 @@ QDateTime LiveCluster::observedAt() const
     return oldestObservationTime.toLocalTime();
 }
 
-void LiveCluster::startOrRestartServer(const QString &node, DeploymentKind command)
+void LiveCluster::controlServers(const ServerCommand &command)
 {
-    m_runningCommandByNode.insert(node, command);
-    const auto finish = [this, node](const Outcome &outcome) {
-        m_runningCommandByNode.remove(node);
-        restartPolling(); // Poll again, because the command may have changed the node's state.
+    m_runningCommand = command;
+    const auto finish = [this](const Outcome &outcome) {
+        m_runningCommand.reset();
+        restartPolling(); // The command may have changed the state of the nodes.
         if (outcome.severity == Outcome::Severity::Error ||
             outcome.severity == Outcome::Severity::Warning)
             m_tasks.dialogs().showText(outcome.headline, outcomeText(outcome));
     };
-    m_tasks.start([this, node, command, finish](ClusterTask &task, const DeploymentInput &work,
-                                                const NodeAccess &access) {
-        const DeploymentOptions options{
-            .kind = command,
-            .access = access.access,
-            .isLocal = access.isLocal,
-            .selectedNode = node,
-            .signIn = access.signIn,
-            // The page has asked already, and the run changes no files.
-            .confirmChanges = [](const Review & /*review*/) { return true; }};
-        task.postToGuiThread(
-            [finish, outcome = InteractiveRun(m_tasks, task).deploy(work, options).outcome] {
-                finish(outcome);
-            });
+    m_tasks.start([this, command, finish](ClusterTask &task, const DeploymentInput &work,
+                                          const NodeAccess &access) {
+        DeploymentOptions options{.kind = command.kind,
+                                  .access = access.access,
+                                  .isLocal = access.isLocal,
+                                  .selectedNode = command.node,
+                                  .signIn = access.signIn};
+        options.confirmChanges = [this, &task](const Review &review) {
+            return task.ask<bool>(
+                [this, review](const auto &answer) { confirmCommand(review, answer); });
+        };
+        const Outcome outcome = InteractiveRun(m_tasks, task).deploy(work, options).outcome;
+        task.postToGuiThread([finish, outcome] { finish(outcome); });
     });
     emit changed();
 }
 
-void LiveCluster::readLog(const QString &node)
+void LiveCluster::confirmCommand(const Review &review, const std::function<void(bool)> &answer)
 {
-    if (std::exchange(m_isReadingLog, true))
-        return;
-    const auto finish = [this, node](const Result<QString> &log) {
-        m_isReadingLog = false;
+    const auto proceed = [this, answer](bool isConfirmed) {
+        if (m_runningCommand)
+            m_runningCommand->isConfirmed = isConfirmed;
         emit changed();
-        if (log)
-            emit logTailReceived(node, *log);
-        else
-            m_tasks.dialogs().showError(tr("The log of %1 cannot be read").arg(node), log.error());
+        answer(isConfirmed);
     };
-    m_tasks.start([=](ClusterTask &task, const DeploymentInput &work, const NodeAccess &options) {
-        task.postToGuiThread(
-            [finish, log = readServerLog(work, options, node, kShownLogLines)] { finish(log); });
-    });
-    emit changed();
+    if (review.question().isEmpty())
+        return proceed(true);
+    const auto count = int(std::ranges::count_if(
+        review.nodes, [](const NodeProgress &node) { return node.group > 0; }));
+    m_tasks.dialogs().confirm(review.question(), review.summary().join(u'\n'),
+                              review.kind == DeploymentKind::Stop
+                                  ? tr("&Stop %n nodes", nullptr, count)
+                                  : tr("&Restart %n nodes", nullptr, count),
+                              tr("Cancel"), proceed);
+}
+
+void LiveCluster::followLog(const QString &node, LogDialog &dialog)
+{
+    const std::shared_ptr<ClusterTask> reader = m_tasks.start(
+        [node, &dialog](ClusterTask &task, const DeploymentInput &work, const NodeAccess &access) {
+            ClusterInspector inspector(work, access);
+            while (!task.isCancelled()) {
+                const Result<QString> log = readServerLog(inspector, node, kShownLogLines);
+                task.postToGuiThread([&dialog, log] { dialog.showLog(log); });
+                task.sleepUnlessCancelled(kClusterPollInterval);
+            }
+        });
+    // A cancelled task delivers nothing any more, so it never uses the deleted dialog.
+    connect(&dialog, &QObject::destroyed, this, [reader] { reader->cancel(); });
+    connect(&m_session, &PlanSession::planReplaced, &dialog, &QDialog::reject);
 }
 
 void LiveCluster::sendTestEvent()
@@ -149,8 +165,7 @@ void LiveCluster::resetForNewPlan()
     m_tasks.forgetPasswords();
     m_plan = m_session.plan();
     m_wasStatusCheckRequested = false;
-    m_isReadingLog = false;
-    m_runningCommandByNode.clear();
+    m_runningCommand.reset();
     m_latestEventTest.reset();
     m_lastKnownDiagnosis = {};
     restartPolling();

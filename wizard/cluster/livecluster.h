@@ -15,6 +15,15 @@ struct TestEventState {
     bool isRunning = true;
 };
 
+class LogDialog;
+
+/// A start, stop or restart that the user has asked for.
+struct ServerCommand {
+    DeploymentKind kind;
+    QString node = {};        ///< The ID of the node, or an empty string for all nodes.
+    bool isConfirmed = false; ///< False until the run begins to change anything.
+};
+
 /// Polls the status of the cluster's nodes, and runs the user's commands on them, such as a
 /// restart. No function blocks.
 class LiveCluster : public QObject {
@@ -42,13 +51,15 @@ public:
     /// Returns the time of the oldest node status in lastDiagnosis(), converted to local time.
     QDateTime observedAt() const;
 
-    /// Starts or restarts a server. An outcome with an error or a warning is shown in a dialog.
-    void startOrRestartServer(const QString &node, DeploymentKind command);
-    /// Returns the commands that are in progress, by node.
-    const QHash<QString, DeploymentKind> &runningCommands() const { return m_runningCommandByNode; }
-    /// Reads the end of a node's log, and emits logTailReceived(). A failure is shown in a dialog.
-    void readLog(const QString &node);
-    bool isReadingLog() const { return m_isReadingLog; }
+    /// Runs `command`, and asks before it stops a server. An outcome with an error or a warning is
+    /// shown in a dialog.
+    void controlServers(const ServerCommand &command);
+    /// Returns the command that is in progress. It holds the lock of all nodes, so no second one
+    /// can begin.
+    const std::optional<ServerCommand> &runningCommand() const { return m_runningCommand; }
+
+    /// Keeps showing the end of the node's log in `dialog`, until that is closed.
+    void followLog(const QString &node, LogDialog &dialog);
 
     void sendTestEvent();
     /// Returns the latest end-to-end event test. Its result is discarded when the state of a node
@@ -57,9 +68,9 @@ public:
 
 signals:
     void changed();
-    void logTailReceived(const QString &node, const QString &text);
 
 private:
+    void confirmCommand(const Review &review, const std::function<void(bool)> &answer);
     void handlePlanChange();
     void resetForNewPlan();
     void restartPolling();
@@ -76,8 +87,7 @@ private:
     ClusterDiagnosis m_currentDiagnosis;
     ClusterDiagnosis m_lastKnownDiagnosis;
     QTimer m_diagnosisExpiryTimer;
-    QHash<QString, DeploymentKind> m_runningCommandByNode;
-    bool m_isReadingLog = false;
+    std::optional<ServerCommand> m_runningCommand;
     std::optional<TestEventState> m_latestEventTest;
     /// This member is declared last so that it is destroyed first. Its worker threads must end
     /// before the other members are destroyed.

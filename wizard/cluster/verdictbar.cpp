@@ -28,6 +28,7 @@ void VerdictBar::setVerdicts(const QList<FunctionVerdict> &verdicts)
         const DiagramElementState state = diagramStateForVerdict(verdicts[i]);
         const Card &card = m_cards.at(i);
         card.icon->setIcon(statusMarkIconName(state.mark));
+        card.panel->setFailed(state.mark == StatusMark::Error);
         card.title->setText(verdicts[i].title());
         card.state->setText(state.status, state.issue);
         card.state->setObjectName(verdicts[i].name() + u"Verdict"_s);
@@ -42,8 +43,9 @@ VerdictBar::Card VerdictBar::addCard()
                     new ElidedLabel(1, ElidedLabel::TextColour::Text, QFont::DemiBold),
                     new ElidedLabel(1, ElidedLabel::TextColour::Secondary)};
     const Grid grid(this);
-    card.panel->setContentsMargins(grid.lines(0.5), grid.lines(0.25), grid.lines(0.25),
-                                   grid.lines(0.25));
+    card.panel->setContentsMargins(grid.lines(0.6), grid.lines(0.6), grid.lines(0.3),
+                                   grid.lines(0.6));
+    card.icon->setIconSize(grid.lines(1.1));
     card.icon->setAlignedToFirstLine(false);
     card.title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     card.state->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);

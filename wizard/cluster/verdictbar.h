@@ -7,6 +7,7 @@
 namespace das {
 
 class ElidedLabel;
+class Panel;
 class StateIcon;
 
 /// A row of cards, one for each verdict of a diagnosis.
@@ -18,7 +19,7 @@ public:
 
 private:
     struct Card {
-        QWidget *panel;
+        Panel *panel;
         StateIcon *icon;
         ElidedLabel *title;
         ElidedLabel *state;

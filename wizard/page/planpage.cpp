@@ -8,6 +8,7 @@
 #include "widgets/issuestrip.h"
 #include "widgets/pagebody.h"
 #include "widgets/passwordfield.h"
+#include "widgets/screenreader.h"
 #include "widgets/secondarylabel.h"
 #include "widgets/wrappingrow.h"
 
@@ -134,6 +135,14 @@ void PlanPage::testConnections()
         m_connectionPanel->startTests();
 }
 
+void PlanPage::setHeader(const QString &title, const QString &subtitle)
+{
+    if (title != m_titleLabel->text())
+        announce(*m_titleLabel, title);
+    m_titleLabel->setText(title);
+    m_subtitleLabel->setText(subtitle);
+}
+
 Form *PlanPage::addForm(QVBoxLayout *layout)
 {
     m_form = new Form(m_session);
@@ -186,8 +195,11 @@ void PlanPage::buildHeader()
     auto *headerLayout = new WrappingRow(1);
     m_headerTextLayout = new QVBoxLayout;
     m_titleLabel = newHeading(m_heading, kTitleFontScale);
+    m_titleLabel->setObjectName(u"pageTitle"_s);
     m_headerTextLayout->addWidget(m_titleLabel);
-    m_headerTextLayout->addWidget(new SecondaryLabel(m_subtitle));
+    m_subtitleLabel = new SecondaryLabel(m_subtitle);
+    m_subtitleLabel->setObjectName(u"pageSubtitle"_s);
+    m_headerTextLayout->addWidget(m_subtitleLabel);
     headerLayout->addLayout(m_headerTextLayout, 1);
     m_headerButtonLayout = new QHBoxLayout;
     headerLayout->addLayout(m_headerButtonLayout);

@@ -13,6 +13,7 @@
 #include <functional>
 
 class QHBoxLayout;
+class QLabel;
 class QVBoxLayout;
 
 namespace das {
@@ -81,6 +82,8 @@ public:
     void initializePage();
     /// Called when the user clicks Next. Returns false to stay on the page.
     virtual bool validatePage() { return true; }
+    /// Returns false for a page that ends the wizard, and so needs neither Back nor Next.
+    virtual bool hasFooter() const { return true; }
     /// Returns the text of the Next button, or an empty string for the usual one.
     virtual QString nextButtonText() const { return {}; }
 
@@ -143,6 +146,8 @@ protected:
     /// the right value, because the user may be typing in it.
     virtual void load(const ClusterPlan &plan) = 0;
 
+    /// Replaces the two lines at the top of the page. Screen readers announce a new title.
+    void setHeader(const QString &title, const QString &subtitle);
     /// Returns the layout for the page's content, below the title and subtitle.
     QVBoxLayout *body() const { return m_bodyLayout; }
     /// Returns the layout beside the title, for buttons that apply to the whole page.
@@ -171,7 +176,8 @@ private:
     QString m_subtitle;
     QStringList m_settingPathPrefixes;
     Dialogs *m_dialogs = nullptr;
-    QWidget *m_titleLabel = nullptr;
+    QLabel *m_titleLabel = nullptr;
+    QLabel *m_subtitleLabel = nullptr;
     QHBoxLayout *m_headerButtonLayout = nullptr;
     QVBoxLayout *m_headerTextLayout = nullptr;
     QVBoxLayout *m_bodyLayout = nullptr;

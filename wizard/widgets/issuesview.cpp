@@ -120,10 +120,9 @@ private:
                                 const IssueRow &row, bool isFirstRow)
     {
         const bool hasSeverityTint = row.severity && *row.severity != Severity::Hint;
-        painter->fillRect(option.rect, hasSeverityTint
-                                           ? severityBackgroundColour(*row.severity, option.palette)
-                                           : option.palette.color(QPalette::Base));
-        if (!isFirstRow)
+        if (hasSeverityTint)
+            painter->fillRect(option.rect, severityBackgroundColour(*row.severity, option.palette));
+        if (!isFirstRow && (!row.icon.isEmpty() || row.isHeading()))
             painter->fillRect(option.rect.left(), option.rect.top(), option.rect.width(), 1,
                               hairlineColour(option.palette));
         if (option.state.testFlag(QStyle::State_HasFocus)) {
@@ -157,7 +156,7 @@ public:
     }
     Qt::ItemFlags flags(const QModelIndex &index) const override
     {
-        const bool isHeading = index.isValid() && rows()[index.row()].icon.isEmpty();
+        const bool isHeading = index.isValid() && rows()[index.row()].isHeading();
         return isHeading ? Qt::NoItemFlags : RowsModel::flags(index);
     }
 };

@@ -11,7 +11,7 @@ namespace das {
 template <typename Row>
 class RowsModel;
 
-/// A row of an IssuesView. A row without an icon is a heading for the rows below it.
+/// A row of an IssuesView. A row with a detail, but without an icon, continues the row above it.
 struct IssueRow {
     /// The name of the icon in resources/icons.
     QString icon = {};
@@ -28,6 +28,8 @@ struct IssueRow {
     /// The whole issue as one line of plain text, for copying to the clipboard.
     QString clipboardText = {};
 
+    /// Returns true if the row is only a heading for the rows below it.
+    bool isHeading() const { return icon.isEmpty() && detail.isEmpty(); }
     bool operator==(const IssueRow &) const = default;
 };
 IssueRow toIssueRow(const Issue &issue);

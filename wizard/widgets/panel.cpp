@@ -1,5 +1,6 @@
 #include "widgets/panel.h"
 
+#include "look/colours.h"
 #include "widgets/controls.h"
 
 #include <QEvent>
@@ -18,10 +19,19 @@ void Panel::setHighlighted(bool highlighted)
     update();
 }
 
+void Panel::setFailed(bool hasFailed)
+{
+    m_hasFailed = hasFailed;
+    update();
+}
+
 void Panel::paintEvent(QPaintEvent * /*event*/)
 {
     QPainter painter(this);
-    paintCard(painter, *this, rect(), palette().color(QPalette::Base), m_isHighlighted);
+    paintCard(painter, *this, rect(),
+              m_hasFailed ? severityBackgroundColour(Severity::Error, palette())
+                          : palette().color(QPalette::Base),
+              m_isHighlighted);
 }
 
 void Panel::changeEvent(QEvent *event)

@@ -14,6 +14,8 @@ public:
     /// Sets whether the panel has a two-pixel border in the accent colour.
     void setHighlighted(bool highlighted);
     bool isHighlighted() const { return m_isHighlighted; }
+    /// Gives the panel the colours of an error.
+    void setFailed(bool hasFailed);
 
 protected:
     void paintEvent(QPaintEvent *event) override;
@@ -22,6 +24,7 @@ protected:
 private:
     void updateMetrics();
 
+    bool m_hasFailed = false;
     bool m_isHighlighted = false;
 };
 

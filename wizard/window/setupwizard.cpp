@@ -312,6 +312,7 @@ void SetupWizard::refreshFooter()
     if (nextText.isEmpty() && id + 1 < m_pages->entries().size())
         nextText = m_pages->reviewPageIdIfSkipAllowed(id) >= 0 ? WizardFooter::tr("Review pla&n")
                                                                : WizardFooter::tr("&Next");
+    m_footer->setVisible(page->hasFooter());
     m_footer->setNextButtonText(nextText);
     m_footer->updateButtonsForPage(*page, m_pages->issuesForStep(id), id > 0);
 }
@@ -395,7 +396,8 @@ QList<QWidget *> SetupWizard::focusCycleWidgets() const
     focusCycleWidgets += currentPage()->tabStops().mid(0, 1);
     if (m_sidePanel->issuesButton()->isEnabled())
         focusCycleWidgets.append(m_sidePanel->issuesButton());
-    focusCycleWidgets.append(m_footer->buttonToFocus());
+    if (m_footer->isVisible())
+        focusCycleWidgets.append(m_footer->buttonToFocus());
     return focusCycleWidgets;
 }
 

@@ -1,0 +1,28 @@
+#pragma once
+
+#include "support/result.h"
+
+#include <QDialog>
+
+class QLabel;
+class QPlainTextEdit;
+
+namespace das {
+
+/// Shows the end of a server's log while it grows. The dialog deletes itself when it is closed.
+class LogDialog : public QDialog {
+    Q_OBJECT
+
+public:
+    LogDialog(const QString &node, QWidget *parent);
+
+    /// Shows the latest lines, or why they could not be read. The text stays as it is while the
+    /// user has scrolled up or has selected something.
+    void showLog(const Result<QString> &log);
+
+private:
+    QPlainTextEdit *m_text;
+    QLabel *m_state;
+};
+
+} // namespace das
