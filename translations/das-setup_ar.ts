@@ -14880,7 +14880,7 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::StartPage</name>
+    <name>das::ProductPage</name>
     <message>
         <source>&amp;Fully distributed</source>
         <translation>موزَّع بالكامل(&amp;F)</translation>

@@ -14480,7 +14480,7 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::StartPage</name>
+    <name>das::ProductPage</name>
     <message>
         <source>&amp;Fully distributed</source>
         <translation>Vollstän&amp;dig verteilt</translation>

@@ -777,7 +777,7 @@
     </message>
 </context>
 <context>
-    <name>das::StartPage</name>
+    <name>das::ProductPage</name>
     <message numerus="yes">
         <source>This plan was imported from %n installation folders: %1.</source>
         <translation>

@@ -14480,7 +14480,7 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::StartPage</name>
+    <name>das::ProductPage</name>
     <message>
         <source>&amp;Fully distributed</source>
         <translation>Totalm&amp;ente distribuído</translation>

@@ -14380,7 +14380,7 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::StartPage</name>
+    <name>das::ProductPage</name>
     <message>
         <source>&amp;Fully distributed</source>
         <translation>完全分布式(&amp;F)</translation>

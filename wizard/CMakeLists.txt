@@ -102,8 +102,8 @@ add_library(das_wizard STATIC
     start/importissues.cpp
     start/patternpicture.cpp
     start/productchoice.cpp
+    start/productpage.cpp
     start/readclusterpopover.cpp
-    start/startpage.cpp
     steps/stepmodel.cpp
     steps/stepnames.cpp
     steps/stepstatus.cpp

@@ -1,7 +1,7 @@
 #pragma once
 
 /// \file
-/// The widget on the Start page for choosing the product pack (the zip from WSO2).
+/// The widget on the Product page for choosing the product pack (the zip from WSO2).
 
 #include "page/planpage.h"
 #include "product/packinspection.h"

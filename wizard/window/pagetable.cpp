@@ -8,7 +8,7 @@
 #include "nodes/nodespage.h"
 #include "review/reviewpage.h"
 #include "security/securitypage.h"
-#include "start/startpage.h"
+#include "start/productpage.h"
 
 namespace das {
 
@@ -26,7 +26,7 @@ PageEntry makePageEntry(const QString &id, StepSection section)
 const QList<PageEntry> &pageTable()
 {
     static const QList<PageEntry> pages{
-        makePageEntry<StartPage>(u"start"_s, StepSection::Plan),
+        makePageEntry<ProductPage>(u"start"_s, StepSection::Plan),
         makePageEntry<NodesPage>(u"nodes"_s, StepSection::Plan),
         makePageEntry<DatabasesPage>(u"databases"_s, StepSection::Plan),
         makePageEntry<EventStorePage>(u"event-store"_s, StepSection::Plan),

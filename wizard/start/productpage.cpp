@@ -1,4 +1,4 @@
-#include "start/startpage.h"
+#include "start/productpage.h"
 
 #include "bundle/samplepackzip.h"
 #include "pack/jardownloads.h"
@@ -57,7 +57,7 @@ QString draggedProductPackPath(const QMimeData &data)
 
 } // namespace
 
-StartPage::StartPage(PlanSession &session)
+ProductPage::ProductPage(PlanSession &session)
     : PlanPage(session, u"start"_s,
                tr("Name the cluster and choose its product, or open an existing plan."))
 {
@@ -67,16 +67,16 @@ StartPage::StartPage(PlanSession &session)
     body()->addSpacing(grid.lines(1.0 / 2));
     addDeploymentPatternCards();
     body()->addStretch(1);
-    connect(&session, &PlanSession::issuesChanged, this, &StartPage::addDeferredWidgets);
+    connect(&session, &PlanSession::issuesChanged, this, &ProductPage::addDeferredWidgets);
     addDeferredWidgets();
 }
 
-StepStatus StartPage::status() const
+StepStatus ProductPage::status() const
 {
     return m_pack == nullptr ? StepStatus{.state = StepState::NotVisited} : m_pack->status();
 }
 
-QString StartPage::reasonNotReady() const
+QString ProductPage::reasonNotReady() const
 {
     if (m_pack != nullptr && !m_pack->reasonNotReady().isEmpty())
         return m_pack->reasonNotReady();
@@ -85,7 +85,7 @@ QString StartPage::reasonNotReady() const
     return isBlankPlan && plan().name.isEmpty() ? tr("Enter a name for the cluster") : QString();
 }
 
-bool StartPage::focusField(const QString &settingPath)
+bool ProductPage::focusField(const QString &settingPath)
 {
     if (m_pack == nullptr || settingPath != "source"_L1)
         return false;
@@ -96,7 +96,7 @@ bool StartPage::focusField(const QString &settingPath)
     return true;
 }
 
-QString StartPage::helpText() const
+QString ProductPage::helpText() const
 {
     return tr("Enter a name for the cluster. The plan then saves itself in the folder "
               "~/das-setup.") +
@@ -113,7 +113,7 @@ QString StartPage::helpText() const
               "overwrite the values that you have entered.");
 }
 
-void StartPage::load(const ClusterPlan &plan)
+void ProductPage::load(const ClusterPlan &plan)
 {
     if (m_pack != nullptr) {
         if (m_clusterNameEdit->text().trimmed() != plan.name)
@@ -137,14 +137,14 @@ void StartPage::load(const ClusterPlan &plan)
     }
 }
 
-void StartPage::showEvent(QShowEvent *event)
+void ProductPage::showEvent(QShowEvent *event)
 {
     PlanPage::showEvent(event);
     if (!session().isValidationDeferred())
         loadRecentPlans();
 }
 
-void StartPage::dragEnterEvent(QDragEnterEvent *event)
+void ProductPage::dragEnterEvent(QDragEnterEvent *event)
 {
     if (!draggedFolders(*event->mimeData()).isEmpty() ||
         !draggedProductPackPath(*event->mimeData()).isEmpty())
@@ -153,7 +153,7 @@ void StartPage::dragEnterEvent(QDragEnterEvent *event)
         event->ignore(); // The main window handles dropped plan files.
 }
 
-void StartPage::dropEvent(QDropEvent *event)
+void ProductPage::dropEvent(QDropEvent *event)
 {
     if (const QString zip = draggedProductPackPath(*event->mimeData()); !zip.isEmpty()) {
         event->acceptProposedAction();
@@ -168,9 +168,9 @@ void StartPage::dropEvent(QDropEvent *event)
     openImportPopover(folders);
 }
 
-/// Adds the Start page's widgets that need the product profiles, such as the product selector. The
-/// profiles are slow to load, so these widgets are not created until the window is visible.
-void StartPage::addDeferredWidgets()
+/// Adds the Product page's widgets that need the product profiles, such as the product selector.
+/// The profiles are slow to load, so these widgets are not created until the window is visible.
+void ProductPage::addDeferredWidgets()
 {
     if (m_productChoice != nullptr || session().isValidationDeferred())
         return;
@@ -214,7 +214,7 @@ void StartPage::addDeferredWidgets()
     focusInitialField();
 }
 
-QWidget *StartPage::createClusterNameRow()
+QWidget *ProductPage::createClusterNameRow()
 {
     const Setting &setting = *settingForPlanKey(u"name"_s);
     auto *row = new QWidget;
@@ -235,7 +235,7 @@ QWidget *StartPage::createClusterNameRow()
     return row;
 }
 
-void StartPage::addDeploymentPatternCards()
+void ProductPage::addDeploymentPatternCards()
 {
     const auto addCard = [this](Pattern pattern, const QString &title, const QString &explanation) {
         auto *card = new ChoiceCard(title, explanation, patternName(pattern) + u"Radio"_s,
@@ -252,22 +252,22 @@ void StartPage::addDeploymentPatternCards()
     body()->addLayout(ChoiceCard::createRow(m_cards.values()));
 }
 
-void StartPage::addSandboxAndExampleButtons()
+void ProductPage::addSandboxAndExampleButtons()
 {
     QPushButton *sandbox = newButton(tr("&Try it on this computer"), u"sandboxButton"_s);
     setHelp(*sandbox,
             tr("Starts MariaDB and Subversion on this computer, and opens a plan with two "
                "nodes in ~/das-setup. If you have chosen the zip from WSO2, the nodes "
                "can start too."));
-    connect(sandbox, &QPushButton::clicked, this, &StartPage::startSandbox);
+    connect(sandbox, &QPushButton::clicked, this, &ProductPage::startSandbox);
     QPushButton *example = newButton(tr("Open e&xample"), u"exampleButton"_s);
     setHelp(*example, tr("Opens the plan of WSO2's guide, with seven nodes and HBase. Its hosts do "
                          "not exist."));
-    connect(example, &QPushButton::clicked, this, &StartPage::openExample);
+    connect(example, &QPushButton::clicked, this, &ProductPage::openExample);
     addButtonRow(tr("New to DAS Setup?"), {sandbox, example});
 }
 
-void StartPage::addButtonRow(const QString &title, const QList<QPushButton *> &buttons)
+void ProductPage::addButtonRow(const QString &title, const QList<QPushButton *> &buttons)
 {
     auto *row = new WrappingRow(1.0 / 2);
     QLabel *heading = newHeading(title);
@@ -280,7 +280,7 @@ void StartPage::addButtonRow(const QString &title, const QList<QPushButton *> &b
     body()->addLayout(row);
 }
 
-void StartPage::addImportPanel()
+void ProductPage::addImportPanel()
 {
     const Grid grid(this);
     m_importPanel = new QWidget;
@@ -293,13 +293,13 @@ void StartPage::addImportPanel()
     m_importSummaryLabel = new SecondaryLabel;
     m_importSummaryLabel->setObjectName(u"readingText"_s);
     m_issuesButton = newButton(tr("S&how issues"), u"showReadingButton"_s);
-    connect(m_issuesButton, &QPushButton::clicked, this, &StartPage::showIssues);
+    connect(m_issuesButton, &QPushButton::clicked, this, &ProductPage::showIssues);
     row->addWidget(m_importSummaryLabel, 1);
     row->addWidget(m_issuesButton);
     body()->addWidget(m_importPanel);
 }
 
-void StartPage::addRecentPlans()
+void ProductPage::addRecentPlans()
 {
     QPushButton *open = newButton(tr("&Open plan..."), u"openPlanButton"_s);
     connect(open, &QPushButton::clicked, this, [this] { emit openPlanRequested({}); });
@@ -308,7 +308,7 @@ void StartPage::addRecentPlans()
     addButtonRow(tr("Existing plan or cluster"), {m_importButton, open});
 }
 
-void StartPage::choosePattern(Pattern pattern)
+void ProductPage::choosePattern(Pattern pattern)
 {
     const bool isUnedited = isUneditedInitialPlan(plan());
     session().update(tr("choice of the pattern"), [&](ClusterPlan &changed) {
@@ -321,7 +321,7 @@ void StartPage::choosePattern(Pattern pattern)
 
 /// Starts a trial cluster on this computer from the chosen product zip, or from the built-in sample
 /// if none is chosen.
-void StartPage::startSandbox()
+void ProductPage::startSandbox()
 {
     const QString folder = QDir::homePath() + u"/das-setup/sandbox-"_s;
     const std::optional<PackInspectionResult> &pack = session().packs().source;
@@ -332,7 +332,7 @@ void StartPage::startSandbox()
         SandboxRun::of(session()).start(folder + u"sample"_s);
 }
 
-void StartPage::openExample()
+void ProductPage::openExample()
 {
     const Result<QString> pack = writeSamplePack(
         QStandardPaths::writableLocation(QStandardPaths::AppDataLocation), kSamplePackFileName);
@@ -344,12 +344,12 @@ void StartPage::openExample()
     emit newPlanRequested(example, [this] { emit stepRequested(u"review"_s); });
 }
 
-void StartPage::openImportPopover(const QStringList &homes)
+void ProductPage::openImportPopover(const QStringList &homes)
 {
     if (m_importPopover == nullptr) {
         m_importPopover = new ReadClusterPopover(window());
         connect(m_importPopover, &ReadClusterPopover::clusterImported, this,
-                &StartPage::openImportedCluster);
+                &ProductPage::openImportedCluster);
         connect(m_importPopover, &ReadClusterPopover::addFolderRequested, this, [this] {
             dialogs().chooseFolder(
                 tr("Add the installation folder of a node"), u"homes"_s,
@@ -359,7 +359,7 @@ void StartPage::openImportPopover(const QStringList &homes)
     m_importPopover->openWithFolders(homes, m_importButton);
 }
 
-void StartPage::openImportedCluster(const ImportedCluster &cluster)
+void ProductPage::openImportedCluster(const ImportedCluster &cluster)
 {
     emit newPlanRequested(cluster.plan,
                           [this, cluster, isOverSsh = m_importPopover->importsOverSsh()] {
@@ -372,7 +372,7 @@ void StartPage::openImportedCluster(const ImportedCluster &cluster)
                           });
 }
 
-void StartPage::updateImportPanel()
+void ProductPage::updateImportPanel()
 {
     m_importPanel->setVisible(m_importedCluster.has_value());
     if (!m_importedCluster)
@@ -383,12 +383,12 @@ void StartPage::updateImportPanel()
             .arg(importIssueCountsText(m_importedCluster->issues)));
 }
 
-void StartPage::showIssues()
+void ProductPage::showIssues()
 {
     if (m_issuesPopover == nullptr) {
         m_issuesPopover = new ImportIssues(window());
-        connect(m_issuesPopover, &ImportIssues::activated, this, &StartPage::goToFieldRequested);
-        connect(m_issuesPopover, &ImportIssues::fixRequested, this, &StartPage::fixImportIssue);
+        connect(m_issuesPopover, &ImportIssues::activated, this, &ProductPage::goToFieldRequested);
+        connect(m_issuesPopover, &ImportIssues::fixRequested, this, &ProductPage::fixImportIssue);
         connect(m_issuesPopover, &ImportIssues::reviewRequested, this,
                 [this] { emit stepRequested(u"review"_s); });
     }
@@ -398,7 +398,7 @@ void StartPage::showIssues()
 /// Applies the automatic correction for an issue that was found while importing a cluster. The plan
 /// may have changed since the import, so the correction is applied only if validation still reports
 /// the issue.
-void StartPage::fixImportIssue(const Issue &issue)
+void ProductPage::fixImportIssue(const Issue &issue)
 {
     const auto isSameIssue = [&issue](const Issue &other) {
         return other.id == issue.id && other.where == issue.where;
@@ -413,9 +413,9 @@ void StartPage::fixImportIssue(const Issue &issue)
     showIssues();
 }
 
-void StartPage::loadRecentPlans()
+void ProductPage::loadRecentPlans()
 {
-    // The Start page has room for only this many recent plans below its other content.
+    // The Product page has room for only this many recent plans below its other content.
     constexpr int kMaxShownRecentPlans = 4;
     QList<RecentPlan> plans;
     for (const QString &path : recentPlanPaths().mid(0, kMaxShownRecentPlans))

@@ -25,11 +25,11 @@ class SecondaryLabel;
 
 /// The first page. The user starts a plan by choosing a product and a deployment pattern, by
 /// importing an existing cluster, or by opening a saved plan.
-class StartPage : public PlanPage {
+class ProductPage : public PlanPage {
     Q_OBJECT
 
 public:
-    explicit StartPage(PlanSession &session);
+    explicit ProductPage(PlanSession &session);
 
     StepStatus status() const override;
     QString reasonNotReady() const override;

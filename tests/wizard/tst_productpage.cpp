@@ -19,7 +19,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das::tst_startpage {
+namespace das::tst_productpage {
 
 namespace {
 
@@ -30,7 +30,7 @@ ClusterPlan initialPlanWithPattern(Pattern pattern)
 
 } // namespace
 
-class TestStartPage : public QObject {
+class TestProductPage : public QObject {
     Q_OBJECT
 
 private slots:
@@ -242,8 +242,8 @@ private slots:
     }
 };
 
-const test::Registration<TestStartPage, QApplication> registration;
+const test::Registration<TestProductPage, QApplication> registration;
 
-} // namespace das::tst_startpage
+} // namespace das::tst_productpage
 
-#include "tst_startpage.moc"
+#include "tst_productpage.moc"
