@@ -4,6 +4,7 @@
 #include "plan/secrets.h"
 #include "session/generatedpasswords.h"
 #include "session/plansession.h"
+#include "session/recentplans.h"
 #include "session/rememberedpasswords.h"
 #include "session/sandboxrun.h"
 #include "session/startplan.h"
@@ -92,11 +93,15 @@ int writeScreenshots(das::SetupWizard &wizard, const QString &folder)
     wizard.show();
     waitForWindowLoop.exec();
     int screenshotNumber = 0;
-    for (const QString &id : wizard.stepIds()) {
-        wizard.goToStep(id);
+    const QString startPageName = u"all-clusters"_s;
+    for (const QString &id : QStringList(startPageName) + wizard.stepIds()) {
+        if (id == startPageName)
+            wizard.showStartPage();
+        else
+            wizard.goToStep(id);
         waitUntilPageIsLoaded(wizard);
         const QString path =
-            folder + u"/%1-%2.png"_s.arg(++screenshotNumber, 2, 10, QLatin1Char('0')).arg(id);
+            folder + u"/%1-%2.png"_s.arg(screenshotNumber++, 2, 10, QLatin1Char('0')).arg(id);
         if (!wizard.grab().save(path))
             return printError(das::Text::tr("Cannot write %1.").arg(path), ExitFailure);
     }
@@ -159,15 +164,20 @@ int main(int argc, char *argv[])
             QApplication::processEvents(QEventLoop::WaitForMoreEvents);
         return writeScreenshots(wizard, parser.value(screenshotsOptionName));
     }
+    const bool hasPlanFile = !session.filePath().isEmpty();
+    if (hasPlanFile)
+        das::addRecentPlan(session.filePath());
     if (parser.isSet(pageOptionName))
         wizard.goToStep(parser.value(pageOptionName));
+    else if (!hasPlanFile)
+        wizard.showStartPage();
     QObject::connect(&wizard, &das::SetupWizard::opened, &wizard, [&] {
         // Rendering the icon and loading the keyring library are slow, so do both only after the
         // window has appeared.
         QApplication::setWindowIcon(das::applicationIcon());
         das::RememberedPasswords::of(session).setKeyring(keyring);
         das::GeneratedPasswords::of(session).setKeyring(keyring);
-        if (!parser.isSet(pageOptionName))
+        if (hasPlanFile && !parser.isSet(pageOptionName))
             wizard.showOpenedPlan();
         wizard.offerRecovery();
     });

@@ -315,6 +315,7 @@ das_add_test(wizard_tests wizard/tst_screenreader)
 das_add_test(wizard_tests wizard/tst_setupwizard)
 # Tests that deploy start programs, which clang 14's thread sanitizer does not support, so they have no "threads" label.
 das_add_test(wizard_tests wizard/tst_sshdeploytarget)
+das_add_test(wizard_tests wizard/tst_startpage)
 das_add_test(wizard_tests wizard/tst_steps)
 das_add_test(wizard_tests wizard/tst_testall)
 das_add_test(wizard_tests wizard/tst_topologypage)

@@ -104,6 +104,8 @@ add_library(das_wizard STATIC
     start/productchoice.cpp
     start/productpage.cpp
     start/readclusterpopover.cpp
+    start/startbuttons.cpp
+    start/startpage.cpp
     steps/stepmodel.cpp
     steps/stepnames.cpp
     steps/stepstatus.cpp

@@ -169,6 +169,7 @@ private slots:
     void window_imports_remotely_and_shows_changes_without_a_pack()
     {
         test::WizardDriver driver(createInitialPlan(Pattern::FullyDistributed, defaultProductId()));
+        driver.click(u"allClustersButton"_s);
         driver.click(u"readClusterButton"_s);
         driver.find<QLineEdit>(u"readAddressEdit"_s)->setText(firstNodeAddress());
         driver.saveScreenshot(u"start-import-address"_s);

@@ -63,6 +63,7 @@ private slots:
     void new_user_reaches_passed_tests_and_written_folders_within_eight_clicks()
     {
         FirstTimeUser user;
+        user.driver().wizard().showStartPage();
         test::WizardDriver &driver = user.driver();
         driver.saveScreenshot(u"sandbox-start"_s);
         user.clickAndCount(u"sandboxButton"_s);
@@ -110,6 +111,7 @@ private slots:
     void missing_program_is_shown_in_the_banner_and_the_plan_stays()
     {
         FirstTimeUser user;
+        user.driver().wizard().showStartPage();
         const auto restorePath = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
         qputenv("PATH", user.path(u"nothing"_s).toUtf8());
         user.click(u"sandboxButton"_s);

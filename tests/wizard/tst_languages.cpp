@@ -57,6 +57,9 @@ public:
         wizard.goToField(u"cluster/domain"_s);
         QTest::qWait(0);
         inspect(wizard, u"nodes"_s);
+        wizard.showStartPage();
+        QTest::qWait(0);
+        inspect(wizard, u"all clusters"_s);
     }
 
     test::TemporarySettings settings;
@@ -209,7 +212,9 @@ private slots:
         QVERIFY(pageWalker.session.issues().first().message != englishMessage);
         QCOMPARE(savedLanguageCode(), u"de"_s);
 
+        window.wizard().showStartPage();
         window.setLanguage(u"ar"_s);
+        QVERIFY(window.wizard().isStartPageShown());
         QCOMPARE(QApplication::layoutDirection(), Qt::RightToLeft);
         window.setLanguage(u"en"_s);
         QCOMPARE(QApplication::layoutDirection(), Qt::LeftToRight);

@@ -1,9 +1,6 @@
 #include "bundle/samplepackzip.h"
-#include "pack/packsource.h"
-#include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
-#include "session/recentplans.h"
 #include "session/startplan.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
@@ -14,7 +11,6 @@
 #include <QApplication>
 #include <QComboBox>
 #include <QRadioButton>
-#include <QTableView>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -95,17 +91,6 @@ private slots:
         QWidget *card = driver.find(u"customRadio"_s)->parentWidget();
         QTest::mouseClick(card, Qt::LeftButton, {}, QPoint(card->width() / 2, 5));
         QCOMPARE(driver.session().plan().pattern, Pattern::Custom);
-    }
-
-    void example_plan_has_seven_nodes_and_a_readable_product_pack()
-    {
-        test::WizardDriver driver(initialPlanWithPattern(Pattern::MinimumHa));
-        driver.click(u"exampleButton"_s);
-        const ClusterPlan &plan = driver.session().plan();
-        QCOMPARE(plan.nodes.size(), 7);
-        QCOMPARE(plan.eventStore.kind, EventStoreKind::HBase);
-        QVERIFY_OK(openPack(plan.source));
-        QVERIFY(driver.step() != driver.wizard().stepIds().first());
     }
 
     void chosen_pack_is_kept_when_the_pattern_changes()
@@ -197,48 +182,6 @@ private slots:
         driver.dialogs().path = path;
         driver.click(u"chooseZipButton"_s);
         QTRY_COMPARE(driver.reason(), u"Choose another pack"_s);
-    }
-
-    void recent_plan_is_opened()
-    {
-        test::WizardDriver driver(initialPlanWithPattern(Pattern::FullyDistributed));
-        const QString path = driver.files().path(u"orders.dasplan"_s);
-        const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
-        QVERIFY_OK(writeFile(path, planToJson(plan), kPublicFileMode));
-        addRecentPlan(path);
-        driver.wizard().hide();
-        driver.wizard().show();
-        auto *list = driver.find<QTableView>(u"recentPlansList"_s);
-        QCOMPARE(list->model()->rowCount(), 1);
-        QCOMPARE(list->model()->index(0, 0).data().toString(), u"orders"_s);
-        QCOMPARE(list->model()->index(0, 1).data().toString(), u"DAS 3.1.0"_s);
-        QCOMPARE(list->model()->index(0, 2).data().toString(), u"2"_s);
-        emit list->activated(list->model()->index(0, 0));
-        QCOMPARE(driver.session().plan(), plan);
-        QCOMPARE(driver.session().filePath(), path);
-    }
-
-    void deleted_recent_plan_is_not_listed()
-    {
-        const test::TemporarySettings settings;
-        const QString path = settings.path(u"gone.dasplan"_s);
-        QVERIFY_OK(writeFile(path, "{}", kPublicFileMode));
-        addRecentPlan(path);
-        QCOMPARE(recentPlanPaths(), QStringList{path});
-        QVERIFY(QFile::remove(path));
-        QCOMPARE(recentPlanPaths(), QStringList());
-    }
-
-    void open_button_asks_for_a_file()
-    {
-        test::WizardDriver driver(initialPlanWithPattern(Pattern::FullyDistributed));
-        const QString path = driver.files().path(u"orders.dasplan"_s);
-        QVERIFY_OK(writeFile(path, planToJson(samplePlan(Pattern::Custom, defaultProductId())),
-                             kPublicFileMode));
-        driver.dialogs().path = path;
-        driver.click(u"openPlanButton"_s);
-        QCOMPARE(driver.session().plan(), samplePlan(Pattern::Custom, defaultProductId()));
-        QCOMPARE(recentPlanPaths(), QStringList{path});
     }
 };
 

@@ -84,6 +84,7 @@ private slots:
     void imported_installation_folders_become_an_unsaved_plan()
     {
         WizardDriver driver(newInitialPlan());
+        driver.click(u"allClustersButton"_s);
         driver.click(u"readClusterButton"_s);
         QVERIFY(!driver.find(u"readHomesButton"_s)->isEnabled());
         driver.saveScreenshot(u"start-read-cluster-empty"_s);
@@ -117,6 +118,7 @@ private slots:
     void parent_folder_adds_all_installation_folders_in_it()
     {
         WizardDriver driver(newInitialPlan());
+        driver.click(u"allClustersButton"_s);
         driver.click(u"readClusterButton"_s);
         const QDir folder(QFileInfo(m_plan.nodes.first().home).path());
         QVERIFY(QFile::link(m_plan.nodes.first().home, folder.filePath(u"das_symlink"_s)));
@@ -166,6 +168,7 @@ private slots:
     {
         WizardDriver driver(newInitialPlan());
         const ClusterPlan planBefore = driver.session().plan();
+        driver.click(u"allClustersButton"_s);
         driver.click(u"readClusterButton"_s);
         dropFolders(driver.find(u"homesList"_s)->parentWidget(), {m_folder.path()});
         driver.click(u"readHomesButton"_s);
@@ -181,7 +184,8 @@ private slots:
     void folders_are_added_by_drop_and_removed_by_delete_key()
     {
         WizardDriver driver(newInitialPlan());
-        dropFolders(driver.wizard().page(u"start"_s),
+        driver.wizard().showStartPage();
+        dropFolders(driver.find(u"startPage"_s),
                     {m_plan.nodes[0].home, m_plan.nodes[1].home, m_plan.nodes[0].home + u'/'});
         auto *list = driver.find<QListWidget>(u"homesList"_s);
         QVERIFY(list->isVisible());
@@ -198,6 +202,7 @@ private slots:
     void enter_key_starts_the_import_without_leaving_the_page()
     {
         WizardDriver driver(newInitialPlan());
+        driver.click(u"allClustersButton"_s);
         driver.click(u"readClusterButton"_s);
         dropFolders(driver.find(u"homesList"_s)->parentWidget(), homePaths(m_plan));
         QTest::keyClick(driver.find(u"homesList"_s), Qt::Key_Return);
@@ -212,6 +217,7 @@ private slots:
         WizardDriver driver(newInitialPlan());
         driver.click(u"minimum-haRadio"_s);
         const ClusterPlan planBefore = driver.session().plan();
+        driver.click(u"allClustersButton"_s);
         driver.click(u"readClusterButton"_s);
         dropFolders(driver.find(u"homesList"_s)->parentWidget(), homePaths(m_plan));
         driver.click(u"readHomesButton"_s);
@@ -262,6 +268,7 @@ private:
 
     static void importFolders(WizardDriver &driver, const QStringList &homes)
     {
+        driver.click(u"allClustersButton"_s);
         driver.click(u"readClusterButton"_s);
         dropFolders(driver.find(u"homesList"_s)->parentWidget(), homes);
         driver.click(u"readHomesButton"_s);

@@ -308,8 +308,9 @@ private slots:
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
         }
         const QStringList expected{
-            u"bEdit"_s,      u"bList"_s,    u"backButton"_s,       u"nextButton"_s,
-            u"planButton"_s, u"stepList"_s, u"allFindingsButton"_s};
+            u"bEdit"_s,      u"bList"_s,    u"backButton"_s,        u"nextButton"_s,
+            u"planButton"_s, u"stepList"_s, u"allFindingsButton"_s, u"allClustersButton"_s,
+            u"helpButton"_s};
         QCOMPARE(focusedWidgetNames, expected);
     }
 

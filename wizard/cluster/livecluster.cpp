@@ -1,9 +1,11 @@
 #include "cluster/livecluster.h"
 
+#include "cluster/diagnosismarks.h"
 #include "cluster/logdialog.h"
 #include "page/dialogs.h"
 #include "review/interactiverun.h"
 #include "session/deploymentstate.h"
+#include "session/recentplans.h"
 
 #include <algorithm>
 
@@ -197,6 +199,7 @@ void LiveCluster::storeDiagnosis(const ClusterDiagnosis &diagnosis)
         !haveSameServerStates(diagnosis, m_lastKnownDiagnosis))
         m_latestEventTest.reset();
     m_currentDiagnosis = m_lastKnownDiagnosis = diagnosis;
+    rememberClusterState(m_session.filePath(), m_plan, clusterStatusMark(diagnosis), observedAt());
     m_diagnosisExpiryTimer.start(kMaxNodeStatusAge);
     emit changed();
 }

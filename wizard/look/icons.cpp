@@ -30,7 +30,8 @@ QByteArray readIconSvg(const QString &name)
 bool needsRtlMirroring(const QString &name)
 {
     return QApplication::isRightToLeft() &&
-           (name == "chevronright"_L1 || name == "undo"_L1 || name == "redo"_L1);
+           (name == "chevronleft"_L1 || name == "chevronright"_L1 || name == "undo"_L1 ||
+            name == "redo"_L1);
 }
 
 QPixmap renderIcon(const QString &name, const QColor &colour, const QColor &innerSymbolColour,

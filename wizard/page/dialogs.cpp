@@ -207,6 +207,12 @@ void Dialogs::showHelp(const QString &title, const QString &text, const QList<Fi
     openTextViewer(m_window, title)->setHtml(html);
 }
 
+void Dialogs::showGuide()
+{
+    initGuideResource();
+    openTextViewer(m_window, tr("User's guide"))->setSource(QUrl(u"qrc:/das/guide/README.md"_s));
+}
+
 void Dialogs::showError(const QString &text, const Error &error)
 {
     showText(text, error.text());

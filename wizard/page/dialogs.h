@@ -54,6 +54,8 @@ public:
     /// Shows the help of a page: `text`, the help of each field, and a link to the user's guide.
     virtual void showHelp(const QString &title, const QString &text,
                           const QList<FieldHelp> &fields);
+    /// Opens the first page of the user's guide.
+    void showGuide();
     virtual void showError(const QString &text, const Error &error);
 
 protected:

@@ -130,14 +130,6 @@ signals:
     void goToFieldRequested(const QString &planKey);
     /// Asks the wizard to switch to the step `stepId`, such as "review".
     void stepRequested(const QString &stepId);
-    /// Asks the wizard to open the plan file at `path`. If `path` is empty, the user chooses a
-    /// file.
-    void openPlanRequested(const QString &path);
-    /// Asks the wizard to replace the current plan with `plan`, which has no file yet. The wizard
-    /// calls `onPlanReplaced` afterwards. If the user cancels, the current plan stays open and the
-    /// callback is not called.
-    void newPlanRequested(const das::ClusterPlan &plan,
-                          const std::function<void()> &onPlanReplaced);
 
 protected:
     PlanSession &session() const { return m_session; }

@@ -16,6 +16,7 @@ namespace {
 constexpr qsizetype kMaxRecentPlans = 10;
 
 const QString kRecentPlansKey = u"recentPlans"_s;
+const QString kClusterStatesKey = u"clusterStates"_s;
 const QString kPlansCreatedInWizardKey = u"begunPlans"_s;
 
 QString relativeDateText(const QDateTime &timestamp, const QDateTime &now)
@@ -28,6 +29,25 @@ QString relativeDateText(const QDateTime &timestamp, const QDateTime &now)
         return Text::tr("yesterday");
     const bool isThisYear = timestamp.date().year() == now.date().year();
     return locale.toString(timestamp.date(), isThisYear ? u"d MMMM"_s : u"d MMMM yyyy"_s);
+}
+
+QStringList addressesOfNodes(const ClusterPlan &plan)
+{
+    QStringList addresses;
+    for (const NodePlan &node : plan.nodes)
+        addresses.append(node.ip);
+    return addresses;
+}
+
+QString lastKnownStateText(StatusMark mark, bool isPast)
+{
+    if (mark == StatusMark::Passed)
+        return isPast ? Text::tr("The cluster worked") : Text::tr("The cluster works");
+    if (mark == StatusMark::Error)
+        return isPast ? Text::tr("The cluster had errors") : Text::tr("The cluster has errors");
+    if (mark == StatusMark::Warning)
+        return isPast ? Text::tr("The cluster had warnings") : Text::tr("The cluster has warnings");
+    return mark == StatusMark::Busy ? Text::tr("Servers were starting") : Text::tr("Not observed");
 }
 
 } // namespace
@@ -47,18 +67,46 @@ void addRecentPlan(const QString &path)
     QSettings().setValue(kRecentPlansKey, paths.mid(0, kMaxRecentPlans));
 }
 
+void rememberClusterState(const QString &path, const ClusterPlan &plan, StatusMark mark,
+                          const QDateTime &observedAt)
+{
+    // The seconds are dropped, so that an unchanged state is written only once a minute.
+    const QVariantMap state{{u"mark"_s, int(mark)},
+                            {u"minute"_s, observedAt.toSecsSinceEpoch() / 60},
+                            {u"addresses"_s, addressesOfNodes(plan)}};
+    QSettings settings;
+    QVariantMap states = settings.value(kClusterStatesKey).toMap();
+    if (path.isEmpty() || states.value(path).toMap() == state)
+        return;
+    states.removeIf([](auto entry) { return !QFile::exists(entry.key()); });
+    states.insert(path, state);
+    settings.setValue(kClusterStatesKey, states);
+}
+
 RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)
 {
     const Result<QByteArray> fileContent = readFile(path);
     const Result<ClusterPlan> plan =
         fileContent ? planFromJson(*fileContent, path) : tl::unexpected(fileContent.error());
-    const QString savedTimeText = relativeDateText(QFileInfo(path).lastModified(), now);
+    RecentPlan row{path, QFileInfo(path).completeBaseName(), Text::tr("cannot be read"),
+                   lastKnownStateText(StatusMark::Unknown, false)};
     if (!plan)
-        return {path, Text::tr("cannot be read"), {}, savedTimeText};
+        return row;
+    if (!plan->name.isEmpty())
+        row.name = plan->name;
     const ProductProfile *profile = profileById(plan->product);
-    const QString product = profile != nullptr ? profile->title : plan->product;
-    return {path, QString(product).remove(u"WSO2 "_s), QString::number(plan->nodes.size()),
-            savedTimeText};
+    row.description = Text::tr("%1, %n nodes", nullptr, int(plan->nodes.size()))
+                          .arg(profile != nullptr ? profile->title : plan->product);
+    const QVariantMap state = QSettings().value(kClusterStatesKey).toMap().value(path).toMap();
+    if (state.isEmpty() || state[u"addresses"_s].toStringList() != addressesOfNodes(*plan))
+        return row;
+    const auto observedAt = QDateTime::fromSecsSinceEpoch(state[u"minute"_s].toLongLong() * 60);
+    const auto mark = StatusMark(state[u"mark"_s].toInt());
+    const bool isPast = observedAt.addDays(1) < now;
+    row.state = lastKnownStateText(mark, isPast);
+    row.mark = isPast || mark == StatusMark::Busy ? StatusMark::Unknown : mark;
+    row.observedAt = relativeDateText(observedAt, now);
+    return row;
 }
 
 bool wasCreatedInWizard(const QString &path, const QByteArray &fileContent)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "drawing/topologystate.h"
 #include "plan/clusterplan.h"
 
 #include <QDateTime>
@@ -15,16 +16,22 @@ void addRecentPlan(const QString &path);
 /// The display texts for one row in the list of recent plans.
 struct RecentPlan {
     QString path;
-    /// The product title, such as "DAS 3.0.0". For an unreadable plan file, it is an error text.
-    QString product;
-    /// The number of nodes as display text. Empty if the plan file cannot be read.
-    QString nodes;
-    QString savedTimeText; ///< The modification time of the plan file, such as "today 14:02".
-
+    QString name;
+    /// The product and the number of nodes, or an error text if the plan file cannot be read.
+    QString description;
+    QString state; ///< The last known state, such as "The cluster works".
+    /// The icon of that state. It is StatusMark::Unknown if the state is older than a day.
+    StatusMark mark = StatusMark::Unknown;
+    QString observedAt = {}; ///< The time of that state, such as "today 14:02". May be empty.
     bool operator==(const RecentPlan &) const = default;
 };
+/// Remembers the state of the cluster of `plan`, whose file is `path`, for the list of recent
+/// plans. It is only displayed, and only while the plan has the same addresses.
+void rememberClusterState(const QString &path, const ClusterPlan &plan, StatusMark mark,
+                          const QDateTime &observedAt);
+
 /// Reads a plan file and returns the texts that describe it in the list of recent plans. `now` is
-/// needed to format the modification time as, for example, "today 14:02".
+/// needed to format the time as, for example, "today 14:02".
 RecentPlan describeRecentPlan(const QString &path, const QDateTime &now);
 
 /// Returns whether the plan file was created in the wizard, as opposed to imported from a cluster.

@@ -1,31 +1,20 @@
 #include "start/productpage.h"
 
-#include "bundle/samplepackzip.h"
-#include "pack/jardownloads.h"
 #include "plan/planvalues.h"
-#include "plan/sampleplan.h"
 #include "product/packchoice.h"
 #include "profile/productprofile.h"
-#include "session/deploymentstate.h"
-#include "session/recentplans.h"
-#include "session/sandboxrun.h"
 #include "session/startplan.h"
 #include "start/importissues.h"
 #include "start/patternpicture.h"
 #include "start/productchoice.h"
-#include "start/readclusterpopover.h"
 #include "support/text.h"
 #include "widgets/choicecard.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/issuestrip.h"
 #include "widgets/panel.h"
-#include "widgets/plantable.h"
-#include "widgets/rowsmodel.h"
 #include "widgets/secondarylabel.h"
-#include "widgets/wrappingrow.h"
 
-#include <QDir>
 #include <QDragEnterEvent>
 #include <QFileInfo>
 #include <QHBoxLayout>
@@ -33,7 +22,6 @@
 #include <QMimeData>
 #include <QPushButton>
 #include <QRadioButton>
-#include <QStandardPaths>
 #include <QUrl>
 #include <QVBoxLayout>
 
@@ -46,20 +34,20 @@ namespace {
 constexpr int kMaxClusterNameLength = 60;
 constexpr qreal kClusterNameWidthChars = 36;
 
-/// Returns the path of the file that the user drags onto the page, if there is exactly one. Returns
+/// Returns the file or folder that the user drags onto the page, if there is exactly one. Returns
 /// an empty string for a plan file, because the main window handles dropped plan files.
 QString draggedProductPackPath(const QMimeData &data)
 {
     const QString path =
         data.urls().size() == 1 ? data.urls().constFirst().toLocalFile() : QString();
-    return QFileInfo(path).isFile() && !path.endsWith(".dasplan"_L1) ? path : QString();
+    return QFileInfo::exists(path) && !path.endsWith(".dasplan"_L1) ? path : QString();
 }
 
 } // namespace
 
 ProductPage::ProductPage(PlanSession &session)
     : PlanPage(session, u"start"_s,
-               tr("Name the cluster and choose its product, or open an existing plan."))
+               tr("Name the cluster, and choose its product and its deployment pattern."))
 {
     const Grid grid(this);
     // Reserve space for the name and product fields, which addDeferredWidgets() creates later.
@@ -107,9 +95,8 @@ QString ProductPage::helpText() const
               "its node ID. You can plan without a pack, but not create bundles.") +
            u"\n\n"_s +
            tr("Choose the product on the nodes and how the roles are spread over them. You can "
-              "change everything later. A plan is one file without passwords. Open plan opens a "
-              "saved plan. Import existing cluster creates a plan from installation folders that "
-              "were configured by hand, and lists their differences. Another pattern does not "
+              "change everything later. A plan is one file without passwords. Another pattern does "
+              "not "
               "overwrite the values that you have entered.");
 }
 
@@ -121,10 +108,6 @@ void ProductPage::load(const ClusterPlan &plan)
         m_pack->load(plan);
         m_productChoice->load(plan);
     }
-    if (m_recentPlansTable == nullptr && m_pack != nullptr)
-        // The list of recent plans needs the product profiles, which are slow to load. Wait until
-        // m_pack exists, because by then the profiles have been loaded.
-        loadRecentPlans();
     const ProductProfile *profile =
         session().isValidationDeferred() ? nullptr : session().profile();
     for (const auto &[pattern, card] : m_cards.asKeyValueRange()) {
@@ -137,17 +120,9 @@ void ProductPage::load(const ClusterPlan &plan)
     }
 }
 
-void ProductPage::showEvent(QShowEvent *event)
-{
-    PlanPage::showEvent(event);
-    if (!session().isValidationDeferred())
-        loadRecentPlans();
-}
-
 void ProductPage::dragEnterEvent(QDragEnterEvent *event)
 {
-    if (!draggedFolders(*event->mimeData()).isEmpty() ||
-        !draggedProductPackPath(*event->mimeData()).isEmpty())
+    if (!draggedProductPackPath(*event->mimeData()).isEmpty())
         event->acceptProposedAction();
     else
         event->ignore(); // The main window handles dropped plan files.
@@ -155,17 +130,11 @@ void ProductPage::dragEnterEvent(QDragEnterEvent *event)
 
 void ProductPage::dropEvent(QDropEvent *event)
 {
-    if (const QString zip = draggedProductPackPath(*event->mimeData()); !zip.isEmpty()) {
-        event->acceptProposedAction();
-        return m_pack->choosePack(zip);
-    }
-    const QStringList folders = draggedFolders(*event->mimeData());
-    if (folders.isEmpty()) {
-        event->ignore();
-        return;
-    }
+    const QString pack = draggedProductPackPath(*event->mimeData());
+    if (pack.isEmpty())
+        return event->ignore();
     event->acceptProposedAction();
-    openImportPopover(folders);
+    m_pack->choosePack(pack);
 }
 
 /// Adds the Product page's widgets that need the product profiles, such as the product selector.
@@ -177,9 +146,7 @@ void ProductPage::addDeferredWidgets()
     delete body()->takeAt(body()->count() - 1);
     body()->addWidget(newIssueStrip({u"product"_s, u"pattern"_s}, u"startFindings"_s));
     body()->addSpacing(Grid(this).lines(1.0 / 2));
-    addSandboxAndExampleButtons();
     addImportPanel();
-    addRecentPlans();
     body()->addStretch(1);
     setAcceptDrops(true);
     connect(&session(), &PlanSession::planReplaced, this, [this] {
@@ -252,34 +219,6 @@ void ProductPage::addDeploymentPatternCards()
     body()->addLayout(ChoiceCard::createRow(m_cards.values()));
 }
 
-void ProductPage::addSandboxAndExampleButtons()
-{
-    QPushButton *sandbox = newButton(tr("&Try it on this computer"), u"sandboxButton"_s);
-    setHelp(*sandbox,
-            tr("Starts MariaDB and Subversion on this computer, and opens a plan with two "
-               "nodes in ~/das-setup. If you have chosen the zip from WSO2, the nodes "
-               "can start too."));
-    connect(sandbox, &QPushButton::clicked, this, &ProductPage::startSandbox);
-    QPushButton *example = newButton(tr("Open e&xample"), u"exampleButton"_s);
-    setHelp(*example, tr("Opens the plan of WSO2's guide, with seven nodes and HBase. Its hosts do "
-                         "not exist."));
-    connect(example, &QPushButton::clicked, this, &ProductPage::openExample);
-    addButtonRow(tr("New to DAS Setup?"), {sandbox, example});
-}
-
-void ProductPage::addButtonRow(const QString &title, const QList<QPushButton *> &buttons)
-{
-    auto *row = new WrappingRow(1.0 / 2);
-    QLabel *heading = newHeading(title);
-    heading->setWordWrap(true);
-    row->addWidget(heading, 1);
-    auto *buttonLayout = newLayout<QHBoxLayout>();
-    for (QPushButton *button : buttons)
-        buttonLayout->addWidget(button);
-    row->addLayout(buttonLayout);
-    body()->addLayout(row);
-}
-
 void ProductPage::addImportPanel()
 {
     const Grid grid(this);
@@ -299,15 +238,6 @@ void ProductPage::addImportPanel()
     body()->addWidget(m_importPanel);
 }
 
-void ProductPage::addRecentPlans()
-{
-    QPushButton *open = newButton(tr("&Open plan..."), u"openPlanButton"_s);
-    connect(open, &QPushButton::clicked, this, [this] { emit openPlanRequested({}); });
-    m_importButton = newButton(tr("&Import existing cluster..."), u"readClusterButton"_s);
-    connect(m_importButton, &QPushButton::clicked, this, [this] { openImportPopover({}); });
-    addButtonRow(tr("Existing plan or cluster"), {m_importButton, open});
-}
-
 void ProductPage::choosePattern(Pattern pattern)
 {
     const bool isUnedited = isUneditedInitialPlan(plan());
@@ -319,57 +249,11 @@ void ProductPage::choosePattern(Pattern pattern)
     });
 }
 
-/// Starts a trial cluster on this computer from the chosen product zip, or from the built-in sample
-/// if none is chosen.
-void ProductPage::startSandbox()
+void ProductPage::showImportedCluster(const ImportedCluster &cluster)
 {
-    const QString folder = QDir::homePath() + u"/das-setup/sandbox-"_s;
-    const std::optional<PackInspectionResult> &pack = session().packs().source;
-    const QString packPath = session().resolvePath(plan().source);
-    if (pack && pack->isUsable() && QFileInfo(packPath).isFile() && needsThirdPartyJars(plan()))
-        SandboxRun::of(session()).start(folder + pack->productId, packPath);
-    else
-        SandboxRun::of(session()).start(folder + u"sample"_s);
-}
-
-void ProductPage::openExample()
-{
-    const Result<QString> pack = writeSamplePack(
-        QStandardPaths::writableLocation(QStandardPaths::AppDataLocation), kSamplePackFileName);
-    if (!pack)
-        return dialogs().showError(tr("Cannot create the sample pack"), pack.error());
-    ClusterPlan example = samplePlan(Pattern::FullyDistributed, kSamplePackProductId);
-    example.name = tr("Example");
-    example.source = *pack;
-    emit newPlanRequested(example, [this] { emit stepRequested(u"review"_s); });
-}
-
-void ProductPage::openImportPopover(const QStringList &homes)
-{
-    if (m_importPopover == nullptr) {
-        m_importPopover = new ReadClusterPopover(window());
-        connect(m_importPopover, &ReadClusterPopover::clusterImported, this,
-                &ProductPage::openImportedCluster);
-        connect(m_importPopover, &ReadClusterPopover::addFolderRequested, this, [this] {
-            dialogs().chooseFolder(
-                tr("Add the installation folder of a node"), u"homes"_s,
-                [this](const QString &path) { m_importPopover->addInstallationFolders({path}); });
-        });
-    }
-    m_importPopover->openWithFolders(homes, m_importButton);
-}
-
-void ProductPage::openImportedCluster(const ImportedCluster &cluster)
-{
-    emit newPlanRequested(cluster.plan,
-                          [this, cluster, isOverSsh = m_importPopover->importsOverSsh()] {
-                              if (isOverSsh)
-                                  DeploymentState::of(session()).markAsDeployed();
-                              m_importedCluster = cluster;
-                              session().setImportIssues(cluster.issues);
-                              updateImportPanel();
-                              showIssues();
-                          });
+    m_importedCluster = cluster;
+    updateImportPanel();
+    showIssues();
 }
 
 void ProductPage::updateImportPanel()
@@ -411,39 +295,6 @@ void ProductPage::fixImportIssue(const Issue &issue)
     m_issuesPopover->closeAndReturnFocus();
     updateImportPanel();
     showIssues();
-}
-
-void ProductPage::loadRecentPlans()
-{
-    // The Product page has room for only this many recent plans below its other content.
-    constexpr int kMaxShownRecentPlans = 4;
-    QList<RecentPlan> plans;
-    for (const QString &path : recentPlanPaths().mid(0, kMaxShownRecentPlans))
-        plans.append(describeRecentPlan(path, QDateTime::currentDateTime()));
-    if (m_recentPlansTable == nullptr) {
-        if (plans.isEmpty())
-            return;
-        const auto recentPlanName = [](const RecentPlan &plan) {
-            return QFileInfo(plan.path).completeBaseName();
-        };
-        m_recentPlansModel = new RowsModel<RecentPlan>(
-            {{.title = tr("Recent plan"), .text = recentPlanName, .toolTip = &RecentPlan::path},
-             {tr("Product"), &RecentPlan::product},
-             {tr("Nodes"), &RecentPlan::nodes},
-             {tr("Saved"), &RecentPlan::savedTimeText}},
-            this);
-        m_recentPlansTable =
-            newReadOnlyTable(m_recentPlansModel, u"recentPlansList"_s, tr("Recent plans"), {}, 0);
-        m_recentPlansTable->setSelectionMode(QAbstractItemView::SingleSelection);
-        connect(m_recentPlansTable, &PlanTable::activated, this, [this](const QModelIndex &index) {
-            emit openPlanRequested(QString(m_recentPlansModel->rows()[index.row()].path));
-        });
-        // Insert the table of recent plans above the spacer that ends the page's layout.
-        body()->insertWidget(body()->count() - 1, m_recentPlansTable);
-    }
-    m_recentPlansModel->setRows(plans);
-    m_recentPlansTable->setVisibleRowRange(1, kMaxShownRecentPlans);
-    m_recentPlansTable->setVisible(!plans.isEmpty());
 }
 
 } // namespace das

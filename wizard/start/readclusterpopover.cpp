@@ -195,7 +195,7 @@ void ReadClusterPopover::runImport(const RemoteImport &remote)
             promise.addResult(attempt);
         }));
     m_remoteImport = RemoteImport();
-    showStatus(u"running"_s, tr("Importing. You can keep working."));
+    showStatus(u"running"_s, tr("Importing..."));
     refresh();
 }
 

@@ -33,6 +33,7 @@ SidePanel::SidePanel(StepModel &steps, QMenu *planMenu, QWidget *parent)
     layout->addWidget(m_stepList, 1);
     m_footer = createFooter();
     layout->addWidget(m_footer);
+    layout->addLayout(createLinks());
     connect(m_stepList, &StepList::stepChosen, this, &SidePanel::stepChosen);
     connect(&steps, &StepModel::modelReset, this, &SidePanel::updateStepListWidth);
 }
@@ -64,7 +65,7 @@ void SidePanel::setIssueCounts(const IssueCounts &counts)
 
 QList<QWidget *> SidePanel::tabStops() const
 {
-    return {m_planMenuButton, m_stepList, m_issuesButton};
+    return QList<QWidget *>{m_planMenuButton, m_stepList, m_issuesButton} + m_links;
 }
 
 void SidePanel::paintEvent(QPaintEvent * /*event*/)
@@ -114,7 +115,7 @@ QWidget *SidePanel::createFooter()
     auto *footer = new QWidget;
     auto *row = new QHBoxLayout(footer);
     row->setContentsMargins(
-        marginsMirroredForRtl(16, grid.lines(1.0 / 3), grid.lines(1.0 / 6), grid.lines(2.0 / 3)));
+        marginsMirroredForRtl(16, grid.lines(1.0 / 3), grid.lines(1.0 / 6), grid.lines(1.0 / 3)));
     row->setSpacing(0);
     for (const QString &name : {u"error"_s, u"warning"_s, u"hint"_s}) {
         auto *severityIcon = new StateIcon(name);
@@ -139,6 +140,24 @@ QWidget *SidePanel::createFooter()
     connect(m_issuesButton, &QToolButton::clicked, this, &SidePanel::allIssuesRequested);
     row->addWidget(m_issuesButton);
     return footer;
+}
+
+QLayout *SidePanel::createLinks()
+{
+    const int margin = Grid(QApplication::font()).lines(2.0 / 3);
+    auto *column = newLayout<QVBoxLayout>(nullptr, 1.0 / 6);
+    column->setContentsMargins(margin, 0, margin, margin);
+    const auto addLink = [this, column](QToolButton *button, void (SidePanel::*signal)()) {
+        button->setText(button->accessibleName());
+        button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+        connect(button, &QToolButton::clicked, this, signal);
+        column->addWidget(button);
+        m_links.append(button);
+    };
+    addLink(newToolButton(u"chevronleft"_s, tr("All clusters"), u"allClustersButton"_s),
+            &SidePanel::startPageRequested);
+    addLink(newToolButton(u"help"_s, tr("Help"), u"helpButton"_s), &SidePanel::helpRequested);
+    return column;
 }
 
 void SidePanel::updateStepListWidth()

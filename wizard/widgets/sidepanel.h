@@ -33,6 +33,8 @@ public:
 signals:
     void stepChosen(const QString &stepId);
     void allIssuesRequested();
+    void startPageRequested();
+    void helpRequested();
 
 protected:
     void paintEvent(QPaintEvent *event) override;
@@ -41,6 +43,7 @@ protected:
 private:
     QWidget *createHeader(QMenu *planMenu);
     QWidget *createFooter();
+    QLayout *createLinks();
     void updateStepListWidth();
     void updatePanelWidth();
 
@@ -51,6 +54,7 @@ private:
     QList<QWidget *> m_issueCountIcons;
     /// The three labels that show the number of errors, warnings and hints, in this order.
     QList<SecondaryLabel *> m_issueCountLabels;
+    QList<QWidget *> m_links;
     QWidget *m_footer = nullptr;
     int m_stepListWidth = 0; ///< The width in pixels that the longest step title needs.
     QToolButton *m_issuesButton = nullptr;

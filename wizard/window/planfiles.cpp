@@ -167,6 +167,7 @@ void PlanFiles::offerRecovery()
                            if (!shouldDiscard) {
                                m_session.start(plan.plan, true, plan.filePath);
                                m_session.setShouldRecomputeDefaults(plan.shouldRecomputeDefaults);
+                               emit opened();
                            }
                            PlanRecovery::discard(plan);
                        });

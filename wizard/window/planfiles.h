@@ -39,7 +39,7 @@ public:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 signals:
-    /// Emitted after a plan file has been opened successfully.
+    /// Emitted after a plan has been opened or recovered.
     void opened();
 
 private:

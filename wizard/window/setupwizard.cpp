@@ -5,6 +5,8 @@
 #include "product/folderscanner.h"
 #include "session/deploymentstate.h"
 #include "session/startplan.h"
+#include "start/productpage.h"
+#include "start/startpage.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/screenreader.h"
@@ -35,7 +37,8 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
       m_planFiles(new PlanFiles(session, *m_dialogs, this)),
       m_installationFolderWatcher(std::make_unique<FolderScanner>(session)),
       m_pages(new WizardPages(session, pages)),
-      m_stepModel(new StepModel(this))
+      m_stepModel(new StepModel(this)),
+      m_startPage(new StartPage(session, this))
 {
     installAccessibilityWorkarounds();
     setWindowFlags(Qt::Window);
@@ -49,7 +52,8 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
     addSidePanel();
     arrangeWidgets();
     connectPages();
-    addWizardActions(*this);
+    connectStartPage();
+    addWizardActions(*this, *m_pages);
     connectSession();
     restoreWizardGeometry(*this);
     refreshSidePanel();
@@ -96,11 +100,12 @@ bool SetupWizard::isNavigationBlocked() const
 
 bool SetupWizard::goToStep(const QString &stepId)
 {
-    if (stepId == currentStepId())
+    if (stepId == currentStepId() && !isStartPageShown())
         return true;
     if (!isReachable(stepId))
         return false;
     m_pages->showPage(m_pages->pageIdForStep(stepId));
+    setStartPageShown(false);
     onPageEntered(m_pages->currentId());
     return true;
 }
@@ -119,6 +124,59 @@ void SetupWizard::showOpenedPlan()
         goToStep(u"cluster"_s);
     else if (!nodes.isEmpty() && std::ranges::none_of(nodes, &QString::isEmpty, &NodePlan::ip))
         goToStep(u"review"_s);
+    else
+        goToStep(stepIds().first());
+}
+
+void SetupWizard::showStartPage()
+{
+    if (isNavigationBlocked())
+        return;
+    if (currentPage() == nullptr)
+        goToStep(stepIds().first());
+    closeOpenPopover();
+    m_planFiles->saveAutomatically();
+    setStartPageShown(true);
+}
+
+bool SetupWizard::isStartPageShown() const
+{
+    return !m_startPage->isHidden();
+}
+
+void SetupWizard::setStartPageShown(bool isShown)
+{
+    m_sidePanel->setVisible(!isShown);
+    m_pages->setVisible(!isShown);
+    m_startPage->setVisible(isShown);
+    refreshFooter();
+    refreshTitle();
+}
+
+void SetupWizard::connectStartPage()
+{
+    m_startPage->setLanguageMenu(createLanguageMenu(*this));
+    connect(m_startPage, &StartPage::newPlanRequested, this, &SetupWizard::newPlan);
+    connect(m_startPage, &StartPage::openPlanRequested, m_planFiles, &PlanFiles::open);
+    connect(m_startPage, &StartPage::returnRequested, this, [this] { goToStep(currentStepId()); });
+    connect(m_startPage, &StartPage::clusterImported, this, &SetupWizard::openImportedCluster);
+    connect(m_startPage, &StartPage::helpRequested, this, &SetupWizard::showHelp);
+    connect(m_startPage, &StartPage::importFolderRequested, this, [this] {
+        m_dialogs->chooseFolder(tr("Add the installation folder of a node"), u"homes"_s,
+                                [this](const QString &path) { m_startPage->openImport({path}); });
+    });
+}
+
+void SetupWizard::openImportedCluster(const ImportedCluster &cluster, bool isOverSsh)
+{
+    m_planFiles->startUnsavedPlan(cluster.plan, [this, cluster, isOverSsh] {
+        if (isOverSsh)
+            DeploymentState::of(m_session).markAsDeployed();
+        m_session.setImportIssues(cluster.issues);
+        goToStep(stepIds().first());
+        if (auto *product = qobject_cast<ProductPage *>(currentPage()))
+            product->showImportedCluster(cluster);
+    });
 }
 
 void SetupWizard::setDialogs(Dialogs &dialogs)
@@ -232,15 +290,15 @@ void SetupWizard::connectPage(PlanPage &page)
             [this] { m_footer->buttonToFocus()->setFocus(); });
     connect(&page, &PlanPage::goToFieldRequested, this, &SetupWizard::goToField);
     connect(&page, &PlanPage::stepRequested, this, &SetupWizard::goToStep);
-    connect(&page, &PlanPage::openPlanRequested, m_planFiles, &PlanFiles::open);
-    connect(&page, &PlanPage::newPlanRequested, m_planFiles, &PlanFiles::startUnsavedPlan);
 }
 
 void SetupWizard::addSidePanel()
 {
-    auto *menu = createPlanMenu(*this, *m_planFiles, m_session.undoStack());
+    auto *menu = createPlanMenu(*this, *m_pages, *m_planFiles, m_session.undoStack());
     m_sidePanel = new SidePanel(*m_stepModel, menu, this);
     connect(m_sidePanel, &SidePanel::stepChosen, this, &SetupWizard::goToStep);
+    connect(m_sidePanel, &SidePanel::startPageRequested, this, &SetupWizard::showStartPage);
+    connect(m_sidePanel, &SidePanel::helpRequested, this, &SetupWizard::showHelp);
     connect(m_sidePanel, &SidePanel::allIssuesRequested, this,
             [this] { issuesPopover().togglePopover(m_sidePanel->issuesButton()); });
 }
@@ -251,6 +309,8 @@ void SetupWizard::arrangeWidgets()
     cells->addWidget(m_sidePanel, 0, 0, 3, 1);
     cells->addWidget(new SandboxBanner(*this, m_session), 0, 1);
     cells->addWidget(m_pages, 1, 1);
+    cells->addWidget(m_startPage, 1, 1);
+    m_startPage->hide();
     cells->addWidget(m_footer, 2, 1);
     cells->setRowStretch(1, 1);
     cells->setColumnStretch(1, 1);
@@ -312,7 +372,7 @@ void SetupWizard::refreshFooter()
     if (nextText.isEmpty() && id + 1 < m_pages->entries().size())
         nextText = m_pages->reviewPageIdIfSkipAllowed(id) >= 0 ? WizardFooter::tr("Review pla&n")
                                                                : WizardFooter::tr("&Next");
-    m_footer->setVisible(page->hasFooter());
+    m_footer->setVisible(page->hasFooter() && !isStartPageShown());
     m_footer->setNextButtonText(nextText);
     m_footer->updateButtonsForPage(*page, m_pages->issuesForStep(id), id > 0);
 }
@@ -320,7 +380,8 @@ void SetupWizard::refreshFooter()
 void SetupWizard::refreshTitle()
 {
     m_sidePanel->showPlanName(m_session.name(), m_session.saveStatusText());
-    setWindowTitle(tr("%1[*] - DAS Setup").arg(m_session.name()));
+    setWindowTitle(tr("%1[*] - DAS Setup")
+                       .arg(isStartPageShown() ? m_startPage->accessibleName() : m_session.name()));
     setWindowModified(m_session.isModified());
 }
 
@@ -403,6 +464,8 @@ QList<QWidget *> SetupWizard::focusCycleWidgets() const
 
 void SetupWizard::showHelp()
 {
+    if (isStartPageShown())
+        return m_dialogs->showGuide();
     const PlanPage *page = currentPage();
     m_dialogs->showHelp(page->heading(), page->helpText(), collectFieldHelp(page->tabStops()));
 }

@@ -15,9 +15,11 @@ namespace das {
 
 class AllIssues;
 class FolderScanner;
+struct ImportedCluster;
 class PlanFiles;
 class PlanPage;
 class SidePanel;
+class StartPage;
 class StepModel;
 class WizardFooter;
 class WizardPages;
@@ -44,8 +46,13 @@ public:
     /// field.
     void goToField(const QString &settingPath);
     /// Goes to the Cluster page if the opened plan was deployed over SSH, and otherwise to the
-    /// Review page. Does nothing if the plan has no nodes or if a node has no address.
+    /// Review page. A plan without nodes, or with a node that has no address, begins on the first
+    /// page.
     void showOpenedPlan();
+    /// Shows the start page in place of the open plan, until the next call of goToStep(). Does
+    /// nothing while navigation is blocked.
+    void showStartPage();
+    bool isStartPageShown() const;
 
     /// Replaces the object that shows message boxes and file dialogs, for example with a fake in
     /// tests. Does not take ownership.
@@ -95,6 +102,9 @@ private:
     void connectPages();
     void connectPage(PlanPage &page);
     void addSidePanel();
+    void connectStartPage();
+    void setStartPageShown(bool isShown);
+    void openImportedCluster(const ImportedCluster &cluster, bool isOverSsh);
     void arrangeWidgets();
     void connectSession();
     void onPageEntered(int id);
@@ -114,6 +124,7 @@ private:
     std::unique_ptr<FolderScanner> m_installationFolderWatcher;
     WizardPages *m_pages;
     StepModel *m_stepModel;
+    StartPage *m_startPage;
     SidePanel *m_sidePanel = nullptr;
     WizardFooter *m_footer = nullptr;
     AllIssues *m_issuesPopover = nullptr; ///< The issues popover, which is created on first use.

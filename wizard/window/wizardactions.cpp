@@ -36,7 +36,7 @@ public:
         const auto *widget = qobject_cast<const QWidget *>(watched);
         const bool isUndoOrRedoKey =
             (key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo)) &&
-            widget != nullptr && m_wizard.isAncestorOf(widget);
+            widget != nullptr && m_wizard.isAncestorOf(widget) && !m_wizard.isStartPageShown();
         if (isUndoOrRedoKey)
             event->ignore();
         return isUndoOrRedoKey;
@@ -94,11 +94,11 @@ void addColourSchemeActions(QMenu &menu, SetupWizard &wizard)
 
 } // namespace
 
-void addWizardActions(SetupWizard &wizard)
+void addWizardActions(SetupWizard &wizard, QWidget &pages)
 {
     new UndoKeyFilter(wizard);
-    const auto addShortcut = [&wizard](const QKeySequence &keys, auto function) {
-        QObject::connect(new QShortcut(keys, &wizard), &QShortcut::activated, &wizard, function);
+    const auto addShortcut = [&wizard, &pages](const QKeySequence &keys, auto function) {
+        QObject::connect(new QShortcut(keys, &pages), &QShortcut::activated, &wizard, function);
     };
     const QStringList stepIds = wizard.stepIds();
     for (qsizetype i = 0; i < std::min<qsizetype>(10, stepIds.size()); ++i) {
@@ -122,7 +122,14 @@ void addWizardActions(SetupWizard &wizard)
     });
 }
 
-QMenu *createPlanMenu(SetupWizard &wizard, PlanFiles &files, QUndoStack &undoStack)
+QMenu *createLanguageMenu(SetupWizard &wizard)
+{
+    auto *menu = new QMenu(SetupWizard::tr("&Language"), &wizard);
+    addLanguageActions(*menu, wizard);
+    return menu;
+}
+
+QMenu *createPlanMenu(SetupWizard &wizard, QWidget &pages, PlanFiles &files, QUndoStack &undoStack)
 {
     auto *menu = new QMenu(&wizard);
     const auto addMenuAction = [menu, &wizard](const QString &text, const QKeySequence &keys,
@@ -147,10 +154,10 @@ QMenu *createPlanMenu(SetupWizard &wizard, PlanFiles &files, QUndoStack &undoSta
     undo->setShortcuts(QKeySequence::Undo);
     redo->setShortcut(QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_Z));
     menu->addActions({undo, redo});
-    wizard.addActions({undo, redo});
+    pages.addActions({undo, redo});
     menu->addSeparator();
-    QMenu *languageMenu = menu->addMenu(SetupWizard::tr("&Language"));
-    addLanguageActions(*languageMenu, wizard);
+    QMenu *languageMenu = createLanguageMenu(wizard);
+    menu->addMenu(languageMenu);
     addColourSchemeActions(*menu->addMenu(SetupWizard::tr("A&ppearance")), wizard);
     addMenuAction(SetupWizard::tr("&Help"), Qt::Key_F1, [&wizard] { wizard.showHelp(); });
     addMenuAction(SetupWizard::tr("A&bout DAS Setup"), {}, [&wizard] { wizard.showAbout(); });

@@ -2,17 +2,21 @@
 
 class QMenu;
 class QUndoStack;
+class QWidget;
 
 namespace das {
 
 class PlanFiles;
 class SetupWizard;
 
-/// Adds the keyboard shortcuts that work on every page.
-void addWizardActions(SetupWizard &wizard);
+/// Adds the keyboard shortcuts that work on every page of a plan, while `pages` is visible.
+void addWizardActions(SetupWizard &wizard, QWidget &pages);
+
+/// Creates a menu of all languages, which `wizard` owns.
+QMenu *createLanguageMenu(SetupWizard &wizard);
 
 /// Creates the menu that opens when the user clicks the plan's name. The window has this menu
 /// instead of a menu bar. The caller must not delete the menu, because `wizard` owns it.
-QMenu *createPlanMenu(SetupWizard &wizard, PlanFiles &files, QUndoStack &undoStack);
+QMenu *createPlanMenu(SetupWizard &wizard, QWidget &pages, PlanFiles &files, QUndoStack &undoStack);
 
 } // namespace das

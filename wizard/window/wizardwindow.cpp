@@ -57,6 +57,8 @@ void WizardWindow::setLanguage(const QString &code)
     std::unique_ptr<SetupWizard> oldWizard = std::exchange(m_wizard, createWizard());
     m_wizard->restoreGeometry(geometry);
     m_wizard->goToStep(step);
+    if (oldWizard->isStartPageShown())
+        m_wizard->showStartPage();
     // Show the new window before the old one is destroyed, because Qt quits with its last window.
     m_wizard->setVisible(oldWizard->isVisible());
 }

@@ -1,0 +1,127 @@
+#include "look/desktoplook.h"
+#include "plan/planjson.h"
+#include "plan/sampleplan.h"
+#include "session/recentplans.h"
+#include "session/startplan.h"
+#include "support/fileio.h"
+#include "support/resultmacros.h"
+#include "support/testmain.h"
+#include "support/wizarddriver.h"
+
+#include <QApplication>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+
+namespace das::tst_startpage {
+
+class TestStartPage : public QObject {
+    Q_OBJECT
+
+    const ClusterPlan m_pair = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+
+    QString savePair(test::WizardDriver &driver, const QString &name) const
+    {
+        const QString path = driver.files().path(name + u".dasplan"_s);
+        return writeFile(path, planToJson(m_pair), kPublicFileMode) ? path : QString();
+    }
+
+private slots:
+    void initTestCase() { applyStyleAndPalette(); }
+
+    void keyboard_reaches_each_choice_and_enter_begins_a_new_cluster()
+    {
+        test::WizardDriver driver;
+        addRecentPlan(savePair(driver, u"Orders"_s));
+        driver.wizard().showStartPage();
+        for (const QString &name : {u"readClusterButton"_s, u"sandboxButton"_s, u"openPlanButton"_s,
+                                    u"recentPlanButton"_s, u"languageButton"_s,
+                                    u"startHelpButton"_s, u"newClusterButton"_s}) {
+            QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+            QCOMPARE(QApplication::focusWidget()->objectName(), name);
+        }
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
+        QVERIFY(!driver.wizard().isStartPageShown());
+        QCOMPARE(driver.session().plan(), createDefaultPlan());
+        QVERIFY(driver.find(u"clusterNameEdit"_s)->hasFocus());
+    }
+
+    void recent_plan_is_listed_with_its_last_state_and_opened()
+    {
+        test::WizardDriver driver;
+        const QString old = savePair(driver, u"Staging"_s);
+        const QString path = savePair(driver, u"Orders"_s);
+        rememberClusterState(old, m_pair, StatusMark::Passed,
+                             QDateTime::currentDateTime().addDays(-9));
+        rememberClusterState(path, m_pair, StatusMark::Error, QDateTime::currentDateTime());
+        for (const QString &file : {savePair(driver, u"Payments"_s), old, path})
+            addRecentPlan(file);
+        driver.wizard().resize(1200, 780);
+        driver.wizard().showStartPage();
+        driver.saveScreenshot(u"all-clusters"_s);
+        const QWidget *row = driver.find(u"recentPlanButton"_s);
+        QCOMPARE(row->accessibleName(), u"Orders"_s);
+        QVERIFY(row->accessibleDescription().contains("3.1.0, 2 nodes, The cluster has errors"_L1));
+        driver.click(u"recentPlanButton"_s);
+        QCOMPARE(driver.session().filePath(), path);
+        QVERIFY(!driver.wizard().isStartPageShown());
+    }
+
+    void state_is_green_only_for_a_day_and_for_the_same_hosts()
+    {
+        test::WizardDriver driver;
+        const QString path = savePair(driver, u"Orders"_s);
+        const QDateTime now = QDateTime::currentDateTime();
+        rememberClusterState(path, m_pair, StatusMark::Passed, now);
+        QVERIFY(describeRecentPlan(path, now).mark == StatusMark::Passed);
+        const RecentPlan later = describeRecentPlan(path, now.addDays(2));
+        QVERIFY(later.mark == StatusMark::Unknown);
+        QCOMPARE(later.state, u"The cluster worked"_s);
+
+        ClusterPlan moved = m_pair;
+        moved.nodes[0].ip = u"192.0.2.99"_s;
+        QVERIFY_OK(writeFile(path, planToJson(moved), kPublicFileMode));
+        QCOMPARE(describeRecentPlan(path, now).state, u"Not observed"_s);
+    }
+
+    void open_plan_survives_a_visit_to_the_start_page()
+    {
+        test::WizardDriver driver(m_pair);
+        driver.wizard().goToStep(u"databases"_s);
+        driver.fill(u"mysqlPasswordEdit"_s, u"secret"_s);
+        driver.session().update({}, [](ClusterPlan &plan) { plan.cluster.domain = u"typed"_s; });
+        driver.click(u"allClustersButton"_s);
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Z, Qt::ControlModifier);
+        driver.click(u"returnToPlanButton"_s);
+        QVERIFY(driver.find(u"page-databases"_s)->isVisible());
+        QCOMPARE(driver.session().plan().cluster.domain, u"typed"_s);
+        QVERIFY(driver.session().secrets().values().contains("secret"_L1));
+    }
+
+    void deleted_recent_plan_is_not_listed()
+    {
+        const test::TemporarySettings settings;
+        const QString path = settings.path(u"gone.dasplan"_s);
+        QVERIFY_OK(writeFile(path, "{}", kPublicFileMode));
+        addRecentPlan(path);
+        QCOMPARE(recentPlanPaths(), QStringList{path});
+        QVERIFY(QFile::remove(path));
+        QCOMPARE(recentPlanPaths(), QStringList());
+    }
+
+    void open_button_asks_for_a_file()
+    {
+        test::WizardDriver driver;
+        driver.wizard().showStartPage();
+        driver.dialogs().path = savePair(driver, u"Orders"_s);
+        driver.click(u"openPlanButton"_s);
+        QCOMPARE(driver.session().plan(), m_pair);
+        QCOMPARE(recentPlanPaths(), QStringList{driver.dialogs().path});
+    }
+};
+
+const test::Registration<TestStartPage, QApplication> registration;
+
+} // namespace das::tst_startpage
+
+#include "tst_startpage.moc"
