@@ -115,6 +115,9 @@ int main(int argc, char *argv[])
     // Remove passwords from the environment, so that child processes cannot inherit them. The
     // wizard does not use them; only the command line program das-setup does.
     das::clearPasswordVariables();
+    // A QApplication aborts without a display, which the help and the version do not need.
+    if (argc == 2 && QByteArrayList{"--help", "-h", "--version", "-v"}.contains(argv[1]))
+        qputenv("QT_QPA_PLATFORM", "offscreen");
     const QApplication application(argc, argv);
     QApplication::setOrganizationName(u"das-setup"_s);
     QApplication::setApplicationName(u"das-setup-wizard"_s);

@@ -56,6 +56,7 @@ class TestWizardHelp : public QObject {
 private slots:
     void initTestCase();
     void help_lists_every_page();
+    void help_needs_no_display();
     void usage_error_is_explained();
     void man_page_lists_all_options_and_pages();
     void shells_complete_all_options_and_pages();
@@ -75,6 +76,15 @@ void TestWizardHelp::help_lists_every_page()
     const ProcessOutput help = runWizard({u"--help"_s});
     QCOMPARE(help.exitCode, 0);
     QVERIFY(help.out.simplified().contains(pageIds().join(u", "_s)));
+}
+
+void TestWizardHelp::help_needs_no_display()
+{
+    for (const QString &option : {u"--help"_s, u"--version"_s})
+        QCOMPARE(QProcess::execute(u"env"_s,
+                                   {u"-uQT_QPA_PLATFORM"_s, u"-uDISPLAY"_s, u"-uWAYLAND_DISPLAY"_s,
+                                    QStringLiteral(DAS_SETUP_WIZARD_PROGRAM), option}),
+                 0);
 }
 
 void TestWizardHelp::usage_error_is_explained()
