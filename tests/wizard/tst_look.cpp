@@ -174,14 +174,14 @@ private slots:
 
     void icon_follows_the_palette()
     {
-        const QIcon undoIcon = icon(u"undo"_s);
+        const QIcon copyIcon = icon(u"copy"_s);
         const QPalette originalPalette = QApplication::palette();
         QApplication::setPalette(createPalette(0xeff0f1, 0xffffff, 0x232629));
-        const QImage lightImage = undoIcon.pixmap(16).toImage();
+        const QImage lightImage = copyIcon.pixmap(16).toImage();
         QPalette dark = createPalette(0x2a2e32, 0x1b1e20, 0xfcfcfc);
         dark.setColor(QPalette::ButtonText, Qt::white);
         QApplication::setPalette(dark);
-        const QImage darkImage = undoIcon.pixmap(16).toImage();
+        const QImage darkImage = copyIcon.pixmap(16).toImage();
         QApplication::setPalette(originalPalette);
         QVERIFY(lightImage != darkImage);
     }
@@ -189,7 +189,7 @@ private slots:
     void arrows_are_mirrored_in_right_to_left_layouts()
     {
         const auto renderIcon = [](const QString &name) { return icon(name).pixmap(16).toImage(); };
-        for (const QString &name : {u"chevronright"_s, u"undo"_s, u"redo"_s, u"chevrondown"_s}) {
+        for (const QString &name : {u"chevronright"_s, u"chevronleft"_s, u"chevrondown"_s}) {
             const QImage leftToRightImage = renderIcon(name);
             QApplication::setLayoutDirection(Qt::RightToLeft);
             const QImage rightToLeftImage = renderIcon(name);

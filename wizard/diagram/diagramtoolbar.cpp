@@ -52,6 +52,7 @@ QToolButton *DiagramToolBar::addButton(const QString &iconName, const QString &t
     // after that text has changed.
     button->setAccessibleName({});
     button->setFocusPolicy(Qt::TabFocus);
+    button->setAutoRaise(false);
     button->setText(text);
     button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     layout()->addWidget(button);

@@ -44,6 +44,27 @@ bool isInsideField(const QWidget *widget)
             qobject_cast<const QComboBox *>(widget->parent()) != nullptr);
 }
 
+/// Draws the label of a tool button. Fusion would leave no room around the icon.
+void drawIconAndText(const QStyle &style, const QStyleOptionToolButton &tool, QPainter &painter)
+{
+    const int gap = linesInPixels(1.0 / 3);
+    const bool isEnabled = tool.state.testFlag(QStyle::State_Enabled);
+    const QRect iconRect = QStyle::alignedRect(Qt::LeftToRight, Qt::AlignLeft | Qt::AlignVCenter,
+                                               tool.iconSize, tool.rect.translated(gap, 0));
+    tool.icon.paint(&painter, QStyle::visualRect(tool.direction, tool.rect, iconRect),
+                    Qt::AlignCenter, isEnabled ? QIcon::Normal : QIcon::Disabled);
+    const QRect textRect = tool.rect - marginsMirroredForRtl(iconRect.width() + 2 * gap, 0, 0, 0);
+    const int mnemonic = style.styleHint(QStyle::SH_UnderlineShortcut) != 0 ? Qt::TextShowMnemonic
+                                                                            : Qt::TextHideMnemonic;
+    style.drawItemText(
+        &painter, textRect,
+        int(QStyle::visualAlignment(tool.direction, Qt::AlignLeft | Qt::AlignVCenter)) | mnemonic,
+        tool.palette, isEnabled,
+        tool.fontMetrics.elidedText(tool.text, Qt::ElideRight, textRect.width(),
+                                    Qt::TextShowMnemonic),
+        QPalette::ButtonText);
+}
+
 void drawProgress(const QStyleOptionProgressBar &bar, QPainter &painter)
 {
     QRect done = bar.rect;
@@ -130,6 +151,10 @@ QSize AppStyle::sizeFromContents(ContentsType type, const QStyleOption *option, 
                                  const QWidget *widget) const
 {
     QSize result = QProxyStyle::sizeFromContents(type, option, size, widget);
+    const auto *tool = qstyleoption_cast<const QStyleOptionToolButton *>(option);
+    if (type == CT_ToolButton && tool != nullptr &&
+        tool->toolButtonStyle == Qt::ToolButtonTextBesideIcon)
+        type = CT_PushButton;
     if (type == CT_PushButton || type == CT_SpinBox || type == CT_ComboBox)
         result.rwidth() += linesInPixels(2.0 / 3);
     else if (type != CT_TabBarTab && (type != CT_LineEdit || !hasFrame(option)))
@@ -242,6 +267,11 @@ void AppStyle::drawControl(ControlElement element, const QStyleOption *option, Q
         if (const auto *button = qstyleoption_cast<const QStyleOptionButton *>(option))
             drawPushButton(*button, painter, widget);
         return;
+    case CE_ToolButtonLabel:
+        if (const auto *tool = qstyleoption_cast<const QStyleOptionToolButton *>(option);
+            tool != nullptr && tool->toolButtonStyle == Qt::ToolButtonTextBesideIcon)
+            return drawIconAndText(*this, *tool, *painter);
+        break;
     case CE_ComboBoxLabel:
         if (const auto *box = qstyleoption_cast<const QStyleOptionComboBox *>(option)) {
             QStyleOptionComboBox paddedBox(*box);
@@ -250,9 +280,10 @@ void AppStyle::drawControl(ControlElement element, const QStyleOption *option, Q
         }
         return;
     case CE_HeaderSection:
-        painter->fillRect(option->rect, option->state.testFlag(State_Horizontal)
-                                            ? panelColour(option->palette)
-                                            : option->palette.color(QPalette::Base));
+        // The headers of the rows look like the rows themselves.
+        if (const auto *header = qobject_cast<const QHeaderView *>(widget);
+            header == nullptr || header->orientation() == Qt::Horizontal)
+            painter->fillRect(option->rect, panelColour(option->palette));
         return control().paintBottomLine();
     case CE_TabBarTabShape:
         return control().paintTab();
@@ -334,7 +365,6 @@ void AppStyle::drawComplexControl(ComplexControl control, const QStyleOptionComp
         field.paintChevron(part(SC_ComboBoxArrow));
     } else if (control == CC_ScrollBar) {
         const int inset = std::min(option->rect.width(), option->rect.height()) / 4 + 1;
-        painter->fillRect(option->rect, option->palette.base());
         ControlPainter(*painter, *option)
             .paintBox(part(SC_ScrollBarSlider) - (QMargins() + inset), inset - 1,
                       option->state.testFlag(State_MouseOver) ? secondaryTextColour(option->palette)

@@ -29,9 +29,7 @@ QByteArray readIconSvg(const QString &name)
 /// Returns whether the icon must be flipped: forward and back arrows in a right-to-left layout.
 bool needsRtlMirroring(const QString &name)
 {
-    return QApplication::isRightToLeft() &&
-           (name == "chevronleft"_L1 || name == "chevronright"_L1 || name == "undo"_L1 ||
-            name == "redo"_L1);
+    return QApplication::isRightToLeft() && (name == "chevronleft"_L1 || name == "chevronright"_L1);
 }
 
 QPixmap renderIcon(const QString &name, const QColor &colour, const QColor &innerSymbolColour,
@@ -127,7 +125,7 @@ QColor iconColour(const QString &name, const QPalette &palette)
         return severityColour(Severity::Warning, palette);
     if (name == "hint"_L1 || name == "running"_L1)
         return severityColour(Severity::Hint, palette);
-    if (name == "todo"_L1 || name == "skipped"_L1 || name == "locked"_L1)
+    if (name == "todo"_L1 || name == "skipped"_L1 || name == "locked"_L1 || name == "grip"_L1)
         return secondaryTextColour(palette);
     return palette.color(QPalette::Active, QPalette::ButtonText);
 }

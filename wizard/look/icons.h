@@ -24,8 +24,8 @@ QPixmap iconPixmap(const QString &name, const QColor &colour, const QColor &inne
                    QSize size, qreal devicePixelRatio);
 
 /// Returns the colour in which the icon `name` is drawn when enabled. State icons such as "ok" and
-/// "error" have their own colours. "todo", "skipped" and "locked" are grey, and all other icons use
-/// QPalette::ButtonText.
+/// "error" have their own colours. "todo", "skipped", "locked" and "grip" are grey, and all other
+/// icons use QPalette::ButtonText.
 QColor iconColour(const QString &name, const QPalette &palette);
 
 } // namespace das

@@ -217,7 +217,7 @@ void NodeTable::buildHeaders()
     rowHeader->setSectionsClickable(true);
     rowHeader->setSectionsMovable(true);
     rowHeader->setSectionResizeMode(QHeaderView::Fixed);
-    rowHeader->setToolTip(tr("Drag a number to move its row"));
+    rowHeader->setToolTip(tr("Drag here to move the row"));
     connect(rowHeader, &QHeaderView::sectionMoved, this, &NodeTable::onRowHeaderDragged);
 }
 

@@ -1,5 +1,6 @@
 #include "nodes/nodetablemodel.h"
 
+#include "look/icons.h"
 #include "nodes/nodeedits.h"
 #include "profile/ports.h"
 #include "session/derivedvalues.h"
@@ -148,9 +149,11 @@ bool NodeTableModel::setData(const QModelIndex &index, const QVariant &value, in
 QVariant NodeTableModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
     if (orientation == Qt::Vertical) {
+        if (role == Qt::DecorationRole)
+            return icon(u"grip"_s);
         if (role == Qt::TextAlignmentRole)
             return static_cast<int>(Qt::AlignCenter);
-        return role == Qt::DisplayRole ? QVariant(section + 1) : QVariant();
+        return role == Qt::AccessibleTextRole ? QVariant(section + 1) : QVariant();
     }
     if (section < 0 || section >= kNodeColumnCount)
         return {};

@@ -1,6 +1,5 @@
 #include "product/jarbutton.h"
 
-#include "look/icons.h"
 #include "page/planpage.h"
 
 #include <QDesktopServices>
@@ -122,7 +121,6 @@ void JarButton::refresh()
     const QStringList missingFileNames = missingJarNames(m_session);
     setVisible(isRunning || !missingFileNames.isEmpty());
     setToolTip(missingFileNames.join(u'\n'));
-    setIcon(das::icon(isRunning ? u"running"_s : u"down"_s));
     setText(isRunning ? tr("Cancel (%1 of %2 done)")
                             .arg(m_downloadWatcher.progressValue())
                             .arg(m_jarsBeingDownloaded.size())

@@ -1,6 +1,7 @@
 #include "start/readclusterpopover.h"
 
 #include "change/keptsnapshots.h"
+#include "look/appstyle.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/pathlist.h"
@@ -147,6 +148,7 @@ QLayout *ReadClusterPopover::buildFooter()
     QPushButton *cancel = newButton(tr("Cancel"), u"readCancelButton"_s);
     connect(cancel, &QPushButton::clicked, this, &ReadClusterPopover::closeAndReturnFocus);
     m_importButton = newButton({}, u"readHomesButton"_s);
+    setEmphasis(*m_importButton, ButtonEmphasis::Main);
     connect(m_importButton, &QPushButton::clicked, this, &ReadClusterPopover::accept);
     m_skipHostButton = newButton(tr("&Skip"), u"readSkipButton"_s);
     connect(m_skipHostButton, &QPushButton::clicked, this, [this] {

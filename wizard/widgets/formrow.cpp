@@ -115,16 +115,16 @@ QSpinBox *FormRow::addSpinBox(const QString &fieldKey, const QString &objectName
     auto *box = new QSpinBox;
     box->setRange(settingForPlanKey(fieldKey)->minimum, settingForPlanKey(fieldKey)->maximum);
     box->setLocale(QLocale::c()); // Use ASCII digits, as in the configuration files.
-    addSettingField(fieldKey, objectName, box, kPortFieldWidthChars,
-                    [this, box, fieldKey](const ClusterPlan &plan) {
-                        const QSignalBlocker blocker(box);
-                        const int value = settingValue(plan, fieldKey).toInt();
-                        // Widen the range if necessary, so that an out-of-range value in the plan
-                        // is shown unchanged.
-                        box->setRange(std::min(box->minimum(), value),
-                                      std::max(box->maximum(), value));
-                        box->setValue(value);
-                    });
+    box->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    addSettingField(
+        fieldKey, objectName, box, kNoWidthLimit, [this, box, fieldKey](const ClusterPlan &plan) {
+            const QSignalBlocker blocker(box);
+            const int value = settingValue(plan, fieldKey).toInt();
+            // Widen the range if necessary, so that an out-of-range value in the plan
+            // is shown unchanged.
+            box->setRange(std::min(box->minimum(), value), std::max(box->maximum(), value));
+            box->setValue(value);
+        });
     connect(box, &QSpinBox::valueChanged, this, [this, fieldKey](int value) {
         const QString planKey = m_form.withActualConnectionName(fieldKey);
         m_form.session().update(

@@ -27,7 +27,6 @@ struct Issue;
 
 /// The maximum widths, in characters, of the different kinds of input field. A field's width gives
 /// the user a hint of how long the value is expected to be.
-inline constexpr qreal kPortFieldWidthChars = 11;
 inline constexpr qreal kUserNameFieldWidthChars = 32;
 inline constexpr qreal kNameFieldWidthChars = 36;
 inline constexpr qreal kHostFieldWidthChars = 45;

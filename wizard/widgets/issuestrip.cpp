@@ -1,5 +1,6 @@
 #include "widgets/issuestrip.h"
 
+#include "look/colours.h"
 #include "widgets/chevronbutton.h"
 #include "widgets/controls.h"
 #include "widgets/popover.h"
@@ -154,7 +155,9 @@ void IssueStrip::layOutChildren()
 void IssueStrip::paintEvent(QPaintEvent * /*event*/)
 {
     QPainter painter(this);
-    paintCard(painter, *this, rect(), palette().color(QPalette::Active, QPalette::Base));
+    // The frame is square like that of a table, because the rows would cover rounded corners.
+    painter.setPen(hairlineColour(palette()));
+    painter.drawRect(rect().adjusted(0, 0, -1, -1));
 }
 
 /// Returns the index of the row that contains the keyboard focus, or -1 if no row does.

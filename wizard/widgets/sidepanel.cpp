@@ -100,7 +100,7 @@ QWidget *SidePanel::createHeader(QMenu *planMenu)
     connect(m_planMenuButton, &QToolButton::clicked, this, [this, planMenu] {
         planMenu->popup(m_planMenuButton->mapToGlobal(QPoint(0, m_planMenuButton->height())));
     });
-    cells->addWidget(m_planMenuButton, 0, 1);
+    cells->addWidget(m_planMenuButton, 0, 1, Qt::AlignLeft);
     m_saveStateLabel = new SecondaryLabel;
     m_saveStateLabel->setObjectName(u"planState"_s);
     m_saveStateLabel->setFontScale(0.9);
@@ -144,8 +144,8 @@ QWidget *SidePanel::createFooter()
 
 QLayout *SidePanel::createLinks()
 {
-    const int margin = Grid(QApplication::font()).lines(2.0 / 3);
-    auto *column = newLayout<QVBoxLayout>(nullptr, 1.0 / 6);
+    const int margin = Grid(QApplication::font()).lines(4.0 / 9);
+    auto *column = newLayout<QVBoxLayout>(nullptr, 0);
     column->setContentsMargins(margin, 0, margin, margin);
     const auto addLink = [this, column](QToolButton *button, void (SidePanel::*signal)()) {
         button->setText(button->accessibleName());
