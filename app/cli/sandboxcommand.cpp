@@ -113,7 +113,7 @@ Command sandboxCommand()
     return {u"sandbox"_s,
             Text::tr("Runs a small cluster on this computer, to try DAS Setup"),
             Text::tr("It starts MariaDB and Subversion on 127.0.0.1, writes DIR/sandbox.dasplan "
-                     "and DIR/secrets.json, creates the databases, and deploys two nodes into DIR. "
+                     "and DIR/secrets.json, creates the databases, and deploys the nodes into DIR. "
                      "All servers stop with Ctrl-C. The same command starts them again."),
             {u"das-setup sandbox trial"_s, u"das-setup sandbox trial --pack wso2das-3.1.0.zip"_s},
             {{u"DIR"_s,

@@ -147,14 +147,21 @@ PackInspectionResults inspectPacksIgnoringJars(const ClusterPlan &plan, const QS
 
 } // namespace
 
-bool needsThirdPartyJars(const ClusterPlan &plan)
+bool usesSamplePack(const ClusterPlan &plan)
 {
-    return !plan.source.endsWith(kSamplePackFileName);
+    return plan.source.endsWith(kSamplePackFileName);
+}
+
+bool hasOnlySampleNodes(const ClusterPlan &plan)
+{
+    return usesSamplePack(plan) && std::ranges::all_of(plan.nodes, [](const NodePlan &node) {
+               return node.ip.startsWith("127."_L1);
+           });
 }
 
 QList<JarDownloadInfo> missingJars(const ClusterPlan &plan, const PackInspectionResults &packs)
 {
-    if (!needsThirdPartyJars(plan))
+    if (usesSamplePack(plan))
         return {};
     QList<PackInspectionResult> packInspections = packs.homes.values();
     const auto startsFromExistingInstallation = [&packs](const NodePlan &node) {

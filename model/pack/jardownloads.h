@@ -10,9 +10,10 @@ namespace das {
 /// Setup.
 inline const QString kSamplePackFileName = u"sample-without-server.zip"_s;
 
-/// Returns true if the plan's nodes need JDBC drivers and SVN client libraries. They do not if the
-/// plan uses the sample pack, which contains no server.
-bool needsThirdPartyJars(const ClusterPlan &plan);
+/// Returns true if the plan uses the sample pack. It contains no server, so its nodes need no jars.
+bool usesSamplePack(const ClusterPlan &plan);
+/// Returns true if the nodes are only folders of the sample pack, with loopback addresses.
+bool hasOnlySampleNodes(const ClusterPlan &plan);
 
 /// Returns the JDBC drivers and SVN client libraries that the nodes need but that are neither in
 /// the plan nor in the product pack or installation folders.

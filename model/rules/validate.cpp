@@ -76,6 +76,12 @@ bool reportsMissingJar(const Issue &issue)
            issue.id == "mysql.driver-jar.missing"_L1 || issue.id == "sync.client-jars.missing"_L1;
 }
 
+bool concernsOnlyStartedServers(const Issue &issue)
+{
+    return issue.id.endsWith(".loopback"_L1) || issue.id == "spark.symbolic-link.missing"_L1 ||
+           issue.id == "pack.key"_L1;
+}
+
 bool isIssueOrderedBefore(const Issue &left, const Issue &right)
 {
     if (left.severity != right.severity)
@@ -138,8 +144,10 @@ QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
         }
     }
     issues.removeMisleadingIpv6Issues();
-    if (!needsThirdPartyJars(plan))
+    if (usesSamplePack(plan))
         issues.m_issues.removeIf(reportsMissingJar);
+    if (hasOnlySampleNodes(plan))
+        issues.m_issues.removeIf(concernsOnlyStartedServers);
     std::ranges::stable_sort(issues.m_issues, isIssueOrderedBefore);
     return issues.m_issues;
 }

@@ -141,8 +141,8 @@ Result<> Sandbox::createPlan()
                                      : QFileInfo(m_options.pack).absoluteFilePath();
     return pack.and_then(profileOfSandboxPack).map([&](const ProductProfile *profile) {
         m_work.profile = profile;
-        m_work.plan = sandboxPlan(*profile, m_options.folder);
-        m_work.source = m_work.plan.source = *pack;
+        m_work.plan = sandboxPlan(*profile, *pack, m_options.folder);
+        m_work.source = *pack;
     });
 }
 

@@ -27,7 +27,7 @@ struct SandboxOptions {
 ///
 ///     sandbox.dasplan    the plan, which keeps the user's changes from one start to the next
 ///     secrets.json       the generated passwords
-///     node1/, node2/     the installation folders
+///     NODE/              the installation folder of each node
 ///     servers/           the data and logs of the two servers
 ///
 /// All servers stop when the object is destroyed or the program ends. Create, use and destroy the

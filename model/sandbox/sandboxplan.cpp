@@ -1,5 +1,6 @@
 #include "sandbox/sandboxplan.h"
 
+#include "pack/jardownloads.h"
 #include "plan/sampleplan.h"
 #include "services/hosts/localports.h"
 
@@ -47,11 +48,38 @@ void moveNodeToFreePorts(const ClusterPlan &plan, const ProductProfile &profile,
         planned.insert(port.number);
 }
 
+/// Gives the two nodes different roles. A host can run only one analyzer (facts: spark, symbolic
+/// link), and in DAS 3.0.x only one receiver (facts: ports, port offset).
+void useTwoNodesOnOneHost(ClusterPlan &plan)
+{
+    plan.pattern = Pattern::Custom;
+    plan.nodes[0].roles = Role::Receiver | Role::Indexer;
+    plan.nodes[1].roles = Role::Analyzer | Role::Dashboard;
+    plan.spark = {};
+    for (NodePlan &node : plan.nodes)
+        node.ip = kSandboxNodeAddress;
+}
+
+/// Uses the nodes of WSO2's guide, each with a loopback address of its own. They never start, so
+/// the limits of one host do not matter.
+void useSevenSampleNodes(ClusterPlan &plan)
+{
+    const ClusterPlan guide = samplePlan(Pattern::FullyDistributed, plan.product);
+    plan.pattern = guide.pattern;
+    plan.nodes = guide.nodes;
+    plan.spark.symbolicLink.clear();
+    plan.deploymentSync.autoCommitNodeId = guide.deploymentSync.autoCommitNodeId;
+    for (quint32 address = QHostAddress(kSandboxNodeAddress).toIPv4Address();
+         NodePlan & node : plan.nodes)
+        node.ip = QHostAddress(address++).toString();
+}
+
 } // namespace
 
-ClusterPlan sandboxPlan(const ProductProfile &profile, const QString &folder)
+ClusterPlan sandboxPlan(const ProductProfile &profile, const QString &pack, const QString &folder)
 {
     ClusterPlan plan = samplePlan(Pattern::MinimumHa, profile.id);
+    plan.source = pack;
     plan.name = u"Sandbox"_s;
     plan.cluster.domain = u"sandbox.domain"_s;
     plan.security.hasCustomAdminPassword = true;
@@ -59,15 +87,12 @@ ClusterPlan sandboxPlan(const ProductProfile &profile, const QString &folder)
     plan.connection().port = 0;
     plan.connection().user = u"das"_s;
     plan.deploymentSync.url = u"svn://%1/artifacts"_s.arg(kSandboxDatabaseAndSvnAddress);
-    // The sandbox's two nodes share one host, so they get different roles. A host can run only one
-    // analyzer (facts: spark, symbolic link), and in DAS 3.0.x only one receiver
-    // (facts: ports, port offset).
-    plan.pattern = Pattern::Custom;
-    plan.nodes[0].roles = Role::Receiver | Role::Indexer;
-    plan.nodes[1].roles = Role::Analyzer | Role::Dashboard;
-    plan.spark = {};
+    if (usesSamplePack(plan))
+        useSevenSampleNodes(plan);
+    else
+        useTwoNodesOnOneHost(plan);
     for (NodePlan &node : plan.nodes) {
-        node.ip = node.hostName = node.managementHostName = kSandboxNodeAddress;
+        node.hostName = node.managementHostName = node.ip;
         node.home = folder + u'/' + node.id;
     }
     useFreePorts(plan, profile);
@@ -95,9 +120,9 @@ void useFreePorts(ClusterPlan &plan, const ProductProfile &profile)
     QUrl svnUrl(plan.deploymentSync.url);
     svnUrl.setPort(reservePreferredOrFreePort(svnUrl.port(), svnPortReservation));
     plan.deploymentSync.url = svnUrl.toString();
-    QSet<int> planned;
+    QHash<QString, QSet<int>> plannedByAddress;
     for (NodePlan &node : plan.nodes)
-        moveNodeToFreePorts(plan, profile, node, planned);
+        moveNodeToFreePorts(plan, profile, node, plannedByAddress[node.ip]);
 }
 
 } // namespace das

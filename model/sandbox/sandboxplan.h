@@ -5,9 +5,10 @@
 
 namespace das {
 
-/// Returns a plan for a trial cluster of two nodes on this computer, with their installation
-/// folders in `folder`. The plan uses ports that are currently free, and names no product pack yet.
-ClusterPlan sandboxPlan(const ProductProfile &profile, const QString &folder);
+/// Returns a plan for a trial cluster on this computer, with its installation folders in `folder`.
+/// It has seven nodes if `pack` is the sample pack, and otherwise two. Its ports are currently
+/// free.
+ClusterPlan sandboxPlan(const ProductProfile &profile, const QString &pack, const QString &folder);
 
 /// Returns false if the user has pointed `plan` to a database server, a repository or an
 /// installation folder that does not belong to the sandbox in `folder`.

@@ -1,5 +1,6 @@
 #include "sandbox/sandboxservers.h"
 
+#include "bundle/databasesql.h"
 #include "sandbox/mariadb.h"
 #include "support/fileio.h"
 #include "support/text.h"
@@ -78,7 +79,12 @@ Result<> startSandboxDatabase(LocalServer &server, const QString &folder,
     const QString createUserSqlFile = folder + u"/user.sql"_s;
     LocalServerCommand command =
         mariaDbCommand(dataFolder, work.plan.connection().port, folder + u"/mariadb.log"_s);
-    command.arguments += {u"--init-file="_s + createUserSqlFile, u"--max-connections=1000"_s};
+    constexpr int kSpareConnections = 100;
+    const qsizetype poolCount =
+        work.plan.nodes.size() * connectionPoolCount(work.profile, work.plan);
+    command.arguments +=
+        {u"--init-file="_s + createUserSqlFile,
+         u"--max-connections=%1"_s.arg(poolCount * kConnectionsPerPool + kSpareConnections)};
     const Result<> started =
         createMariaDbData(dataFolder, {}, isCancelled)
             .and_then([&] {

@@ -1,4 +1,8 @@
+#include "pack/jardownloads.h"
 #include "plan/planjson.h"
+#include "profile/profilecatalog.h"
+#include "rules/validate.h"
+#include "sandbox/sandboxplan.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
 #include "support/packzip.h"
@@ -98,7 +102,7 @@ private slots:
         const test::CliRun checkRun = test::runCliCommand({u"check"_s, m_planFile});
         QVERIFY2(checkRun.exitCode == 0 && !checkRun.out.contains("warning  "),
                  checkRun.out.constData());
-        QVERIFY(readFileContent(m_folder + u"/node2/repository/conf/axis2/axis2.xml"_s)
+        QVERIFY(readFileContent(m_folder + u"/dashboard/repository/conf/axis2/axis2.xml"_s)
                     .contains("sandbox.domain"));
 
         QCOMPARE(QFile::permissions(m_secretsFile) & 0x77, QFile::Permissions());
@@ -121,6 +125,23 @@ private slots:
         QVERIFY(sandbox.waitForFinished(kSandboxProcessTimeoutMs));
         QCOMPARE(sandbox.exitCode(), 0);
         QCOMPARE(processCommandLinesContaining(m_folder), QList<QByteArray>());
+    }
+
+    void rules_are_relaxed_only_for_sample_nodes()
+    {
+        const ProductProfile *profile = profileById(u"wso2das-3.0.0"_s);
+        const auto refusesLoopback = [profile](const ClusterPlan &plan) {
+            return std::ranges::count(validate(plan, profile), u"node.ip.loopback"_s, &Issue::id) >
+                   0;
+        };
+        const ClusterPlan sample = sandboxPlan(*profile, kSamplePackFileName, m_folder);
+        QVERIFY(!refusesLoopback(sample));
+        ClusterPlan withRealPack = sample;
+        withRealPack.source = u"wso2das-3.0.0.zip"_s;
+        QVERIFY(refusesLoopback(withRealPack));
+        ClusterPlan withRealHost = sample;
+        withRealHost.nodes[0].ip = u"192.0.2.11"_s;
+        QVERIFY(refusesLoopback(withRealHost));
     }
 
     void servers_end_when_the_program_is_killed()
@@ -152,7 +173,7 @@ private slots:
         QCOMPARE(readPlan().cluster.domain, editedPlan.cluster.domain);
         QVERIFY(readPlan().connection().port != editedPlan.connection().port);
         QVERIFY(readFileContent(m_folder +
-                                u"/node1/repository/conf/datasources/master-datasources.xml"_s)
+                                u"/receiver1/repository/conf/datasources/master-datasources.xml"_s)
                     .contains(':' + QByteArray::number(readPlan().connection().port)));
 
         editedPlan.connection().host = u"192.0.2.53"_s;

@@ -200,7 +200,7 @@ void StartPage::startSandbox()
     const ClusterPlan &plan = m_session.plan();
     const std::optional<PackInspectionResult> &pack = m_session.packs().source;
     const QString packPath = m_session.resolvePath(plan.source);
-    if (pack && pack->isUsable() && QFileInfo(packPath).isFile() && needsThirdPartyJars(plan))
+    if (pack && pack->isUsable() && QFileInfo(packPath).isFile() && !usesSamplePack(plan))
         SandboxRun::of(m_session).start(folder + pack->productId, packPath);
     else
         SandboxRun::of(m_session).start(folder + u"sample"_s);
