@@ -1,4 +1,6 @@
 #include "connections/connectiontests.h"
+#include "look/desktoplook.h"
+#include "page/planpage.h"
 #include "services/hosts/localports.h"
 #include "services/probecatalog.h"
 #include "session/sandboxrun.h"
@@ -56,15 +58,17 @@ class TestSandboxWindow : public QObject {
 private slots:
     void initTestCase()
     {
+        applyStyleAndPalette();
         DAS_NEEDS_PROGRAM("mariadbd");
         DAS_NEEDS_PROGRAM("svnserve");
     }
 
-    void new_user_reaches_passed_tests_and_written_folders_within_eight_clicks()
+    void new_user_reaches_passed_tests_and_written_folders_within_three_clicks()
     {
         FirstTimeUser user;
         user.driver().wizard().showStartPage();
         test::WizardDriver &driver = user.driver();
+        driver.wizard().resize(1200, 780);
         driver.saveScreenshot(u"sandbox-start"_s);
         user.clickAndCount(u"sandboxButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(user.sandbox().state() != SandboxRun::State::Starting,
@@ -72,18 +76,14 @@ private slots:
         QVERIFY2(user.sandbox().state() == SandboxRun::State::Open, qPrintable(user.bannerText()));
         QCOMPARE(driver.step(), u"review"_s);
 
-        user.clickAndCount(u"testAllButton"_s);
+        QCOMPARE(user.plan().nodes.size(), 7);
         const QStringList probeNames{u"databases"_s, u"svn"_s};
         QTRY_COMPARE_WITH_TIMEOUT(user.connectionTests().counts().runningCount, 0,
                                   kSandboxTimeoutMs);
         QCOMPARE(user.connectionTests().counts(probeNames).targetCount, 2);
         QCOMPARE(user.connectionTests().counts(probeNames).untestedOrFailedCount, 0);
         QCOMPARE(user.connectionTests().counts(probeNames).passedWithWarningsCount, 0);
-        QList<Issue> issues = driver.session().issues();
-        // The sandbox uses the default key of its product pack, so ignore the warning about that
-        // key.
-        issues.removeIf([](const Issue &issue) { return issue.id == "pack.key"_L1; });
-        QCOMPARE(countIssues(issues).warnings, 0);
+        QCOMPARE(errorAndWarningCountText(countIssues(driver.session().allIssues())), QString());
         driver.saveScreenshot(u"sandbox-tested"_s);
 
         user.clickAndCount(u"nextButton"_s);
@@ -98,8 +98,16 @@ private slots:
         }
         QTRY_VERIFY(!driver.wizard().isNavigationBlocked());
         driver.saveScreenshot(u"sandbox-deployed"_s);
-        QVERIFY(user.clickCount <= 8);
+        QVERIFY(user.clickCount <= 3);
         QCOMPARE(driver.dialogs().shownDialogTexts, QStringList());
+
+        QCOMPARE(errorAndWarningCountText(countIssues(driver.session().allIssues())), QString());
+        for (const QString &step : driver.wizard().stepIds()) {
+            const StepState state = driver.wizard().page(step)->status().state;
+            QVERIFY2(state != StepState::Warning && state != StepState::Error, qPrintable(step));
+        }
+        QVERIFY(driver.find(u"openFolderButton"_s)->isVisible());
+        QVERIFY(!driver.find(u"nextButton"_s)->isVisible());
 
         const int databasePort = user.plan().connection().port;
         user.click(u"sandboxBannerButton"_s);

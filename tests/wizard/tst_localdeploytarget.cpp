@@ -231,7 +231,7 @@ private slots:
 
         tabs->setCurrentIndex(1);
         fixture.waitForRestoreButton(u"&Restore 7 nodes..."_s);
-        QCOMPARE(fixture.page()->nextButtonText(), u"&Next"_s);
+        QCOMPARE(fixture.page()->nextButtonText(), QString());
         fixture.driver.next();
         QCOMPARE(tabs->currentIndex(), 0);
         QVERIFY(!fixture.page()->blocksNavigation());

@@ -9,6 +9,7 @@
 #include "diagram/diagramview.h"
 #include "drawing/topologylayout.h"
 #include "look/appstyle.h"
+#include "pack/jardownloads.h"
 #include "widgets/controls.h"
 
 #include <QDesktopServices>
@@ -88,6 +89,8 @@ ClusterPage::ClusterPage(PlanSession &session)
 
 StepStatus ClusterPage::status() const
 {
+    if (hasOnlySampleNodes(plan()))
+        return {.summary = tr("No servers"), .state = StepState::NotNeeded};
     const ClusterDiagnosis &lastKnownDiagnosis = m_cluster->lastDiagnosis();
     if (!lastKnownDiagnosis.isObserved())
         return {.summary = tr("Not observed"), .state = StepState::NotVisited};
@@ -205,6 +208,10 @@ void ClusterPage::updateHeader()
     const ClusterDiagnosis &diagnosis = m_cluster->diagnosis();
     m_verdictBar->setVerdicts(diagnosis.isObserved() ? diagnosis.verdicts
                                                      : judgeFunctions({}, plan(), {}));
+    if (hasOnlySampleNodes(plan()))
+        return setHeader(
+            tr("No servers"),
+            tr("With a product pack from WSO2, this page shows whether the cluster works."));
     if (diagnosis.nodes.isEmpty())
         return setHeader(
             m_cluster->isPolling() ? tr("Checking the nodes...") : diagnosis.headline(),
@@ -252,6 +259,7 @@ void ClusterPage::updateDiagram()
 
 void ClusterPage::showDetails()
 {
+    m_detailsPanel->setVisible(m_cluster->canConnect());
     m_detailsPanel->showCard(m_diagramView->selectedCard().id);
 }
 

@@ -2,6 +2,7 @@
 
 #include "cluster/diagnosismarks.h"
 #include "cluster/logdialog.h"
+#include "pack/jardownloads.h"
 #include "page/dialogs.h"
 #include "review/interactiverun.h"
 #include "session/deploymentstate.h"
@@ -40,6 +41,11 @@ LiveCluster::LiveCluster(PlanSession &session, const PlanPage &page)
     connect(&m_diagnosisExpiryTimer, &QTimer::timeout, this, &LiveCluster::discardNodeStatus);
     connect(&session, &PlanSession::planReplaced, this, &LiveCluster::resetForNewPlan);
     connect(&session, &PlanSession::planChanged, this, &LiveCluster::handlePlanChange);
+}
+
+bool LiveCluster::canConnect() const
+{
+    return m_tasks.canConnect() && !hasOnlySampleNodes(m_session.plan());
 }
 
 void LiveCluster::setPollingEnabled(bool isPollingEnabled)

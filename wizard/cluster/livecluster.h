@@ -32,7 +32,8 @@ class LiveCluster : public QObject {
 public:
     LiveCluster(PlanSession &session, const PlanPage &page);
 
-    bool canConnect() const { return m_tasks.canConnect(); }
+    /// Returns true if the plan has servers, and says how to reach them.
+    bool canConnect() const;
     /// Turns the periodic polling of the nodes on or off. Even when it is on, the nodes are polled
     /// only if canConnect() is true and one of these conditions holds:
     /// - The plan is known to be deployed.

@@ -180,7 +180,7 @@ QString DeployPage::nextButtonText() const
 {
     const bool onlyContinues =
         isDeployed() || m_phase == DeployPhase::Writing || isBackupsTabShown();
-    return onlyContinues ? tr("&Next") : m_target->nextButtonText();
+    return onlyContinues ? QString() : m_target->nextButtonText();
 }
 
 bool DeployPage::validatePage()
@@ -242,7 +242,10 @@ DeployTarget *DeployPage::defaultDeployMethod() const
 
 void DeployPage::addDeployMethods()
 {
-    m_localFoldersMethod = new LocalDeployTarget(*this, session());
+    auto *localFolders = new LocalDeployTarget(*this, session());
+    connect(localFolders, &LocalDeployTarget::bundlesRequested, this,
+            [this] { onDeployMethodChosen(m_bundlesMethod); });
+    m_localFoldersMethod = localFolders;
     m_bundlesMethod = new BundlesTarget(*this, session());
     m_sshMethod = new SshDeployTarget(*this, session());
     m_folderBackups = new BackupsTarget(*this, session());

@@ -1,6 +1,7 @@
 #include "deploy/localdeploytarget.h"
 
 #include "deploy/folderrun.h"
+#include "pack/jardownloads.h"
 #include "review/plannedchanges.h"
 #include "session/sessioninput.h"
 #include "widgets/controls.h"
@@ -196,6 +197,8 @@ DeployMessage LocalDeployTarget::plannedChangesMessage() const
 
 void LocalDeployTarget::handleSecondaryButtonClick()
 {
+    if (m_isSuccessMessageShown)
+        return emit bundlesRequested();
     emit page().stepRequested(u"review"_s);
 }
 
@@ -300,6 +303,14 @@ void LocalDeployTarget::chooseParentFolder()
         });
 }
 
+QString LocalDeployTarget::folder() const
+{
+    QSet<QString> parents;
+    for (const NodePlan &node : plan().nodes)
+        parents.insert(QFileInfo(session().resolvePath(node.folderOnThisComputer())).path());
+    return parents.size() == 1 ? *parents.cbegin() : QString();
+}
+
 void LocalDeployTarget::finish(const DeploymentResult &result)
 {
     m_deploymentInProgressMarker.end();
@@ -317,7 +328,10 @@ void LocalDeployTarget::finish(const DeploymentResult &result)
         for (const QString &warning : node.warnings)
             message.detail += u'\n' + tr("%1: %2").arg(node.node, warning);
     }
-    message.fixButtonText = tr("&Restore...");
+    if (hasOnlySampleNodes(plan()))
+        message.secondaryButtonText = tr("Create bundles");
+    else
+        message.fixButtonText = tr("&Restore...");
     emit finished(DeployPhase::Written, message);
 }
 

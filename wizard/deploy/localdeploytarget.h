@@ -31,6 +31,10 @@ public:
     void start() override;
     QString showProgress(int completedCount) override;
     int count() const override { return int(m_nodesToChange.size()); }
+    QString folder() const override;
+
+signals:
+    void bundlesRequested();
 
 private:
     void addFields();

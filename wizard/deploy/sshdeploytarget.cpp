@@ -7,6 +7,7 @@
 #include "deploy/progressmarks.h"
 #include "diagram/diagramview.h"
 #include "drawing/topologylayout.h"
+#include "pack/jardownloads.h"
 #include "review/interactiverun.h"
 #include "services/preparedatabases.h"
 #include "session/deploymentstate.h"
@@ -90,6 +91,8 @@ QString SshDeployTarget::reasonNotReady() const
 {
     if (plan().nodes.isEmpty())
         return tr("Add nodes to the plan");
+    if (hasOnlySampleNodes(plan()))
+        return tr("This plan cannot be deployed over SSH");
     if (!checkSshDeploymentSupport(plan()))
         return isStandalone(plan()) ? tr("This plan cannot be deployed over SSH")
                                     : tr("Not available with Secure Vault");
@@ -105,6 +108,8 @@ DeployMessage SshDeployTarget::readyMessage() const
 {
     if (const Result<> supported = checkSshDeploymentSupport(plan()); !supported)
         return {u"error"_s, tr("This plan cannot be deployed over SSH"), supported.error().text()};
+    if (hasOnlySampleNodes(plan()))
+        return {u"hint"_s, reasonNotReady(), tr("The sample pack contains no server to start.")};
     if (!canCheckNodes())
         return {{}, tr("%n nodes will be configured and started", nullptr, count())};
     return m_nodeCheck->message();

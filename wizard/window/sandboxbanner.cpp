@@ -1,5 +1,6 @@
 #include "window/sandboxbanner.h"
 
+#include "connections/connectiontests.h"
 #include "page/planpage.h"
 #include "session/sandboxrun.h"
 #include "widgets/controls.h"
@@ -17,6 +18,7 @@ namespace das {
 SandboxBanner::SandboxBanner(SetupWizard &wizard, PlanSession &session)
     : QWidget(&wizard),
       m_wizard(wizard),
+      m_session(session),
       m_sandbox(SandboxRun::of(session)),
       m_text(new QLabel),
       m_button(newButton({}, u"sandboxBannerButton"_s))
@@ -49,7 +51,10 @@ void SandboxBanner::openSandboxPlan()
         return;
     m_wizard.files().offerToSave([this] {
         m_sandbox.openPlan();
+        if (m_sandbox.state() != SandboxRun::State::Open)
+            return;
         m_wizard.showOpenedPlan();
+        ConnectionTests::of(m_session).start();
     });
 }
 

@@ -17,7 +17,6 @@ class SandboxBanner : public QWidget {
     Q_OBJECT
 
 public:
-    /// Inserts the banner into `wizard`, which must already have its first page.
     SandboxBanner(SetupWizard &wizard, PlanSession &session);
 
 private:
@@ -26,6 +25,7 @@ private:
     void refresh();
 
     SetupWizard &m_wizard;
+    PlanSession &m_session;
     SandboxRun &m_sandbox;
     QLabel *m_text;
     QPushButton *m_button;

@@ -369,7 +369,7 @@ void SetupWizard::refreshFooter()
         return;
     const int id = m_pages->currentId();
     QString nextText = page->nextButtonText();
-    if (nextText.isEmpty() && id + 1 < m_pages->entries().size())
+    if (nextText.isEmpty() && m_pages->hasNextPage(id))
         nextText = m_pages->reviewPageIdIfSkipAllowed(id) >= 0 ? WizardFooter::tr("Review pla&n")
                                                                : WizardFooter::tr("&Next");
     m_footer->setVisible(page->hasFooter() && !isStartPageShown());

@@ -109,6 +109,13 @@ int WizardPages::adjacentPageId(int id, bool forward)
     return id < m_pages.size() ? id : -1;
 }
 
+bool WizardPages::hasNextPage(int id) const
+{
+    return std::ranges::any_of(m_pages.sliced(id + 1), [](const PlanPage *page) {
+        return page == nullptr || page->status().state != StepState::NotNeeded;
+    });
+}
+
 int WizardPages::reviewPageIdIfSkipAllowed(int id) const
 {
     if (id < 0 || m_pageEntries[id].section != StepSection::Plan)

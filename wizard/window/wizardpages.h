@@ -47,6 +47,8 @@ public:
     /// Returns the ID of the next or previous page, skipping pages that do not apply to the plan.
     /// Returns -1 if there is no such page.
     int adjacentPageId(int id, bool forward);
+    /// Returns true if a page after `id` applies to the plan, or has not been created yet.
+    bool hasNextPage(int id) const;
     /// Returns the ID of the Review page if the Next button on page `id` may jump straight there.
     /// Returns -1 if a page in between has errors or warnings or is not created yet, or if the jump
     /// would skip pages while a required password is missing.
