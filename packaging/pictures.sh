@@ -15,6 +15,7 @@ XDG_CONFIG_HOME=$work XDG_DATA_HOME=$work LC_ALL=C.UTF-8 LANGUAGE='' QT_QPA_PLAT
 
 mkdir -p "$folder"
 cp "$work/pictures/"*-review.png "$folder/topology.png"
+cp "$work/pictures/"*-all-clusters.png "$folder/start.png"
 cp "$work/pictures/"*-nodes.png "$folder/nodes.png"
 
 cmake --build --preset release --target tst_clusterpage
