@@ -480,6 +480,15 @@ private:
         const QList<QAction *> actions =
             page.driver.find<QPushButton>(u"startAndStopButton"_s)->menu()->actions();
         actions.last()->trigger();
+        page.driver.click(u"cancelCommandButton"_s);
+        QVERIFY(page.waitUntilCommandHasEnded());
+        QCOMPARE(page.status().summary, u"7 of 7 running"_s);
+        page.driver.dialogs().confirmationQuestions.clear();
+
+        actions.last()->trigger();
+        page.driver.wizard().newPlan();
+        QVERIFY(!page.driver.wizard().close());
+        QCOMPARE(page.driver.session().plan(), m_plan);
         QVERIFY(page.waitUntilCommandHasEnded());
         QCOMPARE(page.status().summary, u"0 of 7 running"_s);
         actions.first()->trigger();

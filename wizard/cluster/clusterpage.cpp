@@ -91,6 +91,8 @@ StepStatus ClusterPage::status() const
 {
     if (hasOnlySampleNodes(plan()))
         return {.summary = tr("No servers"), .state = StepState::NotNeeded};
+    if (const std::optional<ServerCommand> &command = m_cluster->runningCommand())
+        return {.summary = activityOfCommand(command->kind), .state = StepState::Running};
     const ClusterDiagnosis &lastKnownDiagnosis = m_cluster->lastDiagnosis();
     if (!lastKnownDiagnosis.isObserved())
         return {.summary = tr("Not observed"), .state = StepState::NotVisited};
@@ -105,6 +107,11 @@ StepStatus ClusterPage::status() const
     // icon, because their state may have changed since.
     return {.summary = tr("%1 at %2").arg(summary, m_cluster->observedAt().toString(u"HH:mm"_s)),
             .state = mark == StatusMark::Error ? StepState::Error : StepState::NotVisited};
+}
+
+bool ClusterPage::blocksNavigation() const
+{
+    return m_cluster->runningCommand().has_value();
 }
 
 QString ClusterPage::helpText() const
@@ -169,7 +176,10 @@ void ClusterPage::addHeaderButtons()
     m_sendTestEventButton = newButton(tr("Send &test event"), u"sendTestEventButton"_s);
     m_openDashboardButton = newButton(tr("Open &dashboard"), u"openDashboardButton"_s);
     m_startAndStopButton = createStartAndStopButton();
-    for (QPushButton *button : {m_sendTestEventButton, m_openDashboardButton, m_startAndStopButton})
+    m_cancelButton = newButton(tr("Cancel after this step"), u"cancelCommandButton"_s);
+    connect(m_cancelButton, &QPushButton::clicked, m_cluster, &LiveCluster::cancelCommand);
+    for (QPushButton *button :
+         {m_sendTestEventButton, m_openDashboardButton, m_startAndStopButton, m_cancelButton})
         headerButtonLayout()->addWidget(button, 0, Qt::AlignTop);
     connect(m_sendTestEventButton, &QPushButton::clicked, this, [this] {
         m_diagramView->selectCard({});
@@ -229,6 +239,9 @@ void ClusterPage::updateHeaderButtons()
 {
     const ClusterDiagnosis &diagnosis = m_cluster->diagnosis();
     m_startAndStopButton->setEnabled(diagnosis.isObserved() && !m_cluster->runningCommand());
+    m_startAndStopButton->setVisible(!blocksNavigation());
+    m_cancelButton->setVisible(blocksNavigation());
+    m_cancelButton->setEnabled(!m_cluster->isCommandCancelled());
     const bool isAnyRunning =
         std::ranges::count(diagnosis.nodes, ServerState::Running, &NodeDiagnosis::state) > 0;
     // Without access to the nodes, the dashboard may work nevertheless.

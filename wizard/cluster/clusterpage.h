@@ -22,6 +22,7 @@ public:
 
     StepStatus status() const override;
     bool hasFooter() const override { return false; }
+    bool blocksNavigation() const override;
     QString helpText() const override;
     /// Selects the next node that has an error or a warning.
     bool goToNextItem(bool forward) override;
@@ -46,6 +47,7 @@ private:
     QPushButton *m_openDashboardButton = nullptr;
     QPushButton *m_startAndStopButton = nullptr;
     QPushButton *m_sendTestEventButton = nullptr;
+    QPushButton *m_cancelButton = nullptr;
     VerdictBar *m_verdictBar;
     QBoxLayout *m_drawingAndDetails;
     DiagramView *m_diagramView;

@@ -205,6 +205,7 @@ void ClusterPanel::updateButtons()
 
 void ClusterPanel::openLog()
 {
+    delete window()->findChild<LogDialog *>();
     auto *dialog = new LogDialog(m_shownNodeId, window());
     m_cluster.followLog(m_shownNodeId, *dialog);
     dialog->show();

@@ -40,6 +40,8 @@ LiveCluster::LiveCluster(PlanSession &session, const PlanPage &page)
     m_diagnosisExpiryTimer.setSingleShot(true);
     connect(&m_diagnosisExpiryTimer, &QTimer::timeout, this, &LiveCluster::discardNodeStatus);
     connect(&session, &PlanSession::planReplaced, this, &LiveCluster::resetForNewPlan);
+    connect(&DeploymentState::of(session), &DeploymentState::nodesChanged, this,
+            &LiveCluster::forgetObservation);
     connect(&session, &PlanSession::planChanged, this, &LiveCluster::handlePlanChange);
 }
 
@@ -79,9 +81,10 @@ QDateTime LiveCluster::observedAt() const
 void LiveCluster::controlServers(const ServerCommand &command)
 {
     m_runningCommand = command;
+    m_isCommandCancelled = false;
     const auto finish = [this](const Outcome &outcome) {
         m_runningCommand.reset();
-        restartPolling(); // The command may have changed the state of the nodes.
+        emit DeploymentState::of(m_session).nodesChanged();
         if (outcome.severity == Outcome::Severity::Error ||
             outcome.severity == Outcome::Severity::Warning)
             m_tasks.dialogs().showText(outcome.headline, outcomeText(outcome));
@@ -97,9 +100,20 @@ void LiveCluster::controlServers(const ServerCommand &command)
             return task.ask<bool>(
                 [this, review](const auto &answer) { confirmCommand(review, answer); });
         };
+        options.stopRequest = [this, &task] {
+            if (task.isCancelled())
+                return StopRequest::Now;
+            return m_isCommandCancelled ? StopRequest::AfterStep : StopRequest::None;
+        };
         const Outcome outcome = InteractiveRun(m_tasks, task).deploy(work, options).outcome;
         task.postToGuiThread([finish, outcome] { finish(outcome); });
     });
+    emit changed();
+}
+
+void LiveCluster::cancelCommand()
+{
+    m_isCommandCancelled = true;
     emit changed();
 }
 
@@ -156,6 +170,14 @@ void LiveCluster::sendTestEvent()
         task.postToGuiThread([finish, result] { finish(result); });
     });
     emit changed();
+}
+
+void LiveCluster::forgetObservation()
+{
+    m_lastKnownDiagnosis = {};
+    rememberClusterState(m_session.filePath(), m_plan, StatusMark::Unknown,
+                         QDateTime::currentDateTime());
+    restartPolling();
 }
 
 void LiveCluster::handlePlanChange()

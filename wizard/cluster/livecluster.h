@@ -55,6 +55,9 @@ public:
     /// Runs `command`, and asks before it stops a server. An outcome with an error or a warning is
     /// shown in a dialog.
     void controlServers(const ServerCommand &command);
+    /// Ends the running command after its current step.
+    void cancelCommand();
+    bool isCommandCancelled() const { return m_isCommandCancelled; }
     /// Returns the command that is in progress. It holds the lock of all nodes, so no second one
     /// can begin.
     const std::optional<ServerCommand> &runningCommand() const { return m_runningCommand; }
@@ -72,6 +75,7 @@ signals:
 
 private:
     void confirmCommand(const Review &review, const std::function<void(bool)> &answer);
+    void forgetObservation();
     void handlePlanChange();
     void resetForNewPlan();
     void restartPolling();
@@ -89,6 +93,7 @@ private:
     ClusterDiagnosis m_lastKnownDiagnosis;
     QTimer m_diagnosisExpiryTimer;
     std::optional<ServerCommand> m_runningCommand;
+    std::atomic_bool m_isCommandCancelled = false;
     std::optional<TestEventState> m_latestEventTest;
     /// This member is declared last so that it is destroyed first. Its worker threads must end
     /// before the other members are destroyed.

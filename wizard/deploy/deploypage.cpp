@@ -88,6 +88,8 @@ DeployPage::DeployPage(PlanSession &session)
     });
     connect(&PlannedChanges::of(session), &PlannedChanges::changed, this,
             &DeployPage::onPlannedChangesUpdated);
+    connect(&DeploymentState::of(session), &DeploymentState::nodesChanged, this,
+            &DeployPage::discardDeploymentResult);
     connect(&ClusterKeys::of(session), &ClusterKeys::changed, this, &DeployPage::statusChanged);
     // Progress is shown after a delay, so that a quick deployment shows only its result.
     m_progressDelayTimer.setInterval(400ms);

@@ -30,7 +30,8 @@ public:
     void setSshPassword(const QString &password) { m_sshPassword = password; }
 
 signals:
-    /// Emitted after a deployment or an undo, which makes earlier observations out of date.
+    /// Emitted after a run that changes nodes or servers, which makes earlier observations out of
+    /// date.
     void nodesChanged();
 
 private:

@@ -92,6 +92,8 @@ void PlanFiles::saveAutomatically()
 
 void PlanFiles::offerToSave(const std::function<void()> &onDone)
 {
+    if (m_isPlanInUse)
+        return;
     saveAutomatically();
     if (!m_session.isModified())
         return onDone();

@@ -19,6 +19,8 @@ public:
     /// Replaces the dialogs that were passed to the constructor. Does not take ownership.
     void setDialogs(Dialogs &dialogs) { m_dialogs = &dialogs; }
 
+    /// While `isInUse` is true, requests to replace the open plan are ignored.
+    void setPlanInUse(bool isInUse) { m_isPlanInUse = isInUse; }
     /// Opens a plan after offering to save the current one. Shows a file dialog if `path` is empty.
     void open(const QString &path = {});
     /// Offers to save the current plan, and then replaces it with `plan`, which has no file yet.
@@ -48,6 +50,7 @@ private:
 
     PlanSession &m_session;
     Dialogs *m_dialogs;
+    bool m_isPlanInUse = false;
     PlanRecovery m_crashRecovery;
 };
 

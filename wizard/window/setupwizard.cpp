@@ -348,6 +348,7 @@ void SetupWizard::onPageEntered(int id)
 
 void SetupWizard::refresh()
 {
+    m_planFiles->setPlanInUse(isNavigationBlocked());
     refreshSidePanel();
     refreshFooter();
 }
