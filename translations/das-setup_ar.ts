@@ -7031,10 +7031,6 @@
         <translation>يشغّل عنقودًا صغيرًا على هذا الحاسوب، لتجربة DAS Setup</translation>
     </message>
     <message>
-        <source>It starts MariaDB and Subversion on 127.0.0.1, writes DIR/sandbox.dasplan and DIR/secrets.json, creates the databases, and deploys two nodes into DIR. All servers stop with Ctrl-C. The same command starts them again.</source>
-        <translation>يشغّل MariaDB وSubversion على 127.0.0.1، ويكتب DIR/sandbox.dasplan وDIR/secrets.json، وينشئ قواعد البيانات، وينشر عقدتين في DIR. تتوقف كل الخوادم عند ضغط Ctrl-C. ويشغّلها الأمر نفسه من جديد.</translation>
-    </message>
-    <message>
         <source>A new folder, or the folder of an earlier sandbox</source>
         <translation>مجلد جديد، أو مجلد بيئة تجريبية سابقة</translation>
     </message>
@@ -10843,6 +10839,132 @@
         <source>Spark&apos;s worker has shut the whole server down</source>
         <translation>أوقف عامل Spark الخادم بأكمله</translation>
     </message>
+    <message>
+        <source>It starts MariaDB and Subversion on 127.0.0.1, writes DIR/sandbox.dasplan and DIR/secrets.json, creates the databases, and deploys the nodes into DIR. All servers stop with Ctrl-C. The same command starts them again.</source>
+        <translation>يشغّل MariaDB وSubversion على 127.0.0.1، ويكتب DIR/sandbox.dasplan وDIR/secrets.json، وينشئ قواعد البيانات، وينشر العقد في DIR. تتوقف كل الخوادم عند ضغط Ctrl-C. ويشغّلها الأمر نفسه من جديد.</translation>
+    </message>
+    <message>
+        <source>The cluster is not observed</source>
+        <translation>العنقود غير مرصود</translation>
+    </message>
+    <message numerus="yes">
+        <source>The cluster has %n errors</source>
+        <translation>
+            <numerusform>لا أخطاء في العنقود</numerusform>
+            <numerusform>في العنقود خطأ واحد</numerusform>
+            <numerusform>في العنقود خطآن</numerusform>
+            <numerusform>في العنقود %n أخطاء</numerusform>
+            <numerusform>في العنقود %n خطأً</numerusform>
+            <numerusform>في العنقود %n خطأ</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Servers are starting</source>
+        <translation>الخوادم قيد البدء</translation>
+    </message>
+    <message>
+        <source>Not everything could be checked</source>
+        <translation>تعذر فحص بعض العناصر</translation>
+    </message>
+    <message>
+        <source>The cluster works</source>
+        <translation>العنقود يعمل</translation>
+    </message>
+    <message>
+        <source>%1 was started again, because Spark&apos;s worker shut it down while %2 restarted. Their roles were interrupted meanwhile</source>
+        <translation>شُغّلت %1 من جديد لأن عامل Spark أوقفها أثناء إعادة تشغيل %2. وتوقفت أدوارهما خلال ذلك</translation>
+    </message>
+    <message>
+        <source>Remedy</source>
+        <translation>الحل</translation>
+    </message>
+    <message>
+        <source>Consequences</source>
+        <translation>الآثار</translation>
+    </message>
+    <message>
+        <source>The state is not known</source>
+        <translation>الحالة غير معروفة</translation>
+    </message>
+    <message>
+        <source>No issues were found</source>
+        <translation>لم يُعثر على مشكلات</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>التفاصيل</translation>
+    </message>
+    <message>
+        <source>Management console</source>
+        <translation>وحدة تحكم الإدارة</translation>
+    </message>
+    <message>
+        <source>Administrator</source>
+        <translation>المسؤول</translation>
+    </message>
+    <message>
+        <source>The user is usually admin. The password is on the Security page.</source>
+        <translation>المستخدم عادةً هو admin. تجد كلمة المرور في صفحة الأمان.</translation>
+    </message>
+    <message>
+        <source>The plan does not set the password. In a new product pack, the user and the password are both admin.</source>
+        <translation>لا تعيّن الخطة كلمة المرور. في حزمة منتج جديدة، المستخدم وكلمة المرور كلاهما admin.</translation>
+    </message>
+    <message>
+        <source>The cluster worked</source>
+        <translation>كان العنقود يعمل</translation>
+    </message>
+    <message>
+        <source>The cluster had errors</source>
+        <translation>كانت في العنقود أخطاء</translation>
+    </message>
+    <message>
+        <source>The cluster has errors</source>
+        <translation>في العنقود أخطاء</translation>
+    </message>
+    <message>
+        <source>The cluster had warnings</source>
+        <translation>كانت في العنقود تحذيرات</translation>
+    </message>
+    <message>
+        <source>The cluster has warnings</source>
+        <translation>في العنقود تحذيرات</translation>
+    </message>
+    <message>
+        <source>Servers were starting</source>
+        <translation>كانت الخوادم قيد البدء</translation>
+    </message>
+    <message>
+        <source>Not observed</source>
+        <translation>غير مرصود</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n nodes</source>
+        <translation>
+            <numerusform>%1، لا عقد</numerusform>
+            <numerusform>%1، عقدة واحدة</numerusform>
+            <numerusform>%1، عقدتان</numerusform>
+            <numerusform>%1، %n عقد</numerusform>
+            <numerusform>%1، %n عقدة</numerusform>
+            <numerusform>%1، %n عقدة</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>الاسم</translation>
+    </message>
+    <message>
+        <source>Last known state</source>
+        <translation>آخر حالة معروفة</translation>
+    </message>
+    <message>
+        <source>As of</source>
+        <translation>وقت الرصد</translation>
+    </message>
+    <message>
+        <source>Its start waits for %1, whose server has ended</source>
+        <translation>ينتظر بدء تشغيله %1 الذي توقف خادمه</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -11451,10 +11573,6 @@ before: %2</source>
         <translation>الحالة المباشرة للعقد.</translation>
     </message>
     <message>
-        <source>Not checked</source>
-        <translation>لم يُفحص</translation>
-    </message>
-    <message>
         <source>%1 of %2 running</source>
         <translation>تعمل %1 من %2</translation>
     </message>
@@ -11479,32 +11597,12 @@ before: %2</source>
         <translation>فتح لوحة المعلومات(&amp;D)</translation>
     </message>
     <message>
-        <source>&amp;Open console</source>
-        <translation>فتح وحدة التحكم(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Checking connects over SSH and changes nothing.</source>
-        <translation>يتصل الفحص عبر SSH ولا يغيّر شيئًا.</translation>
-    </message>
-    <message>
         <source>Enter the address and folder of each node first.</source>
         <translation>أدخل أولًا عنوان كل عقدة ومجلدها.</translation>
     </message>
     <message>
-        <source>Observed at %1</source>
-        <translation>رُصدت عند %1</translation>
-    </message>
-    <message>
         <source>Checking the nodes...</source>
         <translation>جارٍ فحص العقد...</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>إعادة الفحص(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k nodes</source>
-        <translation>فحص العقد(&amp;K)</translation>
     </message>
     <message>
         <source>Starting</source>
@@ -11515,59 +11613,67 @@ before: %2</source>
         <translation>قيد إعادة التشغيل</translation>
     </message>
     <message>
-        <source>Restart %1?</source>
-        <translation>هل تريد إعادة تشغيل %1؟</translation>
+        <source>Stopping</source>
+        <translation>قيد الإيقاف</translation>
     </message>
     <message>
-        <source>The server stops, and does no work until it has started again. This can take several minutes.</source>
-        <translation>يتوقف الخادم، ولا يؤدي أي عمل حتى يبدأ من جديد. قد يستغرق ذلك عدة دقائق.</translation>
+        <source>A start is in progress.</source>
+        <translation>جارٍ التشغيل.</translation>
     </message>
     <message>
-        <source>&amp;Restart</source>
-        <translation>إعادة التشغيل(&amp;R)</translation>
+        <source>A stop is in progress.</source>
+        <translation>جارٍ الإيقاف.</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>إلغاء</translation>
+        <source>A restart is in progress.</source>
+        <translation>جارٍ إعادة التشغيل.</translation>
     </message>
     <message>
-        <source>End of the log of %1</source>
-        <translation>نهاية سجل %1</translation>
+        <source>No servers</source>
+        <translation>لا خوادم</translation>
     </message>
     <message>
-        <source>The server has not written a log.</source>
-        <translation>لم يكتب الخادم أي سجل.</translation>
+        <source>Not observed</source>
+        <translation>غير مرصود</translation>
     </message>
     <message>
-        <source>Nodes not checked yet</source>
-        <translation>لم تُفحص العقد بعد</translation>
+        <source>Start &amp;and stop</source>
+        <translation>تشغيل وإيقاف(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Start all</source>
+        <translation>تشغيل الكل(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Restart one by one...</source>
+        <translation>إعادة التشغيل بالتتابع(&amp;R)...</translation>
+    </message>
+    <message>
+        <source>St&amp;op all...</source>
+        <translation>إيقاف الكل(&amp;O)...</translation>
+    </message>
+    <message>
+        <source>With a product pack from WSO2, this page shows whether the cluster works.</source>
+        <translation>مع حزمة منتج من WSO2، تبيّن هذه الصفحة ما إذا كان العنقود يعمل.</translation>
+    </message>
+    <message>
+        <source>Checking changes nothing on the nodes.</source>
+        <translation>لا يغيّر الفحص شيئًا على العقد.</translation>
+    </message>
+    <message>
+        <source>Checked at %1.</source>
+        <translation>فُحص عند %1.</translation>
+    </message>
+    <message>
+        <source>Cancel after this step</source>
+        <translation>إلغاء بعد هذه الخطوة</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterPanel</name>
     <message>
-        <source>The state is not known</source>
-        <translation>الحالة غير معروفة</translation>
-    </message>
-    <message>
-        <source>No issues were found</source>
-        <translation>لم يُعثر على مشكلات</translation>
-    </message>
-    <message>
         <source>Details</source>
         <translation>التفاصيل</translation>
-    </message>
-    <message>
-        <source>Dashboard: %1</source>
-        <translation>لوحة المعلومات: %1</translation>
-    </message>
-    <message>
-        <source>Management console: %1</source>
-        <translation>وحدة تحكم الإدارة: %1</translation>
-    </message>
-    <message>
-        <source>The default user is admin, with the password admin.</source>
-        <translation>المستخدم الافتراضي هو admin، وكلمة مروره admin.</translation>
     </message>
     <message>
         <source>Copy settings for &amp;publishers</source>
@@ -11586,10 +11692,6 @@ before: %2</source>
         <translation>إعادة التشغيل(&amp;S)...</translation>
     </message>
     <message>
-        <source>Reading log...</source>
-        <translation>جارٍ قراءة السجل...</translation>
-    </message>
-    <message>
         <source>Show &amp;log</source>
         <translation>عرض السجل(&amp;L)</translation>
     </message>
@@ -11606,10 +11708,6 @@ before: %2</source>
         <translation>حدث الاختبار عند %1: %2</translation>
     </message>
     <message>
-        <source>Sign in as the administrator, usually admin. The password is under Nodes, Security.</source>
-        <translation>سجّل الدخول بصفة المسؤول، وهو عادةً admin. تجد كلمة المرور في صفحة العقد، ضمن الأمان.</translation>
-    </message>
-    <message>
         <source>Copy password</source>
         <translation>نسخ كلمة المرور</translation>
     </message>
@@ -11618,12 +11716,32 @@ before: %2</source>
         <translation>ينسخ كلمة مرور المسؤول إلى الحافظة.</translation>
     </message>
     <message>
-        <source>Consequence: %1</source>
-        <translation>الأثر: %1</translation>
-    </message>
-    <message>
         <source>Issues</source>
         <translation>المشكلات</translation>
+    </message>
+    <message>
+        <source>Show the whole cluster</source>
+        <translation>عرض العنقود كله</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>الخوادم</translation>
+    </message>
+    <message>
+        <source>St&amp;op...</source>
+        <translation>إيقاف(&amp;O)...</translation>
+    </message>
+    <message>
+        <source>S&amp;ign in to the nodes</source>
+        <translation>الدخول إلى العقد(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Change SS&amp;H settings</source>
+        <translation>تغيير إعدادات SSH(&amp;H)</translation>
+    </message>
+    <message>
+        <source>&amp;Open console</source>
+        <translation>فتح وحدة التحكم(&amp;O)</translation>
     </message>
 </context>
 <context>
@@ -12043,14 +12161,6 @@ before: %2</source>
     <message>
         <source>&amp;Show</source>
         <translation>عرض(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Next</source>
-        <translation>التالي(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>إغلاق(&amp;C)</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors in the plan</source>
@@ -12899,10 +13009,6 @@ before: %2</source>
 <context>
     <name>das::LiveCluster</name>
     <message>
-        <source>The log of %1 cannot be read</source>
-        <translation>تتعذر قراءة سجل %1</translation>
-    </message>
-    <message>
         <source>Password of the DAS user %1</source>
         <translation>كلمة مرور مستخدم DAS المسمى %1</translation>
     </message>
@@ -12921,6 +13027,28 @@ before: %2</source>
     <message>
         <source>&amp;Sign in</source>
         <translation>تسجيل الدخول(&amp;S)</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Stop %n nodes</source>
+        <translation>
+            <numerusform>إيقاف(&amp;S)</numerusform>
+            <numerusform>إيقاف عقدة واحدة(&amp;S)</numerusform>
+            <numerusform>إيقاف عقدتين(&amp;S)</numerusform>
+            <numerusform>إيقاف %n عقد(&amp;S)</numerusform>
+            <numerusform>إيقاف %n عقدة(&amp;S)</numerusform>
+            <numerusform>إيقاف %n عقدة(&amp;S)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Restart %n nodes</source>
+        <translation>
+            <numerusform>إعادة التشغيل(&amp;R)</numerusform>
+            <numerusform>إعادة تشغيل عقدة واحدة(&amp;R)</numerusform>
+            <numerusform>إعادة تشغيل عقدتين(&amp;R)</numerusform>
+            <numerusform>إعادة تشغيل %n عقد(&amp;R)</numerusform>
+            <numerusform>إعادة تشغيل %n عقدة(&amp;R)</numerusform>
+            <numerusform>إعادة تشغيل %n عقدة(&amp;R)</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -13122,6 +13250,41 @@ before: %2</source>
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Create bundles</source>
+        <translation>إنشاء الرزم</translation>
+    </message>
+</context>
+<context>
+    <name>das::LogDialog</name>
+    <message>
+        <source>Reading the log...</source>
+        <translation>جارٍ قراءة السجل...</translation>
+    </message>
+    <message>
+        <source>Log of %1</source>
+        <translation>سجل %1</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>إغلاق</translation>
+    </message>
+    <message>
+        <source>The log cannot be read: %1</source>
+        <translation>تتعذر قراءة السجل: %1</translation>
+    </message>
+    <message>
+        <source>Paused. Press Ctrl+End to follow the log again.</source>
+        <translation>متوقف مؤقتًا. اضغط Ctrl+End لمتابعة السجل من جديد.</translation>
+    </message>
+    <message>
+        <source>The server has not written a log.</source>
+        <translation>لم يكتب الخادم أي سجل.</translation>
+    </message>
+    <message>
+        <source>New lines appear as the server writes them.</source>
+        <translation>تظهر الأسطر الجديدة عندما يكتبها الخادم.</translation>
     </message>
 </context>
 <context>
@@ -13481,8 +13644,8 @@ before: %2</source>
         <translation>العقد</translation>
     </message>
     <message>
-        <source>Drag a number to move its row</source>
-        <translation>اسحب رقمًا لنقل صفه</translation>
+        <source>Drag here to move the row</source>
+        <translation>اسحب من هنا لنقل الصف</translation>
     </message>
 </context>
 <context>
@@ -13571,10 +13734,6 @@ before: %2</source>
     <message>
         <source>Add a node, or paste rows from a spreadsheet.</source>
         <translation>أضف عقدة، أو الصق صفوفًا من جدول بيانات.</translation>
-    </message>
-    <message>
-        <source>Security</source>
-        <translation>الأمان</translation>
     </message>
     <message>
         <source>No load balancer</source>
@@ -14051,14 +14210,6 @@ before: %2</source>
         <translation>تغيير اسم العنقود</translation>
     </message>
     <message>
-        <source>With the keystore in the plan, click Renew certificate on the Security tab of the Nodes page</source>
-        <translation>مع وجود مخزن المفاتيح في الخطة، انقر على &quot;تجديد الشهادة&quot; في علامة التبويب &quot;الأمان&quot; بصفحة العقد</translation>
-    </message>
-    <message>
-        <source>With the keystore in the plan, click Convert to JKS on the Security tab of the Nodes page</source>
-        <translation>مع وجود مخزن المفاتيح في الخطة، انقر على &quot;تحويل إلى JKS&quot; في علامة التبويب &quot;الأمان&quot; بصفحة العقد</translation>
-    </message>
-    <message>
         <source>Give the cluster its own key pair</source>
         <translation>امنح العنقود زوج مفاتيح خاصًا به</translation>
     </message>
@@ -14077,6 +14228,14 @@ before: %2</source>
     <message>
         <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
         <translation>انسخ الملف إلى هنا، أو شغّل `das-setup keys --from-nodes`</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Renew certificate on the Security page</source>
+        <translation>مع وجود مخزن المفاتيح في الخطة، انقر على &quot;تجديد الشهادة&quot; في صفحة الأمان</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
+        <translation>مع وجود مخزن المفاتيح في الخطة، انقر على &quot;تحويل إلى JKS&quot; في صفحة الأمان</translation>
     </message>
 </context>
 <context>
@@ -14150,6 +14309,80 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::ProductPage</name>
+    <message>
+        <source>&amp;Fully distributed</source>
+        <translation>موزَّع بالكامل(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Separate nodes for receiving, analysis, indexing and dashboards.</source>
+        <translation>عقد منفصلة للاستقبال والتحليل والفهرسة ولوحات المعلومات.</translation>
+    </message>
+    <message>
+        <source>&amp;Minimum high availability</source>
+        <translation>الحد الأدنى من التوافر العالي(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Two identical nodes. If one fails, the other takes over.</source>
+        <translation>عقدتان متطابقتان. إذا تعطلت إحداهما، حلّت الأخرى محلها.</translation>
+    </message>
+    <message>
+        <source>&amp;Custom</source>
+        <translation>مخصص(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Any number of nodes with any mix of roles.</source>
+        <translation>أي عدد من العقد بأي مزيج من الأدوار.</translation>
+    </message>
+    <message>
+        <source>S&amp;how issues</source>
+        <translation>عرض المشكلات(&amp;H)</translation>
+    </message>
+    <message>
+        <source>choice of the pattern</source>
+        <translation>اختيار النمط</translation>
+    </message>
+    <message numerus="yes">
+        <source>This plan was imported from %n installation folders: %1.</source>
+        <translation>
+            <numerusform>استُوردت هذه الخطة من %n مجلد تثبيت: %1.</numerusform>
+            <numerusform>استُوردت هذه الخطة من مجلد تثبيت واحد: %1.</numerusform>
+            <numerusform>استُوردت هذه الخطة من مجلدي تثبيت: %1.</numerusform>
+            <numerusform>استُوردت هذه الخطة من %n مجلدات تثبيت: %1.</numerusform>
+            <numerusform>استُوردت هذه الخطة من %n مجلد تثبيت: %1.</numerusform>
+            <numerusform>استُوردت هذه الخطة من %n مجلد تثبيت: %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 does not support this deployment pattern.</source>
+        <translation>لا يدعم %1 نمط النشر هذا.</translation>
+    </message>
+    <message>
+        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
+        <translation>اختر حزمة المنتج: ملف zip الذي نزّلته من WSO2، أو المجلد الذي فُك ضغطه فيه. يكتفي DAS Setup بقراءتها. يحدد الإصدار في bin/version.txt الملفات التي تتغير. لا تستخدم حزمة سبق تشغيلها: فستتشارك كل العقد معرّف العقدة الخاص بها. يمكنك التخطيط دون حزمة، لكن لا يمكنك إنشاء الرزم.</translation>
+    </message>
+    <message>
+        <source>Enter a name for the cluster</source>
+        <translation>أدخل اسمًا للعنقود</translation>
+    </message>
+    <message>
+        <source>such as Orders</source>
+        <translation>مثل Orders</translation>
+    </message>
+    <message>
+        <source>Enter a name for the cluster. The plan then saves itself in the folder ~/das-setup.</source>
+        <translation>أدخل اسمًا للعنقود. عندئذ تُحفظ الخطة تلقائيًا في المجلد ~/das-setup.</translation>
+    </message>
+    <message>
+        <source>Name the cluster, and choose its product and its deployment pattern.</source>
+        <translation>سمِّ العنقود واختر منتجه ونمط نشره.</translation>
+    </message>
+    <message>
+        <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Another pattern does not overwrite the values that you have entered.</source>
+        <translation>اختر المنتج الموجود على العقد وكيفية توزيع الأدوار عليها. يمكنك تغيير كل شيء لاحقًا. الخطة ملف واحد بلا كلمات مرور. اختيار نمط آخر لا يستبدل القيم التي أدخلتها.</translation>
+    </message>
+</context>
+<context>
     <name>das::ReadClusterPopover</name>
     <message>
         <source>Import existing cluster</source>
@@ -14158,10 +14391,6 @@ before: %2</source>
     <message>
         <source>Cancel</source>
         <translation>إلغاء</translation>
-    </message>
-    <message>
-        <source>Importing. You can keep working.</source>
-        <translation>جارٍ الاستيراد. يمكنك متابعة العمل.</translation>
     </message>
     <message>
         <source>The plan takes the value that most nodes have. Differences are listed for review.</source>
@@ -14267,6 +14496,10 @@ before: %2</source>
     <message>
         <source>Enter the SSH password for %1.</source>
         <translation>أدخل كلمة مرور SSH لـ %1.</translation>
+    </message>
+    <message>
+        <source>Importing...</source>
+        <translation>جارٍ الاستيراد...</translation>
     </message>
 </context>
 <context>
@@ -14461,6 +14694,17 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::SecurityPage</name>
+    <message>
+        <source>Replace the password and the key that are the same in every download.</source>
+        <translation>استبدل كلمة المرور والمفتاح اللذين يتكرران في كل تنزيل.</translation>
+    </message>
+    <message>
+        <source>Every download from WSO2 has the same administrator password and the same private key, so anyone can know them. For a new cluster, DAS Setup generates both. Deployed nodes keep theirs until you ask for a change.</source>
+        <translation>يحتوي كل تنزيل من WSO2 على كلمة مرور المسؤول نفسها والمفتاح الخاص نفسه، لذا يمكن لأي شخص معرفتهما. يولّد DAS Setup كليهما للعنقود الجديد. وتحتفظ العقد المنشورة بما لديها إلى أن تطلب تغييره.</translation>
+    </message>
+</context>
+<context>
     <name>das::ServerRows</name>
     <message>
         <source>MySQL or MariaDB</source>
@@ -14605,9 +14849,10 @@ before: %2</source>
         <source>A&amp;ppearance</source>
         <translation>المظهر(&amp;P)</translation>
     </message>
-</context>
-<context>
-    <name>das::SidePanel</name>
+    <message>
+        <source>Add the installation folder of a node</source>
+        <translation>إضافة مجلد تثبيت عقدة</translation>
+    </message>
     <message>
         <source>Undo</source>
         <translation>تراجع</translation>
@@ -14616,6 +14861,9 @@ before: %2</source>
         <source>Redo</source>
         <translation>إعادة</translation>
     </message>
+</context>
+<context>
+    <name>das::SidePanel</name>
     <message>
         <source>Plan %1</source>
         <translation>الخطة %1</translation>
@@ -14625,12 +14873,16 @@ before: %2</source>
         <translation>كل المشكلات</translation>
     </message>
     <message>
-        <source>Deployment synchronizer</source>
-        <translation>مُزامِن النشر</translation>
-    </message>
-    <message>
         <source>errors: %1, warnings: %2, hints: %3</source>
         <translation>الأخطاء: %1، التحذيرات: %2، التلميحات: %3</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>كل العناقيد</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>مساعدة</translation>
     </message>
 </context>
 <context>
@@ -14878,143 +15130,60 @@ before: %2</source>
         <source>&amp;Undo deployment...</source>
         <translation>التراجع عن النشر(&amp;U)...</translation>
     </message>
+    <message>
+        <source>The sample pack contains no server to start.</source>
+        <translation>لا تحتوي الحزمة النموذجية على خادم يمكن تشغيله.</translation>
+    </message>
 </context>
 <context>
-    <name>das::ProductPage</name>
+    <name>das::StartPage</name>
     <message>
-        <source>&amp;Fully distributed</source>
-        <translation>موزَّع بالكامل(&amp;F)</translation>
+        <source>All clusters</source>
+        <translation>كل العناقيد</translation>
     </message>
     <message>
-        <source>Separate nodes for receiving, analysis, indexing and dashboards.</source>
-        <translation>عقد منفصلة للاستقبال والتحليل والفهرسة ولوحات المعلومات.</translation>
+        <source>Set up a WSO2 analytics cluster, change it safely, and see that it works.</source>
+        <translation>جهّز عنقود تحليلات WSO2، وعدّله بأمان، وتأكد من أنه يعمل.</translation>
     </message>
     <message>
-        <source>&amp;Minimum high availability</source>
-        <translation>الحد الأدنى من التوافر العالي(&amp;M)</translation>
+        <source>Help</source>
+        <translation>مساعدة</translation>
     </message>
     <message>
-        <source>Two identical nodes. If one fails, the other takes over.</source>
-        <translation>عقدتان متطابقتان. إذا تعطلت إحداهما، حلّت الأخرى محلها.</translation>
+        <source>&amp;New cluster</source>
+        <translation>عنقود جديد(&amp;N)</translation>
     </message>
     <message>
-        <source>&amp;Custom</source>
-        <translation>مخصص(&amp;C)</translation>
+        <source>Enter the hosts and databases, test them, and deploy.</source>
+        <translation>أدخل المضيفات وقواعد البيانات، واختبرها، ثم انشر.</translation>
     </message>
     <message>
-        <source>Any number of nodes with any mix of roles.</source>
-        <translation>أي عدد من العقد بأي مزيج من الأدوار.</translation>
+        <source>&amp;Import existing cluster</source>
+        <translation>استيراد عنقود موجود(&amp;I)</translation>
     </message>
     <message>
-        <source>S&amp;how issues</source>
-        <translation>عرض المشكلات(&amp;H)</translation>
-    </message>
-    <message>
-        <source>Recent plans</source>
-        <translation>الخطط الحديثة</translation>
-    </message>
-    <message>
-        <source>&amp;Open plan...</source>
-        <translation>فتح خطة(&amp;O)...</translation>
-    </message>
-    <message>
-        <source>&amp;Import existing cluster...</source>
-        <translation>استيراد عنقود موجود(&amp;I)...</translation>
-    </message>
-    <message>
-        <source>choice of the pattern</source>
-        <translation>اختيار النمط</translation>
-    </message>
-    <message>
-        <source>Add the installation folder of a node</source>
-        <translation>إضافة مجلد تثبيت عقدة</translation>
-    </message>
-    <message numerus="yes">
-        <source>This plan was imported from %n installation folders: %1.</source>
-        <translation>
-            <numerusform>استُوردت هذه الخطة من %n مجلد تثبيت: %1.</numerusform>
-            <numerusform>استُوردت هذه الخطة من مجلد تثبيت واحد: %1.</numerusform>
-            <numerusform>استُوردت هذه الخطة من مجلدي تثبيت: %1.</numerusform>
-            <numerusform>استُوردت هذه الخطة من %n مجلدات تثبيت: %1.</numerusform>
-            <numerusform>استُوردت هذه الخطة من %n مجلد تثبيت: %1.</numerusform>
-            <numerusform>استُوردت هذه الخطة من %n مجلد تثبيت: %1.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Existing plan or cluster</source>
-        <translation>خطة موجودة أو عنقود موجود</translation>
-    </message>
-    <message>
-        <source>%1 does not support this deployment pattern.</source>
-        <translation>لا يدعم %1 نمط النشر هذا.</translation>
-    </message>
-    <message>
-        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>اختر حزمة المنتج: ملف zip الذي نزّلته من WSO2، أو المجلد الذي فُك ضغطه فيه. يكتفي DAS Setup بقراءتها. يحدد الإصدار في bin/version.txt الملفات التي تتغير. لا تستخدم حزمة سبق تشغيلها: فستتشارك كل العقد معرّف العقدة الخاص بها. يمكنك التخطيط دون حزمة، لكن لا يمكنك إنشاء الرزم.</translation>
-    </message>
-    <message>
-        <source>Recent plan</source>
-        <translation>خطة حديثة</translation>
-    </message>
-    <message>
-        <source>Product</source>
-        <translation>المنتج</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>العقد</translation>
-    </message>
-    <message>
-        <source>Saved</source>
-        <translation>آخر حفظ</translation>
-    </message>
-    <message>
-        <source>Name the cluster and choose its product, or open an existing plan.</source>
-        <translation>سمِّ العنقود واختر منتجه، أو افتح خطة موجودة.</translation>
-    </message>
-    <message>
-        <source>Enter a name for the cluster</source>
-        <translation>أدخل اسمًا للعنقود</translation>
-    </message>
-    <message>
-        <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
-        <translation>اختر المنتج الموجود على العقد وكيفية توزيع الأدوار عليها. يمكنك تغيير كل شيء لاحقًا. الخطة ملف واحد بلا كلمات مرور. يفتح الزر &quot;فتح خطة&quot; خطة محفوظة. وينشئ الزر &quot;استيراد عنقود موجود&quot; خطة من مجلدات تثبيت كُوّنت يدويًا، ويسرد الفروق بينها. اختيار نمط آخر لا يستبدل القيم التي أدخلتها.</translation>
-    </message>
-    <message>
-        <source>such as Orders</source>
-        <translation>مثل Orders</translation>
+        <source>Read a cluster over SSH or from its folders. Nothing on it is changed.</source>
+        <translation>اقرأ عنقودًا عبر SSH أو من مجلداته. لا يتغير فيه شيء.</translation>
     </message>
     <message>
         <source>&amp;Try it on this computer</source>
         <translation>تجربة على هذا الحاسوب(&amp;T)</translation>
     </message>
     <message>
-        <source>Starts MariaDB and Subversion on this computer, and opens a plan with two nodes in ~/das-setup. If you have chosen the zip from WSO2, the nodes can start too.</source>
-        <translation>يشغّل MariaDB وSubversion على هذا الحاسوب، ويفتح خطة بعقدتين في ~/das-setup. إذا كنت قد اخترت ملف zip من WSO2، فيمكن تشغيل العقد أيضًا.</translation>
+        <source>Explore a sample cluster. No other host is needed.</source>
+        <translation>استكشف عنقودًا نموذجيًا. لا حاجة إلى مضيف آخر.</translation>
     </message>
     <message>
-        <source>Open e&amp;xample</source>
-        <translation>فتح مثال(&amp;X)</translation>
+        <source>Your clusters</source>
+        <translation>عناقيدك</translation>
     </message>
     <message>
-        <source>Opens the plan of WSO2&apos;s guide, with seven nodes and HBase. Its hosts do not exist.</source>
-        <translation>يفتح خطة دليل WSO2، وفيها سبع عقد وHBase. مضيفاتها غير موجودة فعليًا.</translation>
+        <source>&amp;Return to the open plan</source>
+        <translation>العودة إلى الخطة المفتوحة(&amp;R)</translation>
     </message>
     <message>
-        <source>New to DAS Setup?</source>
-        <translation>أول مرة مع DAS Setup؟</translation>
-    </message>
-    <message>
-        <source>Cannot create the sample pack</source>
-        <translation>يتعذر إنشاء الحزمة النموذجية</translation>
-    </message>
-    <message>
-        <source>Example</source>
-        <translation>مثال</translation>
-    </message>
-    <message>
-        <source>Enter a name for the cluster. The plan then saves itself in the folder ~/das-setup.</source>
-        <translation>أدخل اسمًا للعنقود. عندئذ تُحفظ الخطة تلقائيًا في المجلد ~/das-setup.</translation>
+        <source>&amp;Open a plan file...</source>
+        <translation>فتح ملف خطة(&amp;O)...</translation>
     </message>
 </context>
 <context>
@@ -15069,6 +15238,10 @@ before: %2</source>
         <source>Cluster</source>
         <translation>العنقود</translation>
     </message>
+    <message>
+        <source>Security</source>
+        <translation>الأمان</translation>
+    </message>
 </context>
 <context>
     <name>das::WhyButton</name>
@@ -15090,10 +15263,6 @@ before: %2</source>
     <message>
         <source>&amp;Next</source>
         <translation>التالي(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>إغلاق(&amp;C)</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors to continue</source>

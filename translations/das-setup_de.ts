@@ -6991,10 +6991,6 @@
         <translation>Führt auf diesem Computer einen kleinen Cluster aus, um DAS Setup auszuprobieren</translation>
     </message>
     <message>
-        <source>It starts MariaDB and Subversion on 127.0.0.1, writes DIR/sandbox.dasplan and DIR/secrets.json, creates the databases, and deploys two nodes into DIR. All servers stop with Ctrl-C. The same command starts them again.</source>
-        <translation>Der Befehl startet MariaDB und Subversion auf 127.0.0.1, schreibt DIR/sandbox.dasplan und DIR/secrets.json, erstellt die Datenbanken und stellt zwei Knoten in DIR bereit. Strg+C stoppt alle Server. Derselbe Befehl startet sie erneut.</translation>
-    </message>
-    <message>
         <source>A new folder, or the folder of an earlier sandbox</source>
         <translation>Ein neuer Ordner oder der Ordner einer früheren Sandbox</translation>
     </message>
@@ -10711,6 +10707,124 @@
         <source>Spark&apos;s worker has shut the whole server down</source>
         <translation>Der Worker von Spark hat den ganzen Server beendet</translation>
     </message>
+    <message>
+        <source>It starts MariaDB and Subversion on 127.0.0.1, writes DIR/sandbox.dasplan and DIR/secrets.json, creates the databases, and deploys the nodes into DIR. All servers stop with Ctrl-C. The same command starts them again.</source>
+        <translation>Der Befehl startet MariaDB und Subversion auf 127.0.0.1, schreibt DIR/sandbox.dasplan und DIR/secrets.json, erstellt die Datenbanken und stellt die Knoten in DIR bereit. Strg+C stoppt alle Server. Derselbe Befehl startet sie erneut.</translation>
+    </message>
+    <message>
+        <source>The cluster is not observed</source>
+        <translation>Der Cluster wird nicht beobachtet</translation>
+    </message>
+    <message numerus="yes">
+        <source>The cluster has %n errors</source>
+        <translation>
+            <numerusform>Der Cluster hat %n Fehler</numerusform>
+            <numerusform>Der Cluster hat %n Fehler</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Servers are starting</source>
+        <translation>Server werden gestartet</translation>
+    </message>
+    <message>
+        <source>Not everything could be checked</source>
+        <translation>Nicht alles konnte geprüft werden</translation>
+    </message>
+    <message>
+        <source>The cluster works</source>
+        <translation>Der Cluster funktioniert</translation>
+    </message>
+    <message>
+        <source>%1 was started again, because Spark&apos;s worker shut it down while %2 restarted. Their roles were interrupted meanwhile</source>
+        <translation>%1 wurde erneut gestartet, da der Spark-Worker den Server während des Neustarts von %2 beendet hat. Die Rollen beider Knoten waren währenddessen unterbrochen</translation>
+    </message>
+    <message>
+        <source>Remedy</source>
+        <translation>Abhilfe</translation>
+    </message>
+    <message>
+        <source>Consequences</source>
+        <translation>Folgen</translation>
+    </message>
+    <message>
+        <source>The state is not known</source>
+        <translation>Der Zustand ist unbekannt</translation>
+    </message>
+    <message>
+        <source>No issues were found</source>
+        <translation>Keine Probleme gefunden</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+    <message>
+        <source>Management console</source>
+        <translation>Managementkonsole</translation>
+    </message>
+    <message>
+        <source>Administrator</source>
+        <translation>Administrator</translation>
+    </message>
+    <message>
+        <source>The user is usually admin. The password is on the Security page.</source>
+        <translation>Der Benutzer ist meist admin. Das Passwort finden Sie auf der Seite „Sicherheit“.</translation>
+    </message>
+    <message>
+        <source>The plan does not set the password. In a new product pack, the user and the password are both admin.</source>
+        <translation>Der Plan legt das Passwort nicht fest. In einem neuen Produktpaket lauten Benutzer und Passwort jeweils admin.</translation>
+    </message>
+    <message>
+        <source>The cluster worked</source>
+        <translation>Der Cluster funktionierte</translation>
+    </message>
+    <message>
+        <source>The cluster had errors</source>
+        <translation>Der Cluster hatte Fehler</translation>
+    </message>
+    <message>
+        <source>The cluster has errors</source>
+        <translation>Der Cluster hat Fehler</translation>
+    </message>
+    <message>
+        <source>The cluster had warnings</source>
+        <translation>Der Cluster hatte Warnungen</translation>
+    </message>
+    <message>
+        <source>The cluster has warnings</source>
+        <translation>Der Cluster hat Warnungen</translation>
+    </message>
+    <message>
+        <source>Servers were starting</source>
+        <translation>Server starteten gerade</translation>
+    </message>
+    <message>
+        <source>Not observed</source>
+        <translation>Nicht beobachtet</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n nodes</source>
+        <translation>
+            <numerusform>%1, %n Knoten</numerusform>
+            <numerusform>%1, %n Knoten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Last known state</source>
+        <translation>Letzter bekannter Zustand</translation>
+    </message>
+    <message>
+        <source>As of</source>
+        <translation>Stand</translation>
+    </message>
+    <message>
+        <source>Its start waits for %1, whose server has ended</source>
+        <translation>Sein Start wartet auf %1, dessen Server beendet ist</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -11267,10 +11381,6 @@ vorher: %2</translation>
         <translation>Der aktuelle Zustand der Knoten.</translation>
     </message>
     <message>
-        <source>Not checked</source>
-        <translation>Nicht geprüft</translation>
-    </message>
-    <message>
         <source>%1 of %2 running</source>
         <translation>Laufend: %1 von %2</translation>
     </message>
@@ -11295,32 +11405,12 @@ vorher: %2</translation>
         <translation>Dashboa&amp;rd öffnen</translation>
     </message>
     <message>
-        <source>&amp;Open console</source>
-        <translation>K&amp;onsole öffnen</translation>
-    </message>
-    <message>
-        <source>Checking connects over SSH and changes nothing.</source>
-        <translation>Die Prüfung verbindet sich über SSH und ändert nichts.</translation>
-    </message>
-    <message>
         <source>Enter the address and folder of each node first.</source>
         <translation>Geben Sie zuerst Adresse und Ordner jedes Knotens ein.</translation>
     </message>
     <message>
-        <source>Observed at %1</source>
-        <translation>Stand: %1</translation>
-    </message>
-    <message>
         <source>Checking the nodes...</source>
         <translation>Knoten werden geprüft...</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>&amp;Erneut prüfen</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k nodes</source>
-        <translation>&amp;Knoten prüfen</translation>
     </message>
     <message>
         <source>Starting</source>
@@ -11331,59 +11421,67 @@ vorher: %2</translation>
         <translation>Startet neu</translation>
     </message>
     <message>
-        <source>Restart %1?</source>
-        <translation>%1 neu starten?</translation>
+        <source>Stopping</source>
+        <translation>Stoppt</translation>
     </message>
     <message>
-        <source>The server stops, and does no work until it has started again. This can take several minutes.</source>
-        <translation>Der Server wird gestoppt und arbeitet erst wieder, wenn er neu gestartet ist. Dies kann mehrere Minuten dauern.</translation>
+        <source>A start is in progress.</source>
+        <translation>Ein Start läuft.</translation>
     </message>
     <message>
-        <source>&amp;Restart</source>
-        <translation>&amp;Neu starten</translation>
+        <source>A stop is in progress.</source>
+        <translation>Ein Stoppvorgang läuft.</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
+        <source>A restart is in progress.</source>
+        <translation>Ein Neustart läuft.</translation>
     </message>
     <message>
-        <source>End of the log of %1</source>
-        <translation>Ende des Logs von %1</translation>
+        <source>No servers</source>
+        <translation>Keine Server</translation>
     </message>
     <message>
-        <source>The server has not written a log.</source>
-        <translation>Der Server hat kein Log geschrieben.</translation>
+        <source>Not observed</source>
+        <translation>Nicht beobachtet</translation>
     </message>
     <message>
-        <source>Nodes not checked yet</source>
-        <translation>Knoten noch nicht geprüft</translation>
+        <source>Start &amp;and stop</source>
+        <translation>Start &amp;und Stopp</translation>
+    </message>
+    <message>
+        <source>&amp;Start all</source>
+        <translation>Alle &amp;starten</translation>
+    </message>
+    <message>
+        <source>&amp;Restart one by one...</source>
+        <translation>&amp;Nacheinander neu starten...</translation>
+    </message>
+    <message>
+        <source>St&amp;op all...</source>
+        <translation>Alle st&amp;oppen...</translation>
+    </message>
+    <message>
+        <source>With a product pack from WSO2, this page shows whether the cluster works.</source>
+        <translation>Mit einem Produktpaket von WSO2 zeigt diese Seite, ob der Cluster funktioniert.</translation>
+    </message>
+    <message>
+        <source>Checking changes nothing on the nodes.</source>
+        <translation>Die Prüfung ändert nichts auf den Knoten.</translation>
+    </message>
+    <message>
+        <source>Checked at %1.</source>
+        <translation>Geprüft um %1.</translation>
+    </message>
+    <message>
+        <source>Cancel after this step</source>
+        <translation>Nach diesem Schritt abbrechen</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterPanel</name>
     <message>
-        <source>The state is not known</source>
-        <translation>Der Zustand ist unbekannt</translation>
-    </message>
-    <message>
-        <source>No issues were found</source>
-        <translation>Keine Probleme gefunden</translation>
-    </message>
-    <message>
         <source>Details</source>
         <translation>Details</translation>
-    </message>
-    <message>
-        <source>Dashboard: %1</source>
-        <translation>Dashboard: %1</translation>
-    </message>
-    <message>
-        <source>Management console: %1</source>
-        <translation>Managementkonsole: %1</translation>
-    </message>
-    <message>
-        <source>The default user is admin, with the password admin.</source>
-        <translation>Der Standardbenutzer ist admin, mit dem Passwort admin.</translation>
     </message>
     <message>
         <source>Copy settings for &amp;publishers</source>
@@ -11402,10 +11500,6 @@ vorher: %2</translation>
         <translation>Neu &amp;starten...</translation>
     </message>
     <message>
-        <source>Reading log...</source>
-        <translation>Log wird gelesen...</translation>
-    </message>
-    <message>
         <source>Show &amp;log</source>
         <translation>&amp;Log anzeigen</translation>
     </message>
@@ -11422,10 +11516,6 @@ vorher: %2</translation>
         <translation>Testereignis um %1: %2</translation>
     </message>
     <message>
-        <source>Sign in as the administrator, usually admin. The password is under Nodes, Security.</source>
-        <translation>Melden Sie sich als Administrator an, meist admin. Das Passwort finden Sie unter „Knoten“, „Sicherheit“.</translation>
-    </message>
-    <message>
         <source>Copy password</source>
         <translation>Passwort kopieren</translation>
     </message>
@@ -11434,12 +11524,32 @@ vorher: %2</translation>
         <translation>Kopiert das Administratorpasswort in die Zwischenablage.</translation>
     </message>
     <message>
-        <source>Consequence: %1</source>
-        <translation>Folge: %1</translation>
-    </message>
-    <message>
         <source>Issues</source>
         <translation>Probleme</translation>
+    </message>
+    <message>
+        <source>Show the whole cluster</source>
+        <translation>Gesamten Cluster anzeigen</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>Server</translation>
+    </message>
+    <message>
+        <source>St&amp;op...</source>
+        <translation>St&amp;oppen...</translation>
+    </message>
+    <message>
+        <source>S&amp;ign in to the nodes</source>
+        <translation>An den Knoten &amp;anmelden</translation>
+    </message>
+    <message>
+        <source>Change SS&amp;H settings</source>
+        <translation>SS&amp;H-Einstellungen ändern</translation>
+    </message>
+    <message>
+        <source>&amp;Open console</source>
+        <translation>K&amp;onsole öffnen</translation>
     </message>
 </context>
 <context>
@@ -11835,14 +11945,6 @@ vorher: %2</translation>
     <message>
         <source>&amp;Show</source>
         <translation>&amp;Anzeigen</translation>
-    </message>
-    <message>
-        <source>&amp;Next</source>
-        <translation>&amp;Weiter</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>Schli&amp;eßen</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors in the plan</source>
@@ -12647,10 +12749,6 @@ vorher: %2</translation>
 <context>
     <name>das::LiveCluster</name>
     <message>
-        <source>The log of %1 cannot be read</source>
-        <translation>Das Log von %1 kann nicht gelesen werden</translation>
-    </message>
-    <message>
         <source>Password of the DAS user %1</source>
         <translation>Passwort des DAS-Benutzers %1</translation>
     </message>
@@ -12669,6 +12767,20 @@ vorher: %2</translation>
     <message>
         <source>&amp;Sign in</source>
         <translation>&amp;Anmelden</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Stop %n nodes</source>
+        <translation>
+            <numerusform>%n Knoten &amp;stoppen</numerusform>
+            <numerusform>%n Knoten &amp;stoppen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Restart %n nodes</source>
+        <translation>
+            <numerusform>%n Knoten &amp;neu starten</numerusform>
+            <numerusform>%n Knoten &amp;neu starten</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -12846,6 +12958,41 @@ vorher: %2</translation>
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Create bundles</source>
+        <translation>Bundles erstellen</translation>
+    </message>
+</context>
+<context>
+    <name>das::LogDialog</name>
+    <message>
+        <source>Reading the log...</source>
+        <translation>Log wird gelesen...</translation>
+    </message>
+    <message>
+        <source>Log of %1</source>
+        <translation>Log von %1</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>The log cannot be read: %1</source>
+        <translation>Das Log kann nicht gelesen werden: %1</translation>
+    </message>
+    <message>
+        <source>Paused. Press Ctrl+End to follow the log again.</source>
+        <translation>Pausiert. Drücken Sie Strg+Ende, um dem Log wieder zu folgen.</translation>
+    </message>
+    <message>
+        <source>The server has not written a log.</source>
+        <translation>Der Server hat kein Log geschrieben.</translation>
+    </message>
+    <message>
+        <source>New lines appear as the server writes them.</source>
+        <translation>Neue Zeilen erscheinen, sobald der Server sie schreibt.</translation>
     </message>
 </context>
 <context>
@@ -13145,8 +13292,8 @@ vorher: %2</translation>
         <translation>Knoten</translation>
     </message>
     <message>
-        <source>Drag a number to move its row</source>
-        <translation>Ziehen Sie eine Nummer, um ihre Zeile zu verschieben</translation>
+        <source>Drag here to move the row</source>
+        <translation>Ziehen Sie hier, um die Zeile zu verschieben</translation>
     </message>
 </context>
 <context>
@@ -13227,10 +13374,6 @@ vorher: %2</translation>
     <message>
         <source>Add a node, or paste rows from a spreadsheet.</source>
         <translation>Fügen Sie einen Knoten hinzu oder fügen Sie Zeilen aus einer Tabellenkalkulation ein.</translation>
-    </message>
-    <message>
-        <source>Security</source>
-        <translation>Sicherheit</translation>
     </message>
     <message>
         <source>No load balancer</source>
@@ -13687,14 +13830,6 @@ vorher: %2</translation>
         <translation>Änderung des Clusternamens</translation>
     </message>
     <message>
-        <source>With the keystore in the plan, click Renew certificate on the Security tab of the Nodes page</source>
-        <translation>Klicken Sie mit dem Keystore im Plan auf der Seite „Knoten“ unter „Sicherheit“ auf „Zertifikat erneuern“</translation>
-    </message>
-    <message>
-        <source>With the keystore in the plan, click Convert to JKS on the Security tab of the Nodes page</source>
-        <translation>Klicken Sie mit dem Keystore im Plan auf der Seite „Knoten“ unter „Sicherheit“ auf „In JKS konvertieren“</translation>
-    </message>
-    <message>
         <source>Give the cluster its own key pair</source>
         <translation>Eigenes Schlüsselpaar für den Cluster verwenden</translation>
     </message>
@@ -13713,6 +13848,14 @@ vorher: %2</translation>
     <message>
         <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
         <translation>Kopieren Sie die Datei hierher oder führen Sie `das-setup keys --from-nodes` aus</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Renew certificate on the Security page</source>
+        <translation>Klicken Sie mit dem Keystore im Plan auf der Seite „Sicherheit“ auf „Zertifikat erneuern“</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
+        <translation>Klicken Sie mit dem Keystore im Plan auf der Seite „Sicherheit“ auf „In JKS konvertieren“</translation>
     </message>
 </context>
 <context>
@@ -13786,6 +13929,76 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::ProductPage</name>
+    <message>
+        <source>&amp;Fully distributed</source>
+        <translation>Vollstän&amp;dig verteilt</translation>
+    </message>
+    <message>
+        <source>Separate nodes for receiving, analysis, indexing and dashboards.</source>
+        <translation>Getrennte Knoten für Empfang, Analyse, Indizierung und Dashboards.</translation>
+    </message>
+    <message>
+        <source>&amp;Minimum high availability</source>
+        <translation>Minimale &amp;Hochverfügbarkeit</translation>
+    </message>
+    <message>
+        <source>Two identical nodes. If one fails, the other takes over.</source>
+        <translation>Zwei identische Knoten. Fällt einer aus, übernimmt der andere.</translation>
+    </message>
+    <message>
+        <source>&amp;Custom</source>
+        <translation>&amp;Benutzerdefiniert</translation>
+    </message>
+    <message>
+        <source>Any number of nodes with any mix of roles.</source>
+        <translation>Beliebig viele Knoten mit beliebig kombinierten Rollen.</translation>
+    </message>
+    <message>
+        <source>S&amp;how issues</source>
+        <translation>Proble&amp;me anzeigen</translation>
+    </message>
+    <message>
+        <source>choice of the pattern</source>
+        <translation>Wahl des Musters</translation>
+    </message>
+    <message numerus="yes">
+        <source>This plan was imported from %n installation folders: %1.</source>
+        <translation>
+            <numerusform>Dieser Plan wurde aus %n Installationsordner importiert: %1.</numerusform>
+            <numerusform>Dieser Plan wurde aus %n Installationsordnern importiert: %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 does not support this deployment pattern.</source>
+        <translation>%1 unterstützt dieses Bereitstellungsmuster nicht.</translation>
+    </message>
+    <message>
+        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
+        <translation>Wählen Sie das Produktpaket: die ZIP-Datei, die Sie von WSO2 heruntergeladen haben, oder den Ordner, in den sie entpackt wurde. DAS Setup liest es nur. Die Version in bin/version.txt bestimmt, welche Dateien sich ändern. Verwenden Sie kein Paket, das bereits gestartet wurde: Alle Knoten hätten dann dessen Knoten-ID. Ohne Paket können Sie planen, aber keine Bundles erstellen.</translation>
+    </message>
+    <message>
+        <source>Enter a name for the cluster</source>
+        <translation>Geben Sie einen Namen für den Cluster ein</translation>
+    </message>
+    <message>
+        <source>such as Orders</source>
+        <translation>z. B. Bestellungen</translation>
+    </message>
+    <message>
+        <source>Enter a name for the cluster. The plan then saves itself in the folder ~/das-setup.</source>
+        <translation>Geben Sie einen Namen für den Cluster ein. Der Plan wird dann automatisch im Ordner ~/das-setup gespeichert.</translation>
+    </message>
+    <message>
+        <source>Name the cluster, and choose its product and its deployment pattern.</source>
+        <translation>Benennen Sie den Cluster und wählen Sie sein Produkt und sein Bereitstellungsmuster.</translation>
+    </message>
+    <message>
+        <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Another pattern does not overwrite the values that you have entered.</source>
+        <translation>Wählen Sie das Produkt auf den Knoten und wie die Rollen auf sie verteilt werden. Sie können später alles ändern. Ein Plan ist eine einzelne Datei ohne Passwörter. Ein anderes Muster überschreibt Ihre eingegebenen Werte nicht.</translation>
+    </message>
+</context>
+<context>
     <name>das::ReadClusterPopover</name>
     <message>
         <source>Import existing cluster</source>
@@ -13794,10 +14007,6 @@ vorher: %2</translation>
     <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Importing. You can keep working.</source>
-        <translation>Import läuft. Sie können weiterarbeiten.</translation>
     </message>
     <message>
         <source>The plan takes the value that most nodes have. Differences are listed for review.</source>
@@ -13891,6 +14100,10 @@ vorher: %2</translation>
     <message>
         <source>Enter the SSH password for %1.</source>
         <translation>Geben Sie das SSH-Passwort für %1 ein.</translation>
+    </message>
+    <message>
+        <source>Importing...</source>
+        <translation>Import läuft...</translation>
     </message>
 </context>
 <context>
@@ -14061,7 +14274,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Password</source>
-        <translation>&amp;Passwort</translation>
+        <translation>Pa&amp;sswort</translation>
     </message>
     <message>
         <source>Keystore password</source>
@@ -14074,6 +14287,17 @@ vorher: %2</translation>
     <message>
         <source>Copies the password to the clipboard.</source>
         <translation>Kopiert das Passwort in die Zwischenablage.</translation>
+    </message>
+</context>
+<context>
+    <name>das::SecurityPage</name>
+    <message>
+        <source>Replace the password and the key that are the same in every download.</source>
+        <translation>Ersetzen Sie das Passwort und den Schlüssel, die in jedem Download gleich sind.</translation>
+    </message>
+    <message>
+        <source>Every download from WSO2 has the same administrator password and the same private key, so anyone can know them. For a new cluster, DAS Setup generates both. Deployed nodes keep theirs until you ask for a change.</source>
+        <translation>Jeder Download von WSO2 hat dasselbe Administratorpasswort und denselben privaten Schlüssel, sodass jeder sie kennen kann. Für einen neuen Cluster generiert DAS Setup beides. Bereitgestellte Knoten behalten ihre bisherigen, bis Sie eine Änderung anfordern.</translation>
     </message>
 </context>
 <context>
@@ -14221,9 +14445,10 @@ vorher: %2</translation>
         <source>A&amp;ppearance</source>
         <translation>&amp;Erscheinungsbild</translation>
     </message>
-</context>
-<context>
-    <name>das::SidePanel</name>
+    <message>
+        <source>Add the installation folder of a node</source>
+        <translation>Installationsordner eines Knotens hinzufügen</translation>
+    </message>
     <message>
         <source>Undo</source>
         <translation>Rückgängig</translation>
@@ -14232,6 +14457,9 @@ vorher: %2</translation>
         <source>Redo</source>
         <translation>Wiederholen</translation>
     </message>
+</context>
+<context>
+    <name>das::SidePanel</name>
     <message>
         <source>Plan %1</source>
         <translation>Plan %1</translation>
@@ -14241,12 +14469,16 @@ vorher: %2</translation>
         <translation>Alle Probleme</translation>
     </message>
     <message>
-        <source>Deployment synchronizer</source>
-        <translation>Deployment Synchronizer</translation>
-    </message>
-    <message>
         <source>errors: %1, warnings: %2, hints: %3</source>
         <translation>Fehler: %1, Warnungen: %2, Hinweise: %3</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>Alle Cluster</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>Hilfe</translation>
     </message>
 </context>
 <context>
@@ -14478,139 +14710,60 @@ vorher: %2</translation>
         <source>&amp;Undo deployment...</source>
         <translation>Bereitstellung r&amp;ückgängig machen...</translation>
     </message>
+    <message>
+        <source>The sample pack contains no server to start.</source>
+        <translation>Das Beispielpaket enthält keinen Server, der gestartet werden kann.</translation>
+    </message>
 </context>
 <context>
-    <name>das::ProductPage</name>
+    <name>das::StartPage</name>
     <message>
-        <source>&amp;Fully distributed</source>
-        <translation>Vollstän&amp;dig verteilt</translation>
+        <source>All clusters</source>
+        <translation>Alle Cluster</translation>
     </message>
     <message>
-        <source>Separate nodes for receiving, analysis, indexing and dashboards.</source>
-        <translation>Getrennte Knoten für Empfang, Analyse, Indizierung und Dashboards.</translation>
+        <source>Set up a WSO2 analytics cluster, change it safely, and see that it works.</source>
+        <translation>Einen WSO2-Analytics-Cluster einrichten, sicher ändern und sehen, dass er funktioniert.</translation>
     </message>
     <message>
-        <source>&amp;Minimum high availability</source>
-        <translation>Minimale &amp;Hochverfügbarkeit</translation>
+        <source>Help</source>
+        <translation>Hilfe</translation>
     </message>
     <message>
-        <source>Two identical nodes. If one fails, the other takes over.</source>
-        <translation>Zwei identische Knoten. Fällt einer aus, übernimmt der andere.</translation>
+        <source>&amp;New cluster</source>
+        <translation>&amp;Neuer Cluster</translation>
     </message>
     <message>
-        <source>&amp;Custom</source>
-        <translation>&amp;Benutzerdefiniert</translation>
+        <source>Enter the hosts and databases, test them, and deploy.</source>
+        <translation>Hosts und Datenbanken eingeben, testen und den Cluster bereitstellen.</translation>
     </message>
     <message>
-        <source>Any number of nodes with any mix of roles.</source>
-        <translation>Beliebig viele Knoten mit beliebig kombinierten Rollen.</translation>
+        <source>&amp;Import existing cluster</source>
+        <translation>Cluster &amp;importieren</translation>
     </message>
     <message>
-        <source>S&amp;how issues</source>
-        <translation>Proble&amp;me anzeigen</translation>
-    </message>
-    <message>
-        <source>Recent plans</source>
-        <translation>Zuletzt geöffnete Pläne</translation>
-    </message>
-    <message>
-        <source>&amp;Open plan...</source>
-        <translation>&amp;Plan öffnen...</translation>
-    </message>
-    <message>
-        <source>&amp;Import existing cluster...</source>
-        <translation>&amp;Vorhandenen Cluster importieren...</translation>
-    </message>
-    <message>
-        <source>choice of the pattern</source>
-        <translation>Wahl des Musters</translation>
-    </message>
-    <message>
-        <source>Add the installation folder of a node</source>
-        <translation>Installationsordner eines Knotens hinzufügen</translation>
-    </message>
-    <message numerus="yes">
-        <source>This plan was imported from %n installation folders: %1.</source>
-        <translation>
-            <numerusform>Dieser Plan wurde aus %n Installationsordner importiert: %1.</numerusform>
-            <numerusform>Dieser Plan wurde aus %n Installationsordnern importiert: %1.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Existing plan or cluster</source>
-        <translation>Vorhandener Plan oder Cluster</translation>
-    </message>
-    <message>
-        <source>%1 does not support this deployment pattern.</source>
-        <translation>%1 unterstützt dieses Bereitstellungsmuster nicht.</translation>
-    </message>
-    <message>
-        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>Wählen Sie das Produktpaket: die ZIP-Datei, die Sie von WSO2 heruntergeladen haben, oder den Ordner, in den sie entpackt wurde. DAS Setup liest es nur. Die Version in bin/version.txt bestimmt, welche Dateien sich ändern. Verwenden Sie kein Paket, das bereits gestartet wurde: Alle Knoten hätten dann dessen Knoten-ID. Ohne Paket können Sie planen, aber keine Bundles erstellen.</translation>
-    </message>
-    <message>
-        <source>Recent plan</source>
-        <translation>Zuletzt geöffnet</translation>
-    </message>
-    <message>
-        <source>Product</source>
-        <translation>Produkt</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Knoten</translation>
-    </message>
-    <message>
-        <source>Saved</source>
-        <translation>Gespeichert</translation>
-    </message>
-    <message>
-        <source>Name the cluster and choose its product, or open an existing plan.</source>
-        <translation>Benennen Sie den Cluster und wählen Sie sein Produkt, oder öffnen Sie einen vorhandenen Plan.</translation>
-    </message>
-    <message>
-        <source>Enter a name for the cluster</source>
-        <translation>Geben Sie einen Namen für den Cluster ein</translation>
-    </message>
-    <message>
-        <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
-        <translation>Wählen Sie das Produkt auf den Knoten und wie die Rollen auf sie verteilt werden. Sie können später alles ändern. Ein Plan ist eine einzelne Datei ohne Passwörter. „Plan öffnen“ öffnet einen gespeicherten Plan. „Vorhandenen Cluster importieren“ erstellt einen Plan aus manuell konfigurierten Installationsordnern und listet deren Unterschiede auf. Ein anderes Muster überschreibt Ihre eingegebenen Werte nicht.</translation>
-    </message>
-    <message>
-        <source>such as Orders</source>
-        <translation>z. B. Bestellungen</translation>
+        <source>Read a cluster over SSH or from its folders. Nothing on it is changed.</source>
+        <translation>Einen Cluster über SSH oder aus seinen Ordnern lesen. Er bleibt unverändert.</translation>
     </message>
     <message>
         <source>&amp;Try it on this computer</source>
-        <translation>&amp;Auf diesem Computer ausprobieren</translation>
+        <translation>Lokal &amp;ausprobieren</translation>
     </message>
     <message>
-        <source>Starts MariaDB and Subversion on this computer, and opens a plan with two nodes in ~/das-setup. If you have chosen the zip from WSO2, the nodes can start too.</source>
-        <translation>Startet MariaDB und Subversion auf diesem Computer und öffnet einen Plan mit zwei Knoten in ~/das-setup. Wenn Sie die ZIP-Datei von WSO2 gewählt haben, können auch die Knoten starten.</translation>
+        <source>Explore a sample cluster. No other host is needed.</source>
+        <translation>Einen Beispielcluster erkunden. Kein weiterer Host ist nötig.</translation>
     </message>
     <message>
-        <source>Open e&amp;xample</source>
-        <translation>Beispie&amp;l öffnen</translation>
+        <source>Your clusters</source>
+        <translation>Ihre Cluster</translation>
     </message>
     <message>
-        <source>Opens the plan of WSO2&apos;s guide, with seven nodes and HBase. Its hosts do not exist.</source>
-        <translation>Öffnet den Plan aus der Anleitung von WSO2, mit sieben Knoten und HBase. Seine Hosts existieren nicht.</translation>
+        <source>&amp;Return to the open plan</source>
+        <translation>&amp;Zurück zum geöffneten Plan</translation>
     </message>
     <message>
-        <source>New to DAS Setup?</source>
-        <translation>Neu bei DAS Setup?</translation>
-    </message>
-    <message>
-        <source>Cannot create the sample pack</source>
-        <translation>Das Beispielpaket kann nicht erstellt werden</translation>
-    </message>
-    <message>
-        <source>Example</source>
-        <translation>Beispiel</translation>
-    </message>
-    <message>
-        <source>Enter a name for the cluster. The plan then saves itself in the folder ~/das-setup.</source>
-        <translation>Geben Sie einen Namen für den Cluster ein. Der Plan wird dann automatisch im Ordner ~/das-setup gespeichert.</translation>
+        <source>&amp;Open a plan file...</source>
+        <translation>&amp;Plandatei öffnen...</translation>
     </message>
 </context>
 <context>
@@ -14665,6 +14818,10 @@ vorher: %2</translation>
         <source>Cluster</source>
         <translation>Cluster</translation>
     </message>
+    <message>
+        <source>Security</source>
+        <translation>Sicherheit</translation>
+    </message>
 </context>
 <context>
     <name>das::WhyButton</name>
@@ -14686,10 +14843,6 @@ vorher: %2</translation>
     <message>
         <source>&amp;Next</source>
         <translation>&amp;Weiter</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>Schl&amp;ießen</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors to continue</source>

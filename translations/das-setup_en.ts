@@ -234,6 +234,20 @@
             <numerusform>At least %n events from %1 to %2: &quot;%3&quot;</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The cluster has %n errors</source>
+        <translation>
+            <numerusform>The cluster has %n error</numerusform>
+            <numerusform>The cluster has %n errors</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n nodes</source>
+        <translation>
+            <numerusform>%1, %n node</numerusform>
+            <numerusform>%1, %n nodes</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::BackupsTarget</name>
@@ -491,6 +505,23 @@
     </message>
 </context>
 <context>
+    <name>das::LiveCluster</name>
+    <message numerus="yes">
+        <source>&amp;Stop %n nodes</source>
+        <translation>
+            <numerusform>&amp;Stop %n node</numerusform>
+            <numerusform>&amp;Stop %n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Restart %n nodes</source>
+        <translation>
+            <numerusform>&amp;Restart %n node</numerusform>
+            <numerusform>&amp;Restart %n nodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::LocalDeployTarget</name>
     <message numerus="yes">
         <source>%n nodes cannot be changed</source>
@@ -705,6 +736,16 @@
     </message>
 </context>
 <context>
+    <name>das::ProductPage</name>
+    <message numerus="yes">
+        <source>This plan was imported from %n installation folders: %1.</source>
+        <translation>
+            <numerusform>This plan was imported from %n installation folder: %1.</numerusform>
+            <numerusform>This plan was imported from %n installation folders: %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::ReadClusterPopover</name>
     <message numerus="yes">
         <source>Import %n nodes</source>
@@ -773,16 +814,6 @@
         <translation>
             <numerusform>About %n minute left.</numerusform>
             <numerusform>About %n minutes left.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::ProductPage</name>
-    <message numerus="yes">
-        <source>This plan was imported from %n installation folders: %1.</source>
-        <translation>
-            <numerusform>This plan was imported from %n installation folder: %1.</numerusform>
-            <numerusform>This plan was imported from %n installation folders: %1.</numerusform>
         </translation>
     </message>
 </context>

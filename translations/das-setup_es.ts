@@ -6991,10 +6991,6 @@
         <translation>Ejecuta un pequeño clúster en este equipo para probar DAS Setup</translation>
     </message>
     <message>
-        <source>It starts MariaDB and Subversion on 127.0.0.1, writes DIR/sandbox.dasplan and DIR/secrets.json, creates the databases, and deploys two nodes into DIR. All servers stop with Ctrl-C. The same command starts them again.</source>
-        <translation>Inicia MariaDB y Subversion en 127.0.0.1, escribe DIR/sandbox.dasplan y DIR/secrets.json, crea las bases de datos y despliega dos nodos en DIR. Todos los servidores se detienen con Ctrl-C. El mismo comando vuelve a iniciarlos.</translation>
-    </message>
-    <message>
         <source>A new folder, or the folder of an earlier sandbox</source>
         <translation>Una carpeta nueva o la de un entorno de pruebas anterior</translation>
     </message>
@@ -10711,6 +10707,124 @@
         <source>Spark&apos;s worker has shut the whole server down</source>
         <translation>El worker de Spark ha detenido todo el servidor</translation>
     </message>
+    <message>
+        <source>It starts MariaDB and Subversion on 127.0.0.1, writes DIR/sandbox.dasplan and DIR/secrets.json, creates the databases, and deploys the nodes into DIR. All servers stop with Ctrl-C. The same command starts them again.</source>
+        <translation>Inicia MariaDB y Subversion en 127.0.0.1, escribe DIR/sandbox.dasplan y DIR/secrets.json, crea las bases de datos y despliega los nodos en DIR. Todos los servidores se detienen con Ctrl-C. El mismo comando vuelve a iniciarlos.</translation>
+    </message>
+    <message>
+        <source>The cluster is not observed</source>
+        <translation>El clúster no se está observando</translation>
+    </message>
+    <message numerus="yes">
+        <source>The cluster has %n errors</source>
+        <translation>
+            <numerusform>El clúster tiene %n error</numerusform>
+            <numerusform>El clúster tiene %n errores</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Servers are starting</source>
+        <translation>Los servidores se están iniciando</translation>
+    </message>
+    <message>
+        <source>Not everything could be checked</source>
+        <translation>No se pudo comprobar todo</translation>
+    </message>
+    <message>
+        <source>The cluster works</source>
+        <translation>El clúster funciona</translation>
+    </message>
+    <message>
+        <source>%1 was started again, because Spark&apos;s worker shut it down while %2 restarted. Their roles were interrupted meanwhile</source>
+        <translation>%1 se inició de nuevo porque el worker de Spark lo detuvo mientras %2 se reiniciaba. Los roles de ambos se interrumpieron mientras tanto</translation>
+    </message>
+    <message>
+        <source>Remedy</source>
+        <translation>Solución</translation>
+    </message>
+    <message>
+        <source>Consequences</source>
+        <translation>Consecuencias</translation>
+    </message>
+    <message>
+        <source>The state is not known</source>
+        <translation>Se desconoce el estado</translation>
+    </message>
+    <message>
+        <source>No issues were found</source>
+        <translation>No se encontraron problemas</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Detalles</translation>
+    </message>
+    <message>
+        <source>Management console</source>
+        <translation>Consola de administración</translation>
+    </message>
+    <message>
+        <source>Administrator</source>
+        <translation>Administrador</translation>
+    </message>
+    <message>
+        <source>The user is usually admin. The password is on the Security page.</source>
+        <translation>El usuario suele ser admin. La contraseña está en la página Seguridad.</translation>
+    </message>
+    <message>
+        <source>The plan does not set the password. In a new product pack, the user and the password are both admin.</source>
+        <translation>El plan no establece la contraseña. En una distribución nueva, tanto el usuario como la contraseña son admin.</translation>
+    </message>
+    <message>
+        <source>The cluster worked</source>
+        <translation>El clúster funcionaba</translation>
+    </message>
+    <message>
+        <source>The cluster had errors</source>
+        <translation>El clúster tenía errores</translation>
+    </message>
+    <message>
+        <source>The cluster has errors</source>
+        <translation>El clúster tiene errores</translation>
+    </message>
+    <message>
+        <source>The cluster had warnings</source>
+        <translation>El clúster tenía advertencias</translation>
+    </message>
+    <message>
+        <source>The cluster has warnings</source>
+        <translation>El clúster tiene advertencias</translation>
+    </message>
+    <message>
+        <source>Servers were starting</source>
+        <translation>Los servidores se iniciaban</translation>
+    </message>
+    <message>
+        <source>Not observed</source>
+        <translation>Sin observar</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n nodes</source>
+        <translation>
+            <numerusform>%1, %n nodo</numerusform>
+            <numerusform>%1, %n nodos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Nombre</translation>
+    </message>
+    <message>
+        <source>Last known state</source>
+        <translation>Último estado conocido</translation>
+    </message>
+    <message>
+        <source>As of</source>
+        <translation>Observado</translation>
+    </message>
+    <message>
+        <source>Its start waits for %1, whose server has ended</source>
+        <translation>Su inicio espera a %1, cuyo servidor ha terminado</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -11267,10 +11381,6 @@ antes: %2</translation>
         <translation>El estado de los nodos en tiempo real.</translation>
     </message>
     <message>
-        <source>Not checked</source>
-        <translation>Sin comprobar</translation>
-    </message>
-    <message>
         <source>%1 of %2 running</source>
         <translation>%1 de %2 en ejecución</translation>
     </message>
@@ -11295,32 +11405,12 @@ antes: %2</translation>
         <translation>Abrir pane&amp;l</translation>
     </message>
     <message>
-        <source>&amp;Open console</source>
-        <translation>A&amp;brir consola</translation>
-    </message>
-    <message>
-        <source>Checking connects over SSH and changes nothing.</source>
-        <translation>La comprobación se conecta por SSH y no cambia nada.</translation>
-    </message>
-    <message>
         <source>Enter the address and folder of each node first.</source>
         <translation>Introduzca primero la dirección y la carpeta de cada nodo.</translation>
     </message>
     <message>
-        <source>Observed at %1</source>
-        <translation>Observado a las %1</translation>
-    </message>
-    <message>
         <source>Checking the nodes...</source>
         <translation>Comprobando los nodos...</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>&amp;Volver a comprobar</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k nodes</source>
-        <translation>Comprobar nodo&amp;s</translation>
     </message>
     <message>
         <source>Starting</source>
@@ -11331,59 +11421,67 @@ antes: %2</translation>
         <translation>Reiniciando</translation>
     </message>
     <message>
-        <source>Restart %1?</source>
-        <translation>¿Reiniciar %1?</translation>
+        <source>Stopping</source>
+        <translation>Deteniendo</translation>
     </message>
     <message>
-        <source>The server stops, and does no work until it has started again. This can take several minutes.</source>
-        <translation>El servidor se detiene y no trabaja hasta que vuelve a iniciarse. Puede tardar varios minutos.</translation>
+        <source>A start is in progress.</source>
+        <translation>Hay un inicio en curso.</translation>
     </message>
     <message>
-        <source>&amp;Restart</source>
-        <translation>&amp;Reiniciar</translation>
+        <source>A stop is in progress.</source>
+        <translation>Hay una detención en curso.</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
+        <source>A restart is in progress.</source>
+        <translation>Hay un reinicio en curso.</translation>
     </message>
     <message>
-        <source>End of the log of %1</source>
-        <translation>Final del log de %1</translation>
+        <source>No servers</source>
+        <translation>Sin servidores</translation>
     </message>
     <message>
-        <source>The server has not written a log.</source>
-        <translation>El servidor no ha escrito ningún log.</translation>
+        <source>Not observed</source>
+        <translation>Sin observar</translation>
     </message>
     <message>
-        <source>Nodes not checked yet</source>
-        <translation>Nodos aún sin comprobar</translation>
+        <source>Start &amp;and stop</source>
+        <translation>Inici&amp;ar y detener</translation>
+    </message>
+    <message>
+        <source>&amp;Start all</source>
+        <translation>&amp;Iniciar todos</translation>
+    </message>
+    <message>
+        <source>&amp;Restart one by one...</source>
+        <translation>&amp;Reiniciar uno a uno...</translation>
+    </message>
+    <message>
+        <source>St&amp;op all...</source>
+        <translation>&amp;Detener todos...</translation>
+    </message>
+    <message>
+        <source>With a product pack from WSO2, this page shows whether the cluster works.</source>
+        <translation>Con una distribución de WSO2, esta página muestra si el clúster funciona.</translation>
+    </message>
+    <message>
+        <source>Checking changes nothing on the nodes.</source>
+        <translation>La comprobación no cambia nada en los nodos.</translation>
+    </message>
+    <message>
+        <source>Checked at %1.</source>
+        <translation>Comprobado a las %1.</translation>
+    </message>
+    <message>
+        <source>Cancel after this step</source>
+        <translation>Cancelar tras este paso</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterPanel</name>
     <message>
-        <source>The state is not known</source>
-        <translation>Se desconoce el estado</translation>
-    </message>
-    <message>
-        <source>No issues were found</source>
-        <translation>No se encontraron problemas</translation>
-    </message>
-    <message>
         <source>Details</source>
         <translation>Detalles</translation>
-    </message>
-    <message>
-        <source>Dashboard: %1</source>
-        <translation>Panel: %1</translation>
-    </message>
-    <message>
-        <source>Management console: %1</source>
-        <translation>Consola de administración: %1</translation>
-    </message>
-    <message>
-        <source>The default user is admin, with the password admin.</source>
-        <translation>El usuario predeterminado es admin, con la contraseña admin.</translation>
     </message>
     <message>
         <source>Copy settings for &amp;publishers</source>
@@ -11402,10 +11500,6 @@ antes: %2</translation>
         <translation>Rei&amp;niciar...</translation>
     </message>
     <message>
-        <source>Reading log...</source>
-        <translation>Leyendo el log...</translation>
-    </message>
-    <message>
         <source>Show &amp;log</source>
         <translation>&amp;Mostrar log</translation>
     </message>
@@ -11422,10 +11516,6 @@ antes: %2</translation>
         <translation>Evento de prueba a las %1: %2</translation>
     </message>
     <message>
-        <source>Sign in as the administrator, usually admin. The password is under Nodes, Security.</source>
-        <translation>Inicie sesión como administrador, normalmente admin. La contraseña está en Nodos, Seguridad.</translation>
-    </message>
-    <message>
         <source>Copy password</source>
         <translation>Copiar contraseña</translation>
     </message>
@@ -11434,12 +11524,32 @@ antes: %2</translation>
         <translation>Copia la contraseña del administrador al portapapeles.</translation>
     </message>
     <message>
-        <source>Consequence: %1</source>
-        <translation>Consecuencia: %1</translation>
-    </message>
-    <message>
         <source>Issues</source>
         <translation>Problemas</translation>
+    </message>
+    <message>
+        <source>Show the whole cluster</source>
+        <translation>Mostrar todo el clúster</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>Servidores</translation>
+    </message>
+    <message>
+        <source>St&amp;op...</source>
+        <translation>&amp;Detener...</translation>
+    </message>
+    <message>
+        <source>S&amp;ign in to the nodes</source>
+        <translation>&amp;Iniciar sesión en los nodos</translation>
+    </message>
+    <message>
+        <source>Change SS&amp;H settings</source>
+        <translation>Cambiar ajustes de SS&amp;H</translation>
+    </message>
+    <message>
+        <source>&amp;Open console</source>
+        <translation>A&amp;brir consola</translation>
     </message>
 </context>
 <context>
@@ -11835,14 +11945,6 @@ antes: %2</translation>
     <message>
         <source>&amp;Show</source>
         <translation>Mos&amp;trar</translation>
-    </message>
-    <message>
-        <source>&amp;Next</source>
-        <translation>Si&amp;guiente</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>&amp;Cerrar</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors in the plan</source>
@@ -12647,10 +12749,6 @@ antes: %2</translation>
 <context>
     <name>das::LiveCluster</name>
     <message>
-        <source>The log of %1 cannot be read</source>
-        <translation>No se puede leer el log de %1</translation>
-    </message>
-    <message>
         <source>Password of the DAS user %1</source>
         <translation>Contraseña del usuario de DAS %1</translation>
     </message>
@@ -12669,6 +12767,20 @@ antes: %2</translation>
     <message>
         <source>&amp;Sign in</source>
         <translation>&amp;Iniciar sesión</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Stop %n nodes</source>
+        <translation>
+            <numerusform>&amp;Detener %n nodo</numerusform>
+            <numerusform>&amp;Detener %n nodos</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Restart %n nodes</source>
+        <translation>
+            <numerusform>&amp;Reiniciar %n nodo</numerusform>
+            <numerusform>&amp;Reiniciar %n nodos</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -12846,6 +12958,41 @@ antes: %2</translation>
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Create bundles</source>
+        <translation>Crear paquetes</translation>
+    </message>
+</context>
+<context>
+    <name>das::LogDialog</name>
+    <message>
+        <source>Reading the log...</source>
+        <translation>Leyendo el log...</translation>
+    </message>
+    <message>
+        <source>Log of %1</source>
+        <translation>Log de %1</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Cerrar</translation>
+    </message>
+    <message>
+        <source>The log cannot be read: %1</source>
+        <translation>No se puede leer el log: %1</translation>
+    </message>
+    <message>
+        <source>Paused. Press Ctrl+End to follow the log again.</source>
+        <translation>En pausa. Pulse Ctrl+Fin para volver a seguir el log.</translation>
+    </message>
+    <message>
+        <source>The server has not written a log.</source>
+        <translation>El servidor no ha escrito ningún log.</translation>
+    </message>
+    <message>
+        <source>New lines appear as the server writes them.</source>
+        <translation>Las líneas nuevas aparecen a medida que el servidor las escribe.</translation>
     </message>
 </context>
 <context>
@@ -13145,8 +13292,8 @@ antes: %2</translation>
         <translation>Nodos</translation>
     </message>
     <message>
-        <source>Drag a number to move its row</source>
-        <translation>Arrastre un número para mover su fila</translation>
+        <source>Drag here to move the row</source>
+        <translation>Arrastre desde aquí para mover la fila</translation>
     </message>
 </context>
 <context>
@@ -13227,10 +13374,6 @@ antes: %2</translation>
     <message>
         <source>Add a node, or paste rows from a spreadsheet.</source>
         <translation>Agregue un nodo o pegue filas de una hoja de cálculo.</translation>
-    </message>
-    <message>
-        <source>Security</source>
-        <translation>Seguridad</translation>
     </message>
     <message>
         <source>No load balancer</source>
@@ -13687,14 +13830,6 @@ antes: %2</translation>
         <translation>cambio del nombre del clúster</translation>
     </message>
     <message>
-        <source>With the keystore in the plan, click Renew certificate on the Security tab of the Nodes page</source>
-        <translation>Con el keystore en el plan, haga clic en Renovar certificado en la pestaña Seguridad de la página Nodos</translation>
-    </message>
-    <message>
-        <source>With the keystore in the plan, click Convert to JKS on the Security tab of the Nodes page</source>
-        <translation>Con el keystore en el plan, haga clic en Convertir a JKS en la pestaña Seguridad de la página Nodos</translation>
-    </message>
-    <message>
         <source>Give the cluster its own key pair</source>
         <translation>Dar al clúster su propio par de claves</translation>
     </message>
@@ -13713,6 +13848,14 @@ antes: %2</translation>
     <message>
         <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
         <translation>Copie el archivo aquí o ejecute `das-setup keys --from-nodes`</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Renew certificate on the Security page</source>
+        <translation>Con el keystore en el plan, haga clic en Renovar certificado en la página Seguridad</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
+        <translation>Con el keystore en el plan, haga clic en Convertir a JKS en la página Seguridad</translation>
     </message>
 </context>
 <context>
@@ -13786,6 +13929,76 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::ProductPage</name>
+    <message>
+        <source>&amp;Fully distributed</source>
+        <translation>&amp;Totalmente distribuido</translation>
+    </message>
+    <message>
+        <source>Separate nodes for receiving, analysis, indexing and dashboards.</source>
+        <translation>Nodos separados para recepción, análisis, indexación y paneles.</translation>
+    </message>
+    <message>
+        <source>&amp;Minimum high availability</source>
+        <translation>Alta &amp;disponibilidad mínima</translation>
+    </message>
+    <message>
+        <source>Two identical nodes. If one fails, the other takes over.</source>
+        <translation>Dos nodos idénticos. Si uno falla, el otro lo releva.</translation>
+    </message>
+    <message>
+        <source>&amp;Custom</source>
+        <translation>Persona&amp;lizado</translation>
+    </message>
+    <message>
+        <source>Any number of nodes with any mix of roles.</source>
+        <translation>Cualquier número de nodos con cualquier combinación de roles.</translation>
+    </message>
+    <message>
+        <source>S&amp;how issues</source>
+        <translation>&amp;Mostrar problemas</translation>
+    </message>
+    <message>
+        <source>choice of the pattern</source>
+        <translation>elección del patrón</translation>
+    </message>
+    <message numerus="yes">
+        <source>This plan was imported from %n installation folders: %1.</source>
+        <translation>
+            <numerusform>Este plan se importó de %n carpeta de instalación: %1.</numerusform>
+            <numerusform>Este plan se importó de %n carpetas de instalación: %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 does not support this deployment pattern.</source>
+        <translation>%1 no admite este patrón de despliegue.</translation>
+    </message>
+    <message>
+        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
+        <translation>Elija la distribución del producto: el zip que descargó de WSO2 o la carpeta donde se descomprimió. DAS Setup solo la lee. La versión de bin/version.txt determina qué archivos cambian. No use una distribución que ya se haya iniciado: todos los nodos compartirían su ID de nodo. Sin distribución puede planificar, pero no crear paquetes.</translation>
+    </message>
+    <message>
+        <source>Enter a name for the cluster</source>
+        <translation>Introduzca un nombre para el clúster</translation>
+    </message>
+    <message>
+        <source>such as Orders</source>
+        <translation>por ejemplo, Pedidos</translation>
+    </message>
+    <message>
+        <source>Enter a name for the cluster. The plan then saves itself in the folder ~/das-setup.</source>
+        <translation>Introduzca un nombre para el clúster. El plan se guardará automáticamente en la carpeta ~/das-setup.</translation>
+    </message>
+    <message>
+        <source>Name the cluster, and choose its product and its deployment pattern.</source>
+        <translation>Dé nombre al clúster y elija su producto y su patrón de despliegue.</translation>
+    </message>
+    <message>
+        <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Another pattern does not overwrite the values that you have entered.</source>
+        <translation>Elija el producto de los nodos y cómo se reparten los roles entre ellos. Puede cambiarlo todo más adelante. Un plan es un único archivo sin contraseñas. Cambiar de patrón no sobrescribe los valores que haya introducido.</translation>
+    </message>
+</context>
+<context>
     <name>das::ReadClusterPopover</name>
     <message>
         <source>Import existing cluster</source>
@@ -13794,10 +14007,6 @@ antes: %2</translation>
     <message>
         <source>Cancel</source>
         <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>Importing. You can keep working.</source>
-        <translation>Importando. Puede seguir trabajando.</translation>
     </message>
     <message>
         <source>The plan takes the value that most nodes have. Differences are listed for review.</source>
@@ -13891,6 +14100,10 @@ antes: %2</translation>
     <message>
         <source>Enter the SSH password for %1.</source>
         <translation>Introduzca la contraseña de SSH para %1.</translation>
+    </message>
+    <message>
+        <source>Importing...</source>
+        <translation>Importando...</translation>
     </message>
 </context>
 <context>
@@ -14077,6 +14290,17 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::SecurityPage</name>
+    <message>
+        <source>Replace the password and the key that are the same in every download.</source>
+        <translation>Reemplace la contraseña y la clave, que son iguales en todas las descargas.</translation>
+    </message>
+    <message>
+        <source>Every download from WSO2 has the same administrator password and the same private key, so anyone can know them. For a new cluster, DAS Setup generates both. Deployed nodes keep theirs until you ask for a change.</source>
+        <translation>Todas las descargas de WSO2 tienen la misma contraseña del administrador y la misma clave privada, por lo que cualquiera puede conocerlas. Para un clúster nuevo, DAS Setup genera ambas. Los nodos desplegados conservan las suyas hasta que solicite un cambio.</translation>
+    </message>
+</context>
+<context>
     <name>das::ServerRows</name>
     <message>
         <source>MySQL or MariaDB</source>
@@ -14221,9 +14445,10 @@ antes: %2</translation>
         <source>A&amp;ppearance</source>
         <translation>A&amp;pariencia</translation>
     </message>
-</context>
-<context>
-    <name>das::SidePanel</name>
+    <message>
+        <source>Add the installation folder of a node</source>
+        <translation>Agregar la carpeta de instalación de un nodo</translation>
+    </message>
     <message>
         <source>Undo</source>
         <translation>Deshacer</translation>
@@ -14232,6 +14457,9 @@ antes: %2</translation>
         <source>Redo</source>
         <translation>Rehacer</translation>
     </message>
+</context>
+<context>
+    <name>das::SidePanel</name>
     <message>
         <source>Plan %1</source>
         <translation>Plan %1</translation>
@@ -14241,12 +14469,16 @@ antes: %2</translation>
         <translation>Todos los problemas</translation>
     </message>
     <message>
-        <source>Deployment synchronizer</source>
-        <translation>Sincronizador de despliegues</translation>
-    </message>
-    <message>
         <source>errors: %1, warnings: %2, hints: %3</source>
         <translation>errores: %1, advertencias: %2, sugerencias: %3</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>Todos los clústeres</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>Ayuda</translation>
     </message>
 </context>
 <context>
@@ -14478,139 +14710,60 @@ antes: %2</translation>
         <source>&amp;Undo deployment...</source>
         <translation>Deshacer últim&amp;o despliegue...</translation>
     </message>
+    <message>
+        <source>The sample pack contains no server to start.</source>
+        <translation>La distribución de ejemplo no contiene ningún servidor que iniciar.</translation>
+    </message>
 </context>
 <context>
-    <name>das::ProductPage</name>
+    <name>das::StartPage</name>
     <message>
-        <source>&amp;Fully distributed</source>
-        <translation>&amp;Totalmente distribuido</translation>
+        <source>All clusters</source>
+        <translation>Todos los clústeres</translation>
     </message>
     <message>
-        <source>Separate nodes for receiving, analysis, indexing and dashboards.</source>
-        <translation>Nodos separados para recepción, análisis, indexación y paneles.</translation>
+        <source>Set up a WSO2 analytics cluster, change it safely, and see that it works.</source>
+        <translation>Configure un clúster de análisis de WSO2, modifíquelo con seguridad y vea que funciona.</translation>
     </message>
     <message>
-        <source>&amp;Minimum high availability</source>
-        <translation>Alta &amp;disponibilidad mínima</translation>
+        <source>Help</source>
+        <translation>Ayuda</translation>
     </message>
     <message>
-        <source>Two identical nodes. If one fails, the other takes over.</source>
-        <translation>Dos nodos idénticos. Si uno falla, el otro lo releva.</translation>
+        <source>&amp;New cluster</source>
+        <translation>&amp;Nuevo clúster</translation>
     </message>
     <message>
-        <source>&amp;Custom</source>
-        <translation>Persona&amp;lizado</translation>
+        <source>Enter the hosts and databases, test them, and deploy.</source>
+        <translation>Introduzca los hosts y las bases de datos, pruébelos y despliegue.</translation>
     </message>
     <message>
-        <source>Any number of nodes with any mix of roles.</source>
-        <translation>Cualquier número de nodos con cualquier combinación de roles.</translation>
+        <source>&amp;Import existing cluster</source>
+        <translation>&amp;Importar clúster</translation>
     </message>
     <message>
-        <source>S&amp;how issues</source>
-        <translation>&amp;Mostrar problemas</translation>
-    </message>
-    <message>
-        <source>Recent plans</source>
-        <translation>Planes recientes</translation>
-    </message>
-    <message>
-        <source>&amp;Open plan...</source>
-        <translation>Abrir pla&amp;n...</translation>
-    </message>
-    <message>
-        <source>&amp;Import existing cluster...</source>
-        <translation>Importar clúster e&amp;xistente...</translation>
-    </message>
-    <message>
-        <source>choice of the pattern</source>
-        <translation>elección del patrón</translation>
-    </message>
-    <message>
-        <source>Add the installation folder of a node</source>
-        <translation>Agregar la carpeta de instalación de un nodo</translation>
-    </message>
-    <message numerus="yes">
-        <source>This plan was imported from %n installation folders: %1.</source>
-        <translation>
-            <numerusform>Este plan se importó de %n carpeta de instalación: %1.</numerusform>
-            <numerusform>Este plan se importó de %n carpetas de instalación: %1.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Existing plan or cluster</source>
-        <translation>Plan o clúster existente</translation>
-    </message>
-    <message>
-        <source>%1 does not support this deployment pattern.</source>
-        <translation>%1 no admite este patrón de despliegue.</translation>
-    </message>
-    <message>
-        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>Elija la distribución del producto: el zip que descargó de WSO2 o la carpeta donde se descomprimió. DAS Setup solo la lee. La versión de bin/version.txt determina qué archivos cambian. No use una distribución que ya se haya iniciado: todos los nodos compartirían su ID de nodo. Sin distribución puede planificar, pero no crear paquetes.</translation>
-    </message>
-    <message>
-        <source>Recent plan</source>
-        <translation>Plan reciente</translation>
-    </message>
-    <message>
-        <source>Product</source>
-        <translation>Producto</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Nodos</translation>
-    </message>
-    <message>
-        <source>Saved</source>
-        <translation>Guardado</translation>
-    </message>
-    <message>
-        <source>Name the cluster and choose its product, or open an existing plan.</source>
-        <translation>Dé nombre al clúster y elija su producto, o abra un plan existente.</translation>
-    </message>
-    <message>
-        <source>Enter a name for the cluster</source>
-        <translation>Introduzca un nombre para el clúster</translation>
-    </message>
-    <message>
-        <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
-        <translation>Elija el producto de los nodos y cómo se reparten los roles entre ellos. Puede cambiarlo todo más adelante. Un plan es un único archivo sin contraseñas. &quot;Abrir plan&quot; abre un plan guardado. &quot;Importar clúster existente&quot; crea un plan a partir de carpetas de instalación configuradas a mano y enumera sus diferencias. Cambiar de patrón no sobrescribe los valores que haya introducido.</translation>
-    </message>
-    <message>
-        <source>such as Orders</source>
-        <translation>por ejemplo, Pedidos</translation>
+        <source>Read a cluster over SSH or from its folders. Nothing on it is changed.</source>
+        <translation>Lea un clúster por SSH o desde sus carpetas. No se cambia nada en él.</translation>
     </message>
     <message>
         <source>&amp;Try it on this computer</source>
         <translation>Pro&amp;bar en este equipo</translation>
     </message>
     <message>
-        <source>Starts MariaDB and Subversion on this computer, and opens a plan with two nodes in ~/das-setup. If you have chosen the zip from WSO2, the nodes can start too.</source>
-        <translation>Inicia MariaDB y Subversion en este equipo y abre un plan con dos nodos en ~/das-setup. Si eligió el zip de WSO2, los nodos también pueden iniciarse.</translation>
+        <source>Explore a sample cluster. No other host is needed.</source>
+        <translation>Explore un clúster de ejemplo. No se necesita otro host.</translation>
     </message>
     <message>
-        <source>Open e&amp;xample</source>
-        <translation>Abrir &amp;ejemplo</translation>
+        <source>Your clusters</source>
+        <translation>Sus clústeres</translation>
     </message>
     <message>
-        <source>Opens the plan of WSO2&apos;s guide, with seven nodes and HBase. Its hosts do not exist.</source>
-        <translation>Abre el plan de la guía de WSO2, con siete nodos y HBase. Sus hosts no existen.</translation>
+        <source>&amp;Return to the open plan</source>
+        <translation>&amp;Volver al plan abierto</translation>
     </message>
     <message>
-        <source>New to DAS Setup?</source>
-        <translation>¿Primera vez con DAS Setup?</translation>
-    </message>
-    <message>
-        <source>Cannot create the sample pack</source>
-        <translation>No se puede crear la distribución de ejemplo</translation>
-    </message>
-    <message>
-        <source>Example</source>
-        <translation>Ejemplo</translation>
-    </message>
-    <message>
-        <source>Enter a name for the cluster. The plan then saves itself in the folder ~/das-setup.</source>
-        <translation>Introduzca un nombre para el clúster. El plan se guardará automáticamente en la carpeta ~/das-setup.</translation>
+        <source>&amp;Open a plan file...</source>
+        <translation>&amp;Abrir archivo de plan...</translation>
     </message>
 </context>
 <context>
@@ -14665,6 +14818,10 @@ antes: %2</translation>
         <source>Cluster</source>
         <translation>Clúster</translation>
     </message>
+    <message>
+        <source>Security</source>
+        <translation>Seguridad</translation>
+    </message>
 </context>
 <context>
     <name>das::WhyButton</name>
@@ -14686,10 +14843,6 @@ antes: %2</translation>
     <message>
         <source>&amp;Next</source>
         <translation>Si&amp;guiente</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>C&amp;errar</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors to continue</source>

@@ -6991,10 +6991,6 @@
         <translation>Executa um pequeno cluster neste computador, para experimentar o DAS Setup</translation>
     </message>
     <message>
-        <source>It starts MariaDB and Subversion on 127.0.0.1, writes DIR/sandbox.dasplan and DIR/secrets.json, creates the databases, and deploys two nodes into DIR. All servers stop with Ctrl-C. The same command starts them again.</source>
-        <translation>Inicia o MariaDB e o Subversion em 127.0.0.1, grava DIR/sandbox.dasplan e DIR/secrets.json, cria os bancos de dados e implanta dois nós em DIR. Ctrl-C encerra todos os servidores. O mesmo comando os inicia novamente.</translation>
-    </message>
-    <message>
         <source>A new folder, or the folder of an earlier sandbox</source>
         <translation>Uma nova pasta ou a pasta de uma sandbox anterior</translation>
     </message>
@@ -10711,6 +10707,124 @@
         <source>Spark&apos;s worker has shut the whole server down</source>
         <translation>O worker do Spark encerrou o servidor inteiro</translation>
     </message>
+    <message>
+        <source>It starts MariaDB and Subversion on 127.0.0.1, writes DIR/sandbox.dasplan and DIR/secrets.json, creates the databases, and deploys the nodes into DIR. All servers stop with Ctrl-C. The same command starts them again.</source>
+        <translation>Inicia o MariaDB e o Subversion em 127.0.0.1, grava DIR/sandbox.dasplan e DIR/secrets.json, cria os bancos de dados e implanta os nós em DIR. Ctrl-C encerra todos os servidores. O mesmo comando os inicia novamente.</translation>
+    </message>
+    <message>
+        <source>The cluster is not observed</source>
+        <translation>O cluster não está sendo observado</translation>
+    </message>
+    <message numerus="yes">
+        <source>The cluster has %n errors</source>
+        <translation>
+            <numerusform>O cluster tem %n erro</numerusform>
+            <numerusform>O cluster tem %n erros</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Servers are starting</source>
+        <translation>Os servidores estão iniciando</translation>
+    </message>
+    <message>
+        <source>Not everything could be checked</source>
+        <translation>Não foi possível verificar tudo</translation>
+    </message>
+    <message>
+        <source>The cluster works</source>
+        <translation>O cluster funciona</translation>
+    </message>
+    <message>
+        <source>%1 was started again, because Spark&apos;s worker shut it down while %2 restarted. Their roles were interrupted meanwhile</source>
+        <translation>%1 foi iniciado novamente porque o worker do Spark o encerrou enquanto %2 reiniciava. As funções de ambos ficaram interrompidas nesse período</translation>
+    </message>
+    <message>
+        <source>Remedy</source>
+        <translation>Solução</translation>
+    </message>
+    <message>
+        <source>Consequences</source>
+        <translation>Consequências</translation>
+    </message>
+    <message>
+        <source>The state is not known</source>
+        <translation>O estado é desconhecido</translation>
+    </message>
+    <message>
+        <source>No issues were found</source>
+        <translation>Nenhum problema encontrado</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Detalhes</translation>
+    </message>
+    <message>
+        <source>Management console</source>
+        <translation>Console de gerenciamento</translation>
+    </message>
+    <message>
+        <source>Administrator</source>
+        <translation>Administrador</translation>
+    </message>
+    <message>
+        <source>The user is usually admin. The password is on the Security page.</source>
+        <translation>O usuário geralmente é admin. A senha está na página Segurança.</translation>
+    </message>
+    <message>
+        <source>The plan does not set the password. In a new product pack, the user and the password are both admin.</source>
+        <translation>O plano não define a senha. Em um novo pacote do produto, tanto o usuário quanto a senha são admin.</translation>
+    </message>
+    <message>
+        <source>The cluster worked</source>
+        <translation>O cluster funcionava</translation>
+    </message>
+    <message>
+        <source>The cluster had errors</source>
+        <translation>O cluster tinha erros</translation>
+    </message>
+    <message>
+        <source>The cluster has errors</source>
+        <translation>O cluster tem erros</translation>
+    </message>
+    <message>
+        <source>The cluster had warnings</source>
+        <translation>O cluster tinha avisos</translation>
+    </message>
+    <message>
+        <source>The cluster has warnings</source>
+        <translation>O cluster tem avisos</translation>
+    </message>
+    <message>
+        <source>Servers were starting</source>
+        <translation>Os servidores estavam iniciando</translation>
+    </message>
+    <message>
+        <source>Not observed</source>
+        <translation>Não observado</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n nodes</source>
+        <translation>
+            <numerusform>%1, %n nó</numerusform>
+            <numerusform>%1, %n nós</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Nome</translation>
+    </message>
+    <message>
+        <source>Last known state</source>
+        <translation>Último estado conhecido</translation>
+    </message>
+    <message>
+        <source>As of</source>
+        <translation>Observado</translation>
+    </message>
+    <message>
+        <source>Its start waits for %1, whose server has ended</source>
+        <translation>Sua inicialização aguarda %1, cujo servidor foi encerrado</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -11267,10 +11381,6 @@ antes: %2</translation>
         <translation>O estado dos nós em tempo real.</translation>
     </message>
     <message>
-        <source>Not checked</source>
-        <translation>Não verificado</translation>
-    </message>
-    <message>
         <source>%1 of %2 running</source>
         <translation>%1 de %2 em execução</translation>
     </message>
@@ -11295,32 +11405,12 @@ antes: %2</translation>
         <translation>Abrir &amp;dashboard</translation>
     </message>
     <message>
-        <source>&amp;Open console</source>
-        <translation>A&amp;brir console</translation>
-    </message>
-    <message>
-        <source>Checking connects over SSH and changes nothing.</source>
-        <translation>A verificação se conecta via SSH e não altera nada.</translation>
-    </message>
-    <message>
         <source>Enter the address and folder of each node first.</source>
         <translation>Informe primeiro o endereço e a pasta de cada nó.</translation>
     </message>
     <message>
-        <source>Observed at %1</source>
-        <translation>Observado às %1</translation>
-    </message>
-    <message>
         <source>Checking the nodes...</source>
         <translation>Verificando os nós...</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>Verificar de &amp;novo</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k nodes</source>
-        <translation>Verificar &amp;nós</translation>
     </message>
     <message>
         <source>Starting</source>
@@ -11331,59 +11421,67 @@ antes: %2</translation>
         <translation>Reiniciando</translation>
     </message>
     <message>
-        <source>Restart %1?</source>
-        <translation>Reiniciar %1?</translation>
+        <source>Stopping</source>
+        <translation>Parando</translation>
     </message>
     <message>
-        <source>The server stops, and does no work until it has started again. This can take several minutes.</source>
-        <translation>O servidor é parado e não processa nada até iniciar novamente. Isso pode levar vários minutos.</translation>
+        <source>A start is in progress.</source>
+        <translation>Há uma inicialização em andamento.</translation>
     </message>
     <message>
-        <source>&amp;Restart</source>
-        <translation>Reini&amp;ciar</translation>
+        <source>A stop is in progress.</source>
+        <translation>Há uma parada em andamento.</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
+        <source>A restart is in progress.</source>
+        <translation>Há uma reinicialização em andamento.</translation>
     </message>
     <message>
-        <source>End of the log of %1</source>
-        <translation>Final do log de %1</translation>
+        <source>No servers</source>
+        <translation>Sem servidores</translation>
     </message>
     <message>
-        <source>The server has not written a log.</source>
-        <translation>O servidor não gravou nenhum log.</translation>
+        <source>Not observed</source>
+        <translation>Não observado</translation>
     </message>
     <message>
-        <source>Nodes not checked yet</source>
-        <translation>Nós ainda não verificados</translation>
+        <source>Start &amp;and stop</source>
+        <translation>Inici&amp;ar e parar</translation>
+    </message>
+    <message>
+        <source>&amp;Start all</source>
+        <translation>&amp;Iniciar todos</translation>
+    </message>
+    <message>
+        <source>&amp;Restart one by one...</source>
+        <translation>&amp;Reiniciar um por um...</translation>
+    </message>
+    <message>
+        <source>St&amp;op all...</source>
+        <translation>&amp;Parar todos...</translation>
+    </message>
+    <message>
+        <source>With a product pack from WSO2, this page shows whether the cluster works.</source>
+        <translation>Com um pacote do produto da WSO2, esta página mostra se o cluster funciona.</translation>
+    </message>
+    <message>
+        <source>Checking changes nothing on the nodes.</source>
+        <translation>A verificação não altera nada nos nós.</translation>
+    </message>
+    <message>
+        <source>Checked at %1.</source>
+        <translation>Verificado às %1.</translation>
+    </message>
+    <message>
+        <source>Cancel after this step</source>
+        <translation>Cancelar após esta etapa</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterPanel</name>
     <message>
-        <source>The state is not known</source>
-        <translation>O estado é desconhecido</translation>
-    </message>
-    <message>
-        <source>No issues were found</source>
-        <translation>Nenhum problema encontrado</translation>
-    </message>
-    <message>
         <source>Details</source>
         <translation>Detalhes</translation>
-    </message>
-    <message>
-        <source>Dashboard: %1</source>
-        <translation>Dashboard: %1</translation>
-    </message>
-    <message>
-        <source>Management console: %1</source>
-        <translation>Console de gerenciamento: %1</translation>
-    </message>
-    <message>
-        <source>The default user is admin, with the password admin.</source>
-        <translation>O usuário padrão é admin, com a senha admin.</translation>
     </message>
     <message>
         <source>Copy settings for &amp;publishers</source>
@@ -11402,10 +11500,6 @@ antes: %2</translation>
         <translation>&amp;Reiniciar...</translation>
     </message>
     <message>
-        <source>Reading log...</source>
-        <translation>Lendo o log...</translation>
-    </message>
-    <message>
         <source>Show &amp;log</source>
         <translation>&amp;Mostrar log</translation>
     </message>
@@ -11422,10 +11516,6 @@ antes: %2</translation>
         <translation>Evento de teste às %1: %2</translation>
     </message>
     <message>
-        <source>Sign in as the administrator, usually admin. The password is under Nodes, Security.</source>
-        <translation>Faça login como administrador, geralmente admin. A senha está em Nós, Segurança.</translation>
-    </message>
-    <message>
         <source>Copy password</source>
         <translation>Copiar senha</translation>
     </message>
@@ -11434,12 +11524,32 @@ antes: %2</translation>
         <translation>Copia a senha do administrador para a área de transferência.</translation>
     </message>
     <message>
-        <source>Consequence: %1</source>
-        <translation>Consequência: %1</translation>
-    </message>
-    <message>
         <source>Issues</source>
         <translation>Problemas</translation>
+    </message>
+    <message>
+        <source>Show the whole cluster</source>
+        <translation>Mostrar todo o cluster</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>Servidores</translation>
+    </message>
+    <message>
+        <source>St&amp;op...</source>
+        <translation>&amp;Parar...</translation>
+    </message>
+    <message>
+        <source>S&amp;ign in to the nodes</source>
+        <translation>Entrar nos &amp;nós</translation>
+    </message>
+    <message>
+        <source>Change SS&amp;H settings</source>
+        <translation>Alterar config. SS&amp;H</translation>
+    </message>
+    <message>
+        <source>&amp;Open console</source>
+        <translation>A&amp;brir console</translation>
     </message>
 </context>
 <context>
@@ -11835,14 +11945,6 @@ antes: %2</translation>
     <message>
         <source>&amp;Show</source>
         <translation>Most&amp;rar</translation>
-    </message>
-    <message>
-        <source>&amp;Next</source>
-        <translation>&amp;Avançar</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>Fec&amp;har</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors in the plan</source>
@@ -12647,10 +12749,6 @@ antes: %2</translation>
 <context>
     <name>das::LiveCluster</name>
     <message>
-        <source>The log of %1 cannot be read</source>
-        <translation>Não é possível ler o log de %1</translation>
-    </message>
-    <message>
         <source>Password of the DAS user %1</source>
         <translation>Senha do usuário %1 do DAS</translation>
     </message>
@@ -12669,6 +12767,20 @@ antes: %2</translation>
     <message>
         <source>&amp;Sign in</source>
         <translation>&amp;Entrar</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Stop %n nodes</source>
+        <translation>
+            <numerusform>&amp;Parar %n nó</numerusform>
+            <numerusform>&amp;Parar %n nós</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Restart %n nodes</source>
+        <translation>
+            <numerusform>&amp;Reiniciar %n nó</numerusform>
+            <numerusform>&amp;Reiniciar %n nós</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -12846,6 +12958,41 @@ antes: %2</translation>
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Create bundles</source>
+        <translation>Criar bundles</translation>
+    </message>
+</context>
+<context>
+    <name>das::LogDialog</name>
+    <message>
+        <source>Reading the log...</source>
+        <translation>Lendo o log...</translation>
+    </message>
+    <message>
+        <source>Log of %1</source>
+        <translation>Log de %1</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Fechar</translation>
+    </message>
+    <message>
+        <source>The log cannot be read: %1</source>
+        <translation>Não é possível ler o log: %1</translation>
+    </message>
+    <message>
+        <source>Paused. Press Ctrl+End to follow the log again.</source>
+        <translation>Pausado. Pressione Ctrl+End para voltar a acompanhar o log.</translation>
+    </message>
+    <message>
+        <source>The server has not written a log.</source>
+        <translation>O servidor não gravou nenhum log.</translation>
+    </message>
+    <message>
+        <source>New lines appear as the server writes them.</source>
+        <translation>Novas linhas aparecem à medida que o servidor as grava.</translation>
     </message>
 </context>
 <context>
@@ -13145,8 +13292,8 @@ antes: %2</translation>
         <translation>Nós</translation>
     </message>
     <message>
-        <source>Drag a number to move its row</source>
-        <translation>Arraste um número para mover a linha</translation>
+        <source>Drag here to move the row</source>
+        <translation>Arraste daqui para mover a linha</translation>
     </message>
 </context>
 <context>
@@ -13227,10 +13374,6 @@ antes: %2</translation>
     <message>
         <source>Add a node, or paste rows from a spreadsheet.</source>
         <translation>Adicione um nó ou cole linhas de uma planilha.</translation>
-    </message>
-    <message>
-        <source>Security</source>
-        <translation>Segurança</translation>
     </message>
     <message>
         <source>No load balancer</source>
@@ -13687,14 +13830,6 @@ antes: %2</translation>
         <translation>alteração do nome do cluster</translation>
     </message>
     <message>
-        <source>With the keystore in the plan, click Renew certificate on the Security tab of the Nodes page</source>
-        <translation>Com o keystore no plano, clique em Renovar certificado na aba Segurança da página Nós</translation>
-    </message>
-    <message>
-        <source>With the keystore in the plan, click Convert to JKS on the Security tab of the Nodes page</source>
-        <translation>Com o keystore no plano, clique em Converter em JKS na aba Segurança da página Nós</translation>
-    </message>
-    <message>
         <source>Give the cluster its own key pair</source>
         <translation>Usar um par de chaves próprio do cluster</translation>
     </message>
@@ -13713,6 +13848,14 @@ antes: %2</translation>
     <message>
         <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
         <translation>Copie o arquivo para cá ou execute `das-setup keys --from-nodes`</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Renew certificate on the Security page</source>
+        <translation>Com o keystore no plano, clique em Renovar certificado na página Segurança</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
+        <translation>Com o keystore no plano, clique em Converter em JKS na página Segurança</translation>
     </message>
 </context>
 <context>
@@ -13786,6 +13929,76 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::ProductPage</name>
+    <message>
+        <source>&amp;Fully distributed</source>
+        <translation>Totalm&amp;ente distribuído</translation>
+    </message>
+    <message>
+        <source>Separate nodes for receiving, analysis, indexing and dashboards.</source>
+        <translation>Nós separados para recepção, análise, indexação e dashboards.</translation>
+    </message>
+    <message>
+        <source>&amp;Minimum high availability</source>
+        <translation>Alta di&amp;sponibilidade mínima</translation>
+    </message>
+    <message>
+        <source>Two identical nodes. If one fails, the other takes over.</source>
+        <translation>Dois nós idênticos. Se um falhar, o outro assume.</translation>
+    </message>
+    <message>
+        <source>&amp;Custom</source>
+        <translation>&amp;Personalizado</translation>
+    </message>
+    <message>
+        <source>Any number of nodes with any mix of roles.</source>
+        <translation>Qualquer número de nós, com qualquer combinação de funções.</translation>
+    </message>
+    <message>
+        <source>S&amp;how issues</source>
+        <translation>&amp;Mostrar problemas</translation>
+    </message>
+    <message>
+        <source>choice of the pattern</source>
+        <translation>escolha do modelo</translation>
+    </message>
+    <message numerus="yes">
+        <source>This plan was imported from %n installation folders: %1.</source>
+        <translation>
+            <numerusform>Este plano foi importado de %n pasta de instalação: %1.</numerusform>
+            <numerusform>Este plano foi importado de %n pastas de instalação: %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 does not support this deployment pattern.</source>
+        <translation>%1 não oferece suporte a este modelo de implantação.</translation>
+    </message>
+    <message>
+        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
+        <translation>Escolha o pacote do produto: o zip que você baixou da WSO2 ou a pasta em que ele foi descompactado. O DAS Setup apenas o lê. A versão em bin/version.txt determina quais arquivos são alterados. Não use um pacote que já foi iniciado: todos os nós ficariam com o ID de nó dele. Sem um pacote, você pode planejar, mas não criar bundles.</translation>
+    </message>
+    <message>
+        <source>Enter a name for the cluster</source>
+        <translation>Informe um nome para o cluster</translation>
+    </message>
+    <message>
+        <source>such as Orders</source>
+        <translation>por exemplo, Pedidos</translation>
+    </message>
+    <message>
+        <source>Enter a name for the cluster. The plan then saves itself in the folder ~/das-setup.</source>
+        <translation>Informe um nome para o cluster. O plano passa a ser salvo automaticamente na pasta ~/das-setup.</translation>
+    </message>
+    <message>
+        <source>Name the cluster, and choose its product and its deployment pattern.</source>
+        <translation>Dê um nome ao cluster e escolha o produto e o modelo de implantação.</translation>
+    </message>
+    <message>
+        <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Another pattern does not overwrite the values that you have entered.</source>
+        <translation>Escolha o produto dos nós e como as funções são distribuídas entre eles. Você pode alterar tudo depois. Um plano é um único arquivo, sem senhas. Escolher outro modelo não sobrescreve os valores que você informou.</translation>
+    </message>
+</context>
+<context>
     <name>das::ReadClusterPopover</name>
     <message>
         <source>Import existing cluster</source>
@@ -13794,10 +14007,6 @@ antes: %2</translation>
     <message>
         <source>Cancel</source>
         <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>Importing. You can keep working.</source>
-        <translation>Importando. Você pode continuar trabalhando.</translation>
     </message>
     <message>
         <source>The plan takes the value that most nodes have. Differences are listed for review.</source>
@@ -13891,6 +14100,10 @@ antes: %2</translation>
     <message>
         <source>Enter the SSH password for %1.</source>
         <translation>Informe a senha SSH de %1.</translation>
+    </message>
+    <message>
+        <source>Importing...</source>
+        <translation>Importando...</translation>
     </message>
 </context>
 <context>
@@ -14077,6 +14290,17 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::SecurityPage</name>
+    <message>
+        <source>Replace the password and the key that are the same in every download.</source>
+        <translation>Substitua a senha e a chave, que são iguais em todos os downloads.</translation>
+    </message>
+    <message>
+        <source>Every download from WSO2 has the same administrator password and the same private key, so anyone can know them. For a new cluster, DAS Setup generates both. Deployed nodes keep theirs until you ask for a change.</source>
+        <translation>Todos os downloads da WSO2 têm a mesma senha do administrador e a mesma chave privada, então qualquer pessoa pode conhecê-las. Para um novo cluster, o DAS Setup gera ambas. Os nós implantados mantêm as que já têm até você pedir uma alteração.</translation>
+    </message>
+</context>
+<context>
     <name>das::ServerRows</name>
     <message>
         <source>MySQL or MariaDB</source>
@@ -14221,9 +14445,10 @@ antes: %2</translation>
         <source>A&amp;ppearance</source>
         <translation>A&amp;parência</translation>
     </message>
-</context>
-<context>
-    <name>das::SidePanel</name>
+    <message>
+        <source>Add the installation folder of a node</source>
+        <translation>Adicionar a pasta de instalação de um nó</translation>
+    </message>
     <message>
         <source>Undo</source>
         <translation>Desfazer</translation>
@@ -14232,6 +14457,9 @@ antes: %2</translation>
         <source>Redo</source>
         <translation>Refazer</translation>
     </message>
+</context>
+<context>
+    <name>das::SidePanel</name>
     <message>
         <source>Plan %1</source>
         <translation>Plano %1</translation>
@@ -14241,12 +14469,16 @@ antes: %2</translation>
         <translation>Todos os problemas</translation>
     </message>
     <message>
-        <source>Deployment synchronizer</source>
-        <translation>Sincronizador de implantação</translation>
-    </message>
-    <message>
         <source>errors: %1, warnings: %2, hints: %3</source>
         <translation>erros: %1, avisos: %2, dicas: %3</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>Todos os clusters</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>Ajuda</translation>
     </message>
 </context>
 <context>
@@ -14478,139 +14710,60 @@ antes: %2</translation>
         <source>&amp;Undo deployment...</source>
         <translation>Des&amp;fazer implantação...</translation>
     </message>
+    <message>
+        <source>The sample pack contains no server to start.</source>
+        <translation>O pacote de exemplo não contém nenhum servidor para iniciar.</translation>
+    </message>
 </context>
 <context>
-    <name>das::ProductPage</name>
+    <name>das::StartPage</name>
     <message>
-        <source>&amp;Fully distributed</source>
-        <translation>Totalm&amp;ente distribuído</translation>
+        <source>All clusters</source>
+        <translation>Todos os clusters</translation>
     </message>
     <message>
-        <source>Separate nodes for receiving, analysis, indexing and dashboards.</source>
-        <translation>Nós separados para recepção, análise, indexação e dashboards.</translation>
+        <source>Set up a WSO2 analytics cluster, change it safely, and see that it works.</source>
+        <translation>Configure um cluster de análise WSO2, altere-o com segurança e veja que ele funciona.</translation>
     </message>
     <message>
-        <source>&amp;Minimum high availability</source>
-        <translation>Alta di&amp;sponibilidade mínima</translation>
+        <source>Help</source>
+        <translation>Ajuda</translation>
     </message>
     <message>
-        <source>Two identical nodes. If one fails, the other takes over.</source>
-        <translation>Dois nós idênticos. Se um falhar, o outro assume.</translation>
+        <source>&amp;New cluster</source>
+        <translation>&amp;Novo cluster</translation>
     </message>
     <message>
-        <source>&amp;Custom</source>
-        <translation>&amp;Personalizado</translation>
+        <source>Enter the hosts and databases, test them, and deploy.</source>
+        <translation>Informe os hosts e os bancos de dados, teste-os e implante.</translation>
     </message>
     <message>
-        <source>Any number of nodes with any mix of roles.</source>
-        <translation>Qualquer número de nós, com qualquer combinação de funções.</translation>
+        <source>&amp;Import existing cluster</source>
+        <translation>&amp;Importar cluster</translation>
     </message>
     <message>
-        <source>S&amp;how issues</source>
-        <translation>&amp;Mostrar problemas</translation>
-    </message>
-    <message>
-        <source>Recent plans</source>
-        <translation>Planos recentes</translation>
-    </message>
-    <message>
-        <source>&amp;Open plan...</source>
-        <translation>A&amp;brir plano...</translation>
-    </message>
-    <message>
-        <source>&amp;Import existing cluster...</source>
-        <translation>Importar c&amp;luster existente...</translation>
-    </message>
-    <message>
-        <source>choice of the pattern</source>
-        <translation>escolha do modelo</translation>
-    </message>
-    <message>
-        <source>Add the installation folder of a node</source>
-        <translation>Adicionar a pasta de instalação de um nó</translation>
-    </message>
-    <message numerus="yes">
-        <source>This plan was imported from %n installation folders: %1.</source>
-        <translation>
-            <numerusform>Este plano foi importado de %n pasta de instalação: %1.</numerusform>
-            <numerusform>Este plano foi importado de %n pastas de instalação: %1.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Existing plan or cluster</source>
-        <translation>Plano ou cluster existente</translation>
-    </message>
-    <message>
-        <source>%1 does not support this deployment pattern.</source>
-        <translation>%1 não oferece suporte a este modelo de implantação.</translation>
-    </message>
-    <message>
-        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>Escolha o pacote do produto: o zip que você baixou da WSO2 ou a pasta em que ele foi descompactado. O DAS Setup apenas o lê. A versão em bin/version.txt determina quais arquivos são alterados. Não use um pacote que já foi iniciado: todos os nós ficariam com o ID de nó dele. Sem um pacote, você pode planejar, mas não criar bundles.</translation>
-    </message>
-    <message>
-        <source>Recent plan</source>
-        <translation>Plano recente</translation>
-    </message>
-    <message>
-        <source>Product</source>
-        <translation>Produto</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Nós</translation>
-    </message>
-    <message>
-        <source>Saved</source>
-        <translation>Salvo</translation>
-    </message>
-    <message>
-        <source>Name the cluster and choose its product, or open an existing plan.</source>
-        <translation>Dê um nome ao cluster e escolha o produto, ou abra um plano existente.</translation>
-    </message>
-    <message>
-        <source>Enter a name for the cluster</source>
-        <translation>Informe um nome para o cluster</translation>
-    </message>
-    <message>
-        <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
-        <translation>Escolha o produto dos nós e como as funções são distribuídas entre eles. Você pode alterar tudo depois. Um plano é um único arquivo, sem senhas. Abrir plano abre um plano salvo. Importar cluster existente cria um plano a partir de pastas de instalação configuradas manualmente e lista as diferenças entre elas. Escolher outro modelo não sobrescreve os valores que você informou.</translation>
-    </message>
-    <message>
-        <source>such as Orders</source>
-        <translation>por exemplo, Pedidos</translation>
+        <source>Read a cluster over SSH or from its folders. Nothing on it is changed.</source>
+        <translation>Leia um cluster via SSH ou de suas pastas. Nada nele é alterado.</translation>
     </message>
     <message>
         <source>&amp;Try it on this computer</source>
-        <translation>Experimentar neste &amp;computador</translation>
+        <translation>Testar neste &amp;computador</translation>
     </message>
     <message>
-        <source>Starts MariaDB and Subversion on this computer, and opens a plan with two nodes in ~/das-setup. If you have chosen the zip from WSO2, the nodes can start too.</source>
-        <translation>Inicia o MariaDB e o Subversion neste computador e abre um plano com dois nós em ~/das-setup. Se você escolheu o zip da WSO2, os nós também podem ser iniciados.</translation>
+        <source>Explore a sample cluster. No other host is needed.</source>
+        <translation>Explore um cluster de exemplo. Nenhum outro host é necessário.</translation>
     </message>
     <message>
-        <source>Open e&amp;xample</source>
-        <translation>Abrir e&amp;xemplo</translation>
+        <source>Your clusters</source>
+        <translation>Seus clusters</translation>
     </message>
     <message>
-        <source>Opens the plan of WSO2&apos;s guide, with seven nodes and HBase. Its hosts do not exist.</source>
-        <translation>Abre o plano do guia da WSO2, com sete nós e HBase. Os hosts dele não existem.</translation>
+        <source>&amp;Return to the open plan</source>
+        <translation>&amp;Voltar ao plano aberto</translation>
     </message>
     <message>
-        <source>New to DAS Setup?</source>
-        <translation>Primeira vez no DAS Setup?</translation>
-    </message>
-    <message>
-        <source>Cannot create the sample pack</source>
-        <translation>Não é possível criar o pacote de exemplo</translation>
-    </message>
-    <message>
-        <source>Example</source>
-        <translation>Exemplo</translation>
-    </message>
-    <message>
-        <source>Enter a name for the cluster. The plan then saves itself in the folder ~/das-setup.</source>
-        <translation>Informe um nome para o cluster. O plano passa a ser salvo automaticamente na pasta ~/das-setup.</translation>
+        <source>&amp;Open a plan file...</source>
+        <translation>&amp;Abrir arquivo de plano...</translation>
     </message>
 </context>
 <context>
@@ -14665,6 +14818,10 @@ antes: %2</translation>
         <source>Cluster</source>
         <translation>Cluster</translation>
     </message>
+    <message>
+        <source>Security</source>
+        <translation>Segurança</translation>
+    </message>
 </context>
 <context>
     <name>das::WhyButton</name>
@@ -14686,10 +14843,6 @@ antes: %2</translation>
     <message>
         <source>&amp;Next</source>
         <translation>&amp;Avançar</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>&amp;Fechar</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors to continue</source>

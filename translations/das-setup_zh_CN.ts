@@ -6981,10 +6981,6 @@
         <translation>在本机上运行小型集群，以试用 DAS Setup</translation>
     </message>
     <message>
-        <source>It starts MariaDB and Subversion on 127.0.0.1, writes DIR/sandbox.dasplan and DIR/secrets.json, creates the databases, and deploys two nodes into DIR. All servers stop with Ctrl-C. The same command starts them again.</source>
-        <translation>在 127.0.0.1 上启动 MariaDB 和 Subversion，写入 DIR/sandbox.dasplan 和 DIR/secrets.json，创建数据库，并将两个节点部署到 DIR。按 Ctrl-C 可停止所有服务器；运行同一命令可再次启动。</translation>
-    </message>
-    <message>
         <source>A new folder, or the folder of an earlier sandbox</source>
         <translation>新目录，或之前的沙盒目录</translation>
     </message>
@@ -10678,6 +10674,122 @@
         <source>Spark&apos;s worker has shut the whole server down</source>
         <translation>Spark 的 worker 已关闭整个服务器</translation>
     </message>
+    <message>
+        <source>It starts MariaDB and Subversion on 127.0.0.1, writes DIR/sandbox.dasplan and DIR/secrets.json, creates the databases, and deploys the nodes into DIR. All servers stop with Ctrl-C. The same command starts them again.</source>
+        <translation>在 127.0.0.1 上启动 MariaDB 和 Subversion，写入 DIR/sandbox.dasplan 和 DIR/secrets.json，创建数据库，并将各节点部署到 DIR。按 Ctrl-C 可停止所有服务器；运行同一命令可再次启动。</translation>
+    </message>
+    <message>
+        <source>The cluster is not observed</source>
+        <translation>未在观测集群</translation>
+    </message>
+    <message numerus="yes">
+        <source>The cluster has %n errors</source>
+        <translation>
+            <numerusform>集群有 %n 个错误</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Servers are starting</source>
+        <translation>服务器正在启动</translation>
+    </message>
+    <message>
+        <source>Not everything could be checked</source>
+        <translation>部分项目无法检查</translation>
+    </message>
+    <message>
+        <source>The cluster works</source>
+        <translation>集群运行正常</translation>
+    </message>
+    <message>
+        <source>%1 was started again, because Spark&apos;s worker shut it down while %2 restarted. Their roles were interrupted meanwhile</source>
+        <translation>%1 已再次启动，因为 Spark Worker 在 %2 重启时将其关闭。两者的角色在此期间曾中断</translation>
+    </message>
+    <message>
+        <source>Remedy</source>
+        <translation>解决方法</translation>
+    </message>
+    <message>
+        <source>Consequences</source>
+        <translation>后果</translation>
+    </message>
+    <message>
+        <source>The state is not known</source>
+        <translation>状态未知</translation>
+    </message>
+    <message>
+        <source>No issues were found</source>
+        <translation>未发现问题</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详细信息</translation>
+    </message>
+    <message>
+        <source>Management console</source>
+        <translation>管理控制台</translation>
+    </message>
+    <message>
+        <source>Administrator</source>
+        <translation>管理员</translation>
+    </message>
+    <message>
+        <source>The user is usually admin. The password is on the Security page.</source>
+        <translation>用户通常为 admin。密码见“安全”页面。</translation>
+    </message>
+    <message>
+        <source>The plan does not set the password. In a new product pack, the user and the password are both admin.</source>
+        <translation>方案未设置密码。在新的产品包中，用户和密码均为 admin。</translation>
+    </message>
+    <message>
+        <source>The cluster worked</source>
+        <translation>集群当时运行正常</translation>
+    </message>
+    <message>
+        <source>The cluster had errors</source>
+        <translation>集群当时有错误</translation>
+    </message>
+    <message>
+        <source>The cluster has errors</source>
+        <translation>集群有错误</translation>
+    </message>
+    <message>
+        <source>The cluster had warnings</source>
+        <translation>集群当时有警告</translation>
+    </message>
+    <message>
+        <source>The cluster has warnings</source>
+        <translation>集群有警告</translation>
+    </message>
+    <message>
+        <source>Servers were starting</source>
+        <translation>服务器当时正在启动</translation>
+    </message>
+    <message>
+        <source>Not observed</source>
+        <translation>未观测</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n nodes</source>
+        <translation>
+            <numerusform>%1，%n 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Last known state</source>
+        <translation>最后已知状态</translation>
+    </message>
+    <message>
+        <source>As of</source>
+        <translation>观测时间</translation>
+    </message>
+    <message>
+        <source>Its start waits for %1, whose server has ended</source>
+        <translation>它的启动正在等待 %1，而该节点的服务器已结束</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -11221,10 +11333,6 @@ before: %2</source>
         <translation>节点的实时状态。</translation>
     </message>
     <message>
-        <source>Not checked</source>
-        <translation>未检查</translation>
-    </message>
-    <message>
         <source>%1 of %2 running</source>
         <translation>%1/%2 运行中</translation>
     </message>
@@ -11249,32 +11357,12 @@ before: %2</source>
         <translation>打开仪表板(&amp;D)</translation>
     </message>
     <message>
-        <source>&amp;Open console</source>
-        <translation>打开控制台(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Checking connects over SSH and changes nothing.</source>
-        <translation>检查通过 SSH 连接，不做任何更改。</translation>
-    </message>
-    <message>
         <source>Enter the address and folder of each node first.</source>
         <translation>请先输入每个节点的地址和目录。</translation>
     </message>
     <message>
-        <source>Observed at %1</source>
-        <translation>观测于 %1</translation>
-    </message>
-    <message>
         <source>Checking the nodes...</source>
         <translation>正在检查节点...</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>重新检查(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k nodes</source>
-        <translation>检查节点(&amp;K)</translation>
     </message>
     <message>
         <source>Starting</source>
@@ -11285,59 +11373,67 @@ before: %2</source>
         <translation>重启中</translation>
     </message>
     <message>
-        <source>Restart %1?</source>
-        <translation>是否重启 %1？</translation>
+        <source>Stopping</source>
+        <translation>停止中</translation>
     </message>
     <message>
-        <source>The server stops, and does no work until it has started again. This can take several minutes.</source>
-        <translation>服务器将停止，在重新启动完成前不会处理任何工作。这可能需要几分钟。</translation>
+        <source>A start is in progress.</source>
+        <translation>正在启动。</translation>
     </message>
     <message>
-        <source>&amp;Restart</source>
-        <translation>重启(&amp;R)</translation>
+        <source>A stop is in progress.</source>
+        <translation>正在停止。</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
+        <source>A restart is in progress.</source>
+        <translation>正在重启。</translation>
     </message>
     <message>
-        <source>End of the log of %1</source>
-        <translation>%1 的日志末尾</translation>
+        <source>No servers</source>
+        <translation>无服务器</translation>
     </message>
     <message>
-        <source>The server has not written a log.</source>
-        <translation>服务器未写入日志。</translation>
+        <source>Not observed</source>
+        <translation>未观测</translation>
     </message>
     <message>
-        <source>Nodes not checked yet</source>
-        <translation>尚未检查节点</translation>
+        <source>Start &amp;and stop</source>
+        <translation>启动和停止(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Start all</source>
+        <translation>全部启动(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Restart one by one...</source>
+        <translation>逐个重启(&amp;R)...</translation>
+    </message>
+    <message>
+        <source>St&amp;op all...</source>
+        <translation>全部停止(&amp;O)...</translation>
+    </message>
+    <message>
+        <source>With a product pack from WSO2, this page shows whether the cluster works.</source>
+        <translation>使用 WSO2 的产品包时，此页面会显示集群是否正常运行。</translation>
+    </message>
+    <message>
+        <source>Checking changes nothing on the nodes.</source>
+        <translation>检查不会对节点做任何更改。</translation>
+    </message>
+    <message>
+        <source>Checked at %1.</source>
+        <translation>检查于 %1。</translation>
+    </message>
+    <message>
+        <source>Cancel after this step</source>
+        <translation>此步骤后取消</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterPanel</name>
     <message>
-        <source>The state is not known</source>
-        <translation>状态未知</translation>
-    </message>
-    <message>
-        <source>No issues were found</source>
-        <translation>未发现问题</translation>
-    </message>
-    <message>
         <source>Details</source>
         <translation>详细信息</translation>
-    </message>
-    <message>
-        <source>Dashboard: %1</source>
-        <translation>仪表板：%1</translation>
-    </message>
-    <message>
-        <source>Management console: %1</source>
-        <translation>管理控制台：%1</translation>
-    </message>
-    <message>
-        <source>The default user is admin, with the password admin.</source>
-        <translation>默认用户为 admin，密码为 admin。</translation>
     </message>
     <message>
         <source>Copy settings for &amp;publishers</source>
@@ -11356,10 +11452,6 @@ before: %2</source>
         <translation>重启(&amp;S)...</translation>
     </message>
     <message>
-        <source>Reading log...</source>
-        <translation>正在读取日志...</translation>
-    </message>
-    <message>
         <source>Show &amp;log</source>
         <translation>显示日志(&amp;L)</translation>
     </message>
@@ -11376,10 +11468,6 @@ before: %2</source>
         <translation>%1 的测试事件：%2</translation>
     </message>
     <message>
-        <source>Sign in as the administrator, usually admin. The password is under Nodes, Security.</source>
-        <translation>请以管理员（通常为 admin）身份登录。密码见“节点”页面的“安全”选项卡。</translation>
-    </message>
-    <message>
         <source>Copy password</source>
         <translation>复制密码</translation>
     </message>
@@ -11388,12 +11476,32 @@ before: %2</source>
         <translation>将管理员密码复制到剪贴板。</translation>
     </message>
     <message>
-        <source>Consequence: %1</source>
-        <translation>后果：%1</translation>
-    </message>
-    <message>
         <source>Issues</source>
         <translation>问题</translation>
+    </message>
+    <message>
+        <source>Show the whole cluster</source>
+        <translation>显示整个集群</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>St&amp;op...</source>
+        <translation>停止(&amp;O)...</translation>
+    </message>
+    <message>
+        <source>S&amp;ign in to the nodes</source>
+        <translation>登录节点(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Change SS&amp;H settings</source>
+        <translation>更改 SSH 设置(&amp;H)</translation>
+    </message>
+    <message>
+        <source>&amp;Open console</source>
+        <translation>打开控制台(&amp;O)</translation>
     </message>
 </context>
 <context>
@@ -11783,14 +11891,6 @@ before: %2</source>
     <message>
         <source>&amp;Show</source>
         <translation>显示(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Next</source>
-        <translation>下一步(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>关闭(&amp;C)</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors in the plan</source>
@@ -12584,10 +12684,6 @@ before: %2</source>
 <context>
     <name>das::LiveCluster</name>
     <message>
-        <source>The log of %1 cannot be read</source>
-        <translation>无法读取 %1 的日志</translation>
-    </message>
-    <message>
         <source>Password of the DAS user %1</source>
         <translation>DAS 用户 %1 的密码</translation>
     </message>
@@ -12606,6 +12702,18 @@ before: %2</source>
     <message>
         <source>&amp;Sign in</source>
         <translation>登录(&amp;S)</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Stop %n nodes</source>
+        <translation>
+            <numerusform>停止 %n 个节点(&amp;S)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Restart %n nodes</source>
+        <translation>
+            <numerusform>重启 %n 个节点(&amp;R)</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -12777,6 +12885,41 @@ before: %2</source>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Create bundles</source>
+        <translation>创建节点包</translation>
+    </message>
+</context>
+<context>
+    <name>das::LogDialog</name>
+    <message>
+        <source>Reading the log...</source>
+        <translation>正在读取日志...</translation>
+    </message>
+    <message>
+        <source>Log of %1</source>
+        <translation>%1 的日志</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>The log cannot be read: %1</source>
+        <translation>无法读取日志：%1</translation>
+    </message>
+    <message>
+        <source>Paused. Press Ctrl+End to follow the log again.</source>
+        <translation>已暂停。按 Ctrl+End 可继续跟踪日志。</translation>
+    </message>
+    <message>
+        <source>The server has not written a log.</source>
+        <translation>服务器未写入日志。</translation>
+    </message>
+    <message>
+        <source>New lines appear as the server writes them.</source>
+        <translation>服务器写入的新行会随即显示。</translation>
     </message>
 </context>
 <context>
@@ -13061,8 +13204,8 @@ before: %2</source>
         <translation>节点</translation>
     </message>
     <message>
-        <source>Drag a number to move its row</source>
-        <translation>拖动编号可移动该行</translation>
+        <source>Drag here to move the row</source>
+        <translation>拖动此处可移动该行</translation>
     </message>
 </context>
 <context>
@@ -13141,10 +13284,6 @@ before: %2</source>
     <message>
         <source>Add a node, or paste rows from a spreadsheet.</source>
         <translation>请添加节点，或从电子表格粘贴行。</translation>
-    </message>
-    <message>
-        <source>Security</source>
-        <translation>安全</translation>
     </message>
     <message>
         <source>No load balancer</source>
@@ -13596,14 +13735,6 @@ before: %2</source>
         <translation>更改集群名称</translation>
     </message>
     <message>
-        <source>With the keystore in the plan, click Renew certificate on the Security tab of the Nodes page</source>
-        <translation>将密钥库填入方案后，在“节点”页面的“安全”选项卡中点击“续期证书”</translation>
-    </message>
-    <message>
-        <source>With the keystore in the plan, click Convert to JKS on the Security tab of the Nodes page</source>
-        <translation>将密钥库填入方案后，在“节点”页面的“安全”选项卡中点击“转换为 JKS”</translation>
-    </message>
-    <message>
         <source>Give the cluster its own key pair</source>
         <translation>为集群配置专用密钥对</translation>
     </message>
@@ -13622,6 +13753,14 @@ before: %2</source>
     <message>
         <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
         <translation>请将该文件复制到此处，或运行 `das-setup keys --from-nodes`</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Renew certificate on the Security page</source>
+        <translation>将密钥库填入方案后，在“安全”页面中点击“续期证书”</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
+        <translation>将密钥库填入方案后，在“安全”页面中点击“转换为 JKS”</translation>
     </message>
 </context>
 <context>
@@ -13695,6 +13834,75 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::ProductPage</name>
+    <message>
+        <source>&amp;Fully distributed</source>
+        <translation>完全分布式(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Separate nodes for receiving, analysis, indexing and dashboards.</source>
+        <translation>接收、分析、索引和仪表板各用单独的节点。</translation>
+    </message>
+    <message>
+        <source>&amp;Minimum high availability</source>
+        <translation>最小高可用(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Two identical nodes. If one fails, the other takes over.</source>
+        <translation>两个相同的节点。一个发生故障时，由另一个接管。</translation>
+    </message>
+    <message>
+        <source>&amp;Custom</source>
+        <translation>自定义(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Any number of nodes with any mix of roles.</source>
+        <translation>节点数量不限，角色任意组合。</translation>
+    </message>
+    <message>
+        <source>S&amp;how issues</source>
+        <translation>显示问题(&amp;H)</translation>
+    </message>
+    <message>
+        <source>choice of the pattern</source>
+        <translation>选择部署模式</translation>
+    </message>
+    <message numerus="yes">
+        <source>This plan was imported from %n installation folders: %1.</source>
+        <translation>
+            <numerusform>此方案导入自 %n 个安装目录：%1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 does not support this deployment pattern.</source>
+        <translation>%1 不支持此部署模式。</translation>
+    </message>
+    <message>
+        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
+        <translation>请选择产品包：从 WSO2 下载的 zip，或其解压目录。DAS Setup 只会读取它。bin/version.txt 中的版本决定要更改哪些文件。请勿使用启动过的产品包，否则所有节点会共用它的节点 ID。没有产品包也可以编写方案，但无法创建节点包。</translation>
+    </message>
+    <message>
+        <source>Enter a name for the cluster</source>
+        <translation>请输入集群名称</translation>
+    </message>
+    <message>
+        <source>such as Orders</source>
+        <translation>例如 Orders</translation>
+    </message>
+    <message>
+        <source>Enter a name for the cluster. The plan then saves itself in the folder ~/das-setup.</source>
+        <translation>请输入集群名称。之后方案会自动保存到目录 ~/das-setup。</translation>
+    </message>
+    <message>
+        <source>Name the cluster, and choose its product and its deployment pattern.</source>
+        <translation>为集群命名，并选择其产品和部署模式。</translation>
+    </message>
+    <message>
+        <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Another pattern does not overwrite the values that you have entered.</source>
+        <translation>请选择节点上的产品，以及角色在各节点间的分配方式。所有内容之后都可以更改。方案是一个不含密码的文件。改选其他模式不会覆盖您已输入的值。</translation>
+    </message>
+</context>
+<context>
     <name>das::ReadClusterPopover</name>
     <message>
         <source>Import existing cluster</source>
@@ -13703,10 +13911,6 @@ before: %2</source>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
-    </message>
-    <message>
-        <source>Importing. You can keep working.</source>
-        <translation>正在导入。您可以继续操作。</translation>
     </message>
     <message>
         <source>The plan takes the value that most nodes have. Differences are listed for review.</source>
@@ -13797,6 +14001,10 @@ before: %2</source>
     <message>
         <source>Enter the SSH password for %1.</source>
         <translation>请输入 %1 的 SSH 密码。</translation>
+    </message>
+    <message>
+        <source>Importing...</source>
+        <translation>正在导入...</translation>
     </message>
 </context>
 <context>
@@ -13981,6 +14189,17 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::SecurityPage</name>
+    <message>
+        <source>Replace the password and the key that are the same in every download.</source>
+        <translation>替换每个下载包中都相同的密码和密钥。</translation>
+    </message>
+    <message>
+        <source>Every download from WSO2 has the same administrator password and the same private key, so anyone can know them. For a new cluster, DAS Setup generates both. Deployed nodes keep theirs until you ask for a change.</source>
+        <translation>WSO2 的每个下载包都使用相同的管理员密码和私钥，因此任何人都可能知道。对于新集群，DAS Setup 会生成这两项。已部署的节点会保留原有密码和私钥，直到您要求更改。</translation>
+    </message>
+</context>
+<context>
     <name>das::ServerRows</name>
     <message>
         <source>MySQL or MariaDB</source>
@@ -14125,9 +14344,10 @@ before: %2</source>
         <source>A&amp;ppearance</source>
         <translation>外观(&amp;P)</translation>
     </message>
-</context>
-<context>
-    <name>das::SidePanel</name>
+    <message>
+        <source>Add the installation folder of a node</source>
+        <translation>添加节点的安装目录</translation>
+    </message>
     <message>
         <source>Undo</source>
         <translation>撤销</translation>
@@ -14136,6 +14356,9 @@ before: %2</source>
         <source>Redo</source>
         <translation>重做</translation>
     </message>
+</context>
+<context>
+    <name>das::SidePanel</name>
     <message>
         <source>Plan %1</source>
         <translation>方案 %1</translation>
@@ -14145,12 +14368,16 @@ before: %2</source>
         <translation>所有问题</translation>
     </message>
     <message>
-        <source>Deployment synchronizer</source>
-        <translation>部署同步器</translation>
-    </message>
-    <message>
         <source>errors: %1, warnings: %2, hints: %3</source>
         <translation>错误：%1，警告：%2，提示：%3</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>所有集群</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>帮助</translation>
     </message>
 </context>
 <context>
@@ -14378,138 +14605,60 @@ before: %2</source>
         <source>&amp;Undo deployment...</source>
         <translation>撤销部署(&amp;U)...</translation>
     </message>
+    <message>
+        <source>The sample pack contains no server to start.</source>
+        <translation>示例产品包不含可启动的服务器。</translation>
+    </message>
 </context>
 <context>
-    <name>das::ProductPage</name>
+    <name>das::StartPage</name>
     <message>
-        <source>&amp;Fully distributed</source>
-        <translation>完全分布式(&amp;F)</translation>
+        <source>All clusters</source>
+        <translation>所有集群</translation>
     </message>
     <message>
-        <source>Separate nodes for receiving, analysis, indexing and dashboards.</source>
-        <translation>接收、分析、索引和仪表板各用单独的节点。</translation>
+        <source>Set up a WSO2 analytics cluster, change it safely, and see that it works.</source>
+        <translation>搭建 WSO2 分析集群，安全地进行更改，并确认其正常运行。</translation>
     </message>
     <message>
-        <source>&amp;Minimum high availability</source>
-        <translation>最小高可用(&amp;M)</translation>
+        <source>Help</source>
+        <translation>帮助</translation>
     </message>
     <message>
-        <source>Two identical nodes. If one fails, the other takes over.</source>
-        <translation>两个相同的节点。一个发生故障时，由另一个接管。</translation>
+        <source>&amp;New cluster</source>
+        <translation>新建集群(&amp;N)</translation>
     </message>
     <message>
-        <source>&amp;Custom</source>
-        <translation>自定义(&amp;C)</translation>
+        <source>Enter the hosts and databases, test them, and deploy.</source>
+        <translation>输入主机和数据库，测试后即可部署。</translation>
     </message>
     <message>
-        <source>Any number of nodes with any mix of roles.</source>
-        <translation>节点数量不限，角色任意组合。</translation>
+        <source>&amp;Import existing cluster</source>
+        <translation>导入现有集群(&amp;I)</translation>
     </message>
     <message>
-        <source>S&amp;how issues</source>
-        <translation>显示问题(&amp;H)</translation>
-    </message>
-    <message>
-        <source>Recent plans</source>
-        <translation>最近的方案</translation>
-    </message>
-    <message>
-        <source>&amp;Open plan...</source>
-        <translation>打开方案(&amp;O)...</translation>
-    </message>
-    <message>
-        <source>&amp;Import existing cluster...</source>
-        <translation>导入现有集群(&amp;I)...</translation>
-    </message>
-    <message>
-        <source>choice of the pattern</source>
-        <translation>选择部署模式</translation>
-    </message>
-    <message>
-        <source>Add the installation folder of a node</source>
-        <translation>添加节点的安装目录</translation>
-    </message>
-    <message numerus="yes">
-        <source>This plan was imported from %n installation folders: %1.</source>
-        <translation>
-            <numerusform>此方案导入自 %n 个安装目录：%1。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Existing plan or cluster</source>
-        <translation>现有方案或集群</translation>
-    </message>
-    <message>
-        <source>%1 does not support this deployment pattern.</source>
-        <translation>%1 不支持此部署模式。</translation>
-    </message>
-    <message>
-        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>请选择产品包：从 WSO2 下载的 zip，或其解压目录。DAS Setup 只会读取它。bin/version.txt 中的版本决定要更改哪些文件。请勿使用启动过的产品包，否则所有节点会共用它的节点 ID。没有产品包也可以编写方案，但无法创建节点包。</translation>
-    </message>
-    <message>
-        <source>Recent plan</source>
-        <translation>最近的方案</translation>
-    </message>
-    <message>
-        <source>Product</source>
-        <translation>产品</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>Saved</source>
-        <translation>保存时间</translation>
-    </message>
-    <message>
-        <source>Name the cluster and choose its product, or open an existing plan.</source>
-        <translation>为集群命名并选择其产品，或打开现有方案。</translation>
-    </message>
-    <message>
-        <source>Enter a name for the cluster</source>
-        <translation>请输入集群名称</translation>
-    </message>
-    <message>
-        <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
-        <translation>请选择节点上的产品，以及角色在各节点间的分配方式。所有内容之后都可以更改。方案是一个不含密码的文件。“打开方案”可打开已保存的方案。“导入现有集群”可根据手动配置的安装目录创建方案，并列出它们的差异。改选其他模式不会覆盖您已输入的值。</translation>
-    </message>
-    <message>
-        <source>such as Orders</source>
-        <translation>例如 Orders</translation>
+        <source>Read a cluster over SSH or from its folders. Nothing on it is changed.</source>
+        <translation>通过 SSH 或从目录读取集群，不对其做任何更改。</translation>
     </message>
     <message>
         <source>&amp;Try it on this computer</source>
         <translation>在本机上试用(&amp;T)</translation>
     </message>
     <message>
-        <source>Starts MariaDB and Subversion on this computer, and opens a plan with two nodes in ~/das-setup. If you have chosen the zip from WSO2, the nodes can start too.</source>
-        <translation>在本机上启动 MariaDB 和 Subversion，并打开 ~/das-setup 中一个包含两个节点的方案。如果已选择 WSO2 提供的 zip，节点也可以启动。</translation>
+        <source>Explore a sample cluster. No other host is needed.</source>
+        <translation>探索示例集群，无需其他主机。</translation>
     </message>
     <message>
-        <source>Open e&amp;xample</source>
-        <translation>打开示例(&amp;X)</translation>
+        <source>Your clusters</source>
+        <translation>您的集群</translation>
     </message>
     <message>
-        <source>Opens the plan of WSO2&apos;s guide, with seven nodes and HBase. Its hosts do not exist.</source>
-        <translation>打开 WSO2 指南中的方案，包含七个节点和 HBase。其中的主机并不存在。</translation>
+        <source>&amp;Return to the open plan</source>
+        <translation>返回已打开的方案(&amp;R)</translation>
     </message>
     <message>
-        <source>New to DAS Setup?</source>
-        <translation>初次使用 DAS Setup？</translation>
-    </message>
-    <message>
-        <source>Cannot create the sample pack</source>
-        <translation>无法创建示例产品包</translation>
-    </message>
-    <message>
-        <source>Example</source>
-        <translation>示例</translation>
-    </message>
-    <message>
-        <source>Enter a name for the cluster. The plan then saves itself in the folder ~/das-setup.</source>
-        <translation>请输入集群名称。之后方案会自动保存到目录 ~/das-setup。</translation>
+        <source>&amp;Open a plan file...</source>
+        <translation>打开方案文件(&amp;O)...</translation>
     </message>
 </context>
 <context>
@@ -14564,6 +14713,10 @@ before: %2</source>
         <source>Cluster</source>
         <translation>集群</translation>
     </message>
+    <message>
+        <source>Security</source>
+        <translation>安全</translation>
+    </message>
 </context>
 <context>
     <name>das::WhyButton</name>
@@ -14585,10 +14738,6 @@ before: %2</source>
     <message>
         <source>&amp;Next</source>
         <translation>下一步(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>关闭(&amp;C)</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors to continue</source>
