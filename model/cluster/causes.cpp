@@ -93,8 +93,9 @@ constexpr Explanation kExplanations[] = {
     {"cluster.split"_L1,
      "cluster.groups member.rejoined index.outdated spark.two-leaders ha.two-active ha.disconnected ha.connection ha.sync-failed index.dropped index.shards index.unreachable cluster.member-* spark.no-master spark.stopped spark.unusable spark.heartbeat spark.peer-lost events.not-processed log.errors"_L1,
      isOnAnyNode},
+    // The remedies of these consequences are restarts, which hang while the groups are damaged.
     {"cluster.groups"_L1,
-     "cluster.groups cluster.member-* member.rejoined index.* start.unfinished start.stuck log.errors"_L1,
+     "cluster.groups cluster.member-* member.rejoined index.* spark.two-leaders spark.no-master spark.stopped spark.unusable spark.script spark.query ha.disconnected ha.two-active ha.none-stores events.not-processed start.unfinished start.stuck log.errors"_L1,
      isOnAnyNode},
     {"member.rejoined"_L1,
      "index.dropped index.outdated spark.* ha.disconnected events.not-processed"_L1, isOnSameNode},

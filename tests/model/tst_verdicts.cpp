@@ -71,6 +71,22 @@ struct ObservedCluster {
             u"Indexing node left, current shard mapping: {0={index-indexer1=null, index-indexer2=null}}"_s);
     }
 
+    /// Replays what a real standby receiver logged after a long pause.
+    void rejoinWithFailedGroupChange()
+    {
+        log("receiver2", "HazelcastClusteringAgent",
+            "Elected this member [old] as the Coordinator node", "INFO");
+        log("receiver2", "EventHandler", "CEP sync publisher disconnected from Member 'a:1'",
+            "INFO");
+        log("receiver2", "B", "Exception while executing the check Group Member Removal flow",
+            "WARN");
+        rejoin(u"receiver2"_s);
+        for (const QString &node : {u"dashboard"_s, u"indexer1"_s, u"indexer2"_s}) {
+            logs.add(u"receiver2"_s, u"INFO"_s, u"a.WKABasedMembershipScheme"_s,
+                     u"Member left [%1]: /%2"_s.arg(node, plan.node(node)->endpoint()));
+        }
+    }
+
     ClusterState state()
     {
         for (const NodePlan &node : std::as_const(plan.nodes)) // All logs end at the present time.
@@ -231,6 +247,9 @@ void addIncidentsOfNodes()
     addIncident("analyzer after a pause", "ok ok ok unknown ok",
                 "error member.rejoined +spark.two-leaders",
                 [](ObservedCluster &cluster) { cluster.rejoin(u"analyzer2"_s); });
+    addIncident("loser of a merge logs departures late", "ok failing unknown unknown ok",
+                "error cluster.groups +ha.disconnected +member.rejoined +cluster.member-retry",
+                [](ObservedCluster &cluster) { cluster.rejoinWithFailedGroupChange(); });
     addIncident("standby drops events", "ok failing ok ok ok", "error ha.disconnected",
                 [](ObservedCluster &cluster) {
                     cluster.log("receiver2", "EventHandler",

@@ -44,7 +44,7 @@ const LoggedClusterMember *ClusterMembershipGraph::findMemberLeftLine(qsizetype 
                                                                       qsizetype b) const
 {
     const LoggedClusterMember *line = findLastJoinOrLeaveLine(a, b);
-    return line != nullptr && !line->isInCluster ? line : nullptr;
+    return line != nullptr && !line->isInCluster && !lagsBehindMerge(a) ? line : nullptr;
 }
 
 const LoggedClusterMember *ClusterMembershipGraph::findMemberJoinedLine(qsizetype a,
@@ -56,16 +56,37 @@ const LoggedClusterMember *ClusterMembershipGraph::findMemberJoinedLine(qsizetyp
 
 const LoggedClusterMember *ClusterMembershipGraph::findRejoinLine(qsizetype a) const
 {
-    if (!isLive(a) || !m_nodeLogs[a]->localMemberId.isKnown())
+    if (!isLive(a))
         return nullptr;
     for (qsizetype b = 0; b < m_nodeLogs.size(); ++b) {
         // Only after a merge do two servers each log that the other has joined.
-        const LoggedClusterMember *line = findMemberJoinedLine(b, a);
-        if (line != nullptr && line->id != m_nodeLogs[a]->localMemberId.value &&
-            findMemberJoinedLine(a, b) != nullptr)
-            return line;
+        if (hasLoggedNewMemberId(b, a) &&
+            (findMemberJoinedLine(a, b) != nullptr || lagsBehindMerge(a)))
+            return findMemberJoinedLine(b, a);
     }
     return nullptr;
+}
+
+bool ClusterMembershipGraph::lagsBehindMerge(qsizetype a) const
+{
+    const auto isFailedGroupChange = [](const LoggedError &error) {
+        return error.known->id == "cluster.member-retry"_L1;
+    };
+    if (!m_nodeLogs[a] || std::ranges::none_of(m_nodeLogs[a]->errors, isFailedGroupChange))
+        return false;
+    for (qsizetype b = 0; b < m_nodeLogs.size(); ++b) {
+        if (hasLoggedNewMemberId(b, a))
+            return true;
+    }
+    return false;
+}
+
+/// Returns true if node `a` logged that `b` joined with another member ID than `b` started with.
+bool ClusterMembershipGraph::hasLoggedNewMemberId(qsizetype a, qsizetype b) const
+{
+    const LoggedClusterMember *line = findMemberJoinedLine(a, b);
+    return line != nullptr && m_nodeLogs[b] && m_nodeLogs[b]->localMemberId.isKnown() &&
+           line->id != m_nodeLogs[b]->localMemberId.value;
 }
 
 QList<LoggedClusterMember> ClusterMembershipGraph::unplannedMembers(qsizetype a) const

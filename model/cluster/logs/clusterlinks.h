@@ -38,7 +38,7 @@ public:
 
     bool areInSameCluster(qsizetype a, qsizetype b) const;
     /// Returns the "Member left" line about node `b` in the log of node `a`. Returns nullptr if
-    /// there is none, or if `b` has rejoined or restarted since.
+    /// there is none, if `b` has rejoined or restarted since, or if `a` lags behind a merge.
     const LoggedClusterMember *findMemberLeftLine(qsizetype a, qsizetype b) const;
     /// Returns the "Member joined" line about node `b` in the log of node `a`. Returns nullptr if
     /// there is none, or if `b` has left or restarted since.
@@ -47,6 +47,9 @@ public:
     /// a new member ID, or nullptr. This happens to the losing side of a merge after a split brain
     /// (facts: clustering, merges).
     const LoggedClusterMember *findRejoinLine(qsizetype a) const;
+    /// Returns true if node `a` lost a merge and failed to change its groups. Such a server keeps
+    /// logging the departures from before the merge (facts: clustering, merges).
+    bool lagsBehindMerge(qsizetype a) const;
     /// Returns the cluster members in the log of node `a` that are not nodes of the plan.
     QList<LoggedClusterMember> unplannedMembers(qsizetype a) const;
     /// Returns true if the server of node `a` has stopped or has presumably crashed. A crash is
@@ -76,6 +79,7 @@ private:
     void inferMembershipFromSyncRequests();
     void inferMembershipFromLoggedDepartures();
     void inferMembershipFromStoppedNodeLogs();
+    bool hasLoggedNewMemberId(qsizetype a, qsizetype b) const;
     bool isPresumedCrashed(qsizetype a) const;
     void groupNodesIntoClusters();
     const LoggedClusterMember *findLastJoinOrLeaveLine(qsizetype a, qsizetype b) const;

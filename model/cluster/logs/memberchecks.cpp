@@ -196,7 +196,8 @@ void checkSingleCoordinator(const LogCheckInput &input)
 {
     const auto isCoordinator = [](const LogCheckInput &node) {
         return node.facts().electedAsCoordinatorLine.isKnown() &&
-               node.membershipGraph.isLive(node.index);
+               node.membershipGraph.isLive(node.index) &&
+               !node.membershipGraph.lagsBehindMerge(node.index);
     };
     if (!isCoordinator(input))
         return;
