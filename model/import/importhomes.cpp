@@ -132,17 +132,8 @@ void dropClusterIssuesIfStandalone(ImportState &state)
 
 QStringList installationFoldersIn(const QString &path)
 {
-    const auto isInstallationFolder = [](const QString &folder) {
-        return QFileInfo(folder + u"/bin/version.txt"_s).isFile();
-    };
-    const QDir parent(path);
-    QStringList folders;
-    for (const QString &name :
-         parent.entryList(QDir::Dirs | QDir::NoSymLinks | QDir::NoDotAndDotDot)) {
-        if (isInstallationFolder(parent.filePath(name)))
-            folders.append(parent.filePath(name));
-    }
-    return folders.isEmpty() || isInstallationFolder(path) ? QStringList(path) : folders;
+    const QStringList folders = packRootsIn(path);
+    return folders.isEmpty() || isPackRoot(path) ? QStringList(path) : folders;
 }
 
 tl::expected<OpenedInstallations, InstallationOpenError> openInstallations(const QStringList &paths,

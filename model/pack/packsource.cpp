@@ -99,11 +99,6 @@ public:
     }
 };
 
-bool isPackRoot(const QString &folder)
-{
-    return QFileInfo(folder + u"/bin/version.txt"_s).isFile();
-}
-
 Result<std::unique_ptr<PackSource>> openFolderPack(const QString &path)
 {
     if (isPackRoot(path))
@@ -115,6 +110,39 @@ Result<std::unique_ptr<PackSource>> openFolderPack(const QString &path)
 }
 
 } // namespace
+
+bool isPackRoot(const QString &folder)
+{
+    return QFileInfo(folder + u"/bin/version.txt"_s).isFile();
+}
+
+QString nearestPackRoot(const QString &folder)
+{
+    const QString parent = QFileInfo(QDir::cleanPath(folder)).path();
+    const QString grandparent = QFileInfo(parent).path();
+    // A profile of EI, such as wso2/analytics, has a version file without being an installation.
+    const bool isProfile = parent.endsWith("/wso2"_L1) && isPackRoot(grandparent);
+    if (QDir(folder).isEmpty() || (isPackRoot(folder) && !isProfile))
+        return folder;
+    for (const QString &ancestor : {grandparent, parent}) {
+        if (isPackRoot(ancestor))
+            return ancestor;
+    }
+    const QStringList roots = packRootsIn(folder);
+    return roots.size() == 1 ? roots.first() : folder;
+}
+
+QStringList packRootsIn(const QString &folder)
+{
+    const QDir parent(folder);
+    QStringList roots;
+    for (const QString &name :
+         parent.entryList(QDir::Dirs | QDir::NoSymLinks | QDir::NoDotAndDotDot)) {
+        if (isPackRoot(parent.filePath(name)))
+            roots.append(parent.filePath(name));
+    }
+    return roots;
+}
 
 Result<std::unique_ptr<PackSource>> openPack(const QString &path)
 {

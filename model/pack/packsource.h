@@ -36,6 +36,15 @@ public:
     virtual QString describe(const QString &path) const = 0;
 };
 
+/// Returns true if `folder` contains bin/version.txt.
+bool isPackRoot(const QString &folder);
+/// Returns the direct subfolders of `folder` for which isPackRoot() is true, except symbolic links.
+QStringList packRootsIn(const QString &folder);
+/// Returns the installation that a user means by choosing `folder`: one that lies up to two levels
+/// above it, or the only one directly in it. Returns `folder` if that is an installation or empty,
+/// or if none is found.
+QString nearestPackRoot(const QString &folder);
+
 /// Opens a folder, zip or snapshot file. If a zip or folder contains only one top-level folder,
 /// that folder becomes the root. Fails if `path` is not a readable pack or has unsafe zip entries.
 Result<std::unique_ptr<PackSource>> openPack(const QString &path);

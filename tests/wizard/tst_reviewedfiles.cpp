@@ -339,6 +339,42 @@ private slots:
         QVERIFY(window.productFiles() == filesWithOwnKey);
     }
 
+    void folder_in_or_around_an_installation_stands_for_it_data()
+    {
+        QTest::addColumn<QString>("chosen");
+        QTest::addColumn<QString>("used");
+        QTest::newRow("the installation") << "one/ei"
+                                          << "one/ei";
+        QTest::newRow("its analytics profile") << "one/ei/wso2/analytics"
+                                               << "one/ei";
+        QTest::newRow("a copy in it") << "one/ei/copy"
+                                      << "one/ei/copy";
+        QTest::newRow("its parent") << "one"
+                                    << "one/ei";
+        QTest::newRow("the parent of several") << "homes"
+                                               << "homes";
+    }
+
+    void folder_in_or_around_an_installation_stands_for_it()
+    {
+        QFETCH(const QString, chosen);
+        QFETCH(const QString, used);
+        LocalClusterFixture window;
+        for (const QString &bin :
+             {u"one/ei/bin"_s, u"one/ei/copy/bin"_s, u"one/ei/wso2/analytics/bin"_s}) {
+            QVERIFY(QDir().mkpath(window.path(bin)));
+            QVERIFY(writeFile(window.path(bin) + u"/version.txt"_s, "WSO2", kPublicFileMode));
+        }
+        QVERIFY(window.driver.wizard().goToStep(u"write"_s));
+        window.driver.click(u"homesTargetRadio"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            window.driver.wizard().findChild<QWidget *>(u"chooseNodeFolderButton0"_s),
+            kBackgroundWorkTimeoutMs);
+        window.driver.dialogs().path = window.path(chosen);
+        window.driver.click(u"chooseNodeFolderButton0"_s);
+        QCOMPARE(window.driver.session().plan().nodes.first().localFolder, window.path(used));
+    }
+
     void missing_folders_are_unpacked_below_the_chosen_parent()
     {
         LocalClusterFixture window;

@@ -2,6 +2,7 @@
 
 #include "deploy/folderrun.h"
 #include "pack/jardownloads.h"
+#include "pack/packsource.h"
 #include "review/plannedchanges.h"
 #include "session/sessioninput.h"
 #include "widgets/controls.h"
@@ -47,7 +48,7 @@ void assignLocalFolders(ClusterPlan &plan, const QString &parent)
         if (std::ranges::count(plan.nodes, homeName(node), homeName) == 1)
             candidates.append(homeName(node));
         const auto found = std::ranges::find_if(candidates, [&folder](const QString &name) {
-            return folder.exists(name + u"/bin/version.txt"_s);
+            return isPackRoot(folder.filePath(name));
         });
         node.localFolder =
             QDir::cleanPath(folder.filePath(found == candidates.end() ? node.id : *found));
@@ -289,7 +290,7 @@ void LocalDeployTarget::chooseFolder(int row)
             session().update(tr("change of %1").arg(nodeId), [&](ClusterPlan &plan) {
                 const auto node = std::ranges::find(plan.nodes, nodeId, &NodePlan::id);
                 if (node != plan.nodes.end())
-                    node->localFolder = path;
+                    node->localFolder = nearestPackRoot(path);
             });
         });
 }
