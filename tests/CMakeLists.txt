@@ -368,6 +368,7 @@ das_add_test(slow_tests servers/tst_remoteimport)
 das_add_test(slow_tests servers/tst_rollingupdate)
 das_add_test(slow_tests servers/tst_service)
 das_add_test(slow_tests servers/tst_twoadministrators)
+das_add_test(slow_tests servers/tst_windowchanges)
 das_add_test(slow_tests servers/tst_windowdeployment)
 # tst_remoteimport searches this computer for running servers. It runs alone, so that it cannot find a server that another test
 # has started.

@@ -148,6 +148,7 @@ add_library(das_wizard STATIC
     widgets/wrappingrow.cpp
     window/allissues.cpp
     window/pagetable.cpp
+    window/pendingbar.cpp
     window/planfiles.cpp
     window/sandboxbanner.cpp
     window/setupwizard.cpp

@@ -54,6 +54,30 @@ ClusterDiagnosis ClusterMonitor::poll()
     return diagnosis;
 }
 
+QList<ClusterPlan> ClusterMonitor::storedPlans()
+{
+    QStringList changedNodes;
+    for (const NodeState &node : std::as_const(m_state.nodes)) {
+        if (node.wasInspected() &&
+            node.history.lastBackupName() != m_historiesWithPlans[node.node].lastBackupName())
+            changedNodes.append(node.node);
+    }
+    if (!changedNodes.isEmpty()) {
+        for (const NodeState &node : m_inspector.inspect(changedNodes)) {
+            if (node.wasInspected())
+                m_historiesWithPlans.insert(node.node, node.history);
+        }
+        m_nextNodeObservation = {}; // The inspection has read log lines that m_state lacks.
+    }
+    QList<ClusterPlan> plans;
+    for (const NodeHistory &history : std::as_const(m_historiesWithPlans)) {
+        const std::optional<ClusterPlan> plan = history.storedPlan();
+        if (plan && !plans.contains(*plan))
+            plans.append(*plan);
+    }
+    return plans;
+}
+
 void ClusterMonitor::observeNodes()
 {
     constexpr std::chrono::seconds kInterval{60};

@@ -30,6 +30,10 @@ public:
     /// disks are examined once a minute.
     ClusterDiagnosis poll();
 
+    /// Returns the distinct plans that were in effect on the nodes when each was last reached.
+    /// A node is asked only if its backups have changed since the last call.
+    QList<ClusterPlan> storedPlans();
+
     const DeploymentInput &work() const { return m_work; }
     /// Returns the state that the last refresh has observed.
     const ClusterState &state() const { return m_state; }
@@ -44,6 +48,7 @@ private:
     DeploymentInput m_work;
     ClusterInspector m_inspector;
     ClusterState m_state;
+    QMap<QString, NodeHistory> m_historiesWithPlans; ///< The key is the ID of the node.
     QDeadlineTimer m_nextNodeObservation;
     QDeadlineTimer m_nextServiceObservation;
 };

@@ -10,6 +10,7 @@
 #include "drawing/topologylayout.h"
 #include "look/appstyle.h"
 #include "pack/jardownloads.h"
+#include "session/deploymentstate.h"
 #include "widgets/controls.h"
 
 #include <QDesktopServices>
@@ -79,6 +80,8 @@ ClusterPage::ClusterPage(PlanSession &session)
     m_drawingAndDetails->addWidget(m_detailsPanel);
 
     connect(m_cluster, &LiveCluster::changed, this, &ClusterPage::handleClusterChange);
+    connect(&DeploymentState::of(session), &DeploymentState::changed, this,
+            &ClusterPage::updateHeaderButtons);
     connect(m_detailsPanel, &ClusterPanel::overviewRequested, this,
             [this] { m_diagramView->selectCard({}); });
     connect(m_diagramView, &DiagramView::selectionChanged, this, &ClusterPage::showDetails);
@@ -248,8 +251,10 @@ void ClusterPage::updateHeaderButtons()
     m_openDashboardButton->setEnabled(m_cluster->canConnect() &&
                                       (isAnyRunning || !diagnosis.isObserved()) &&
                                       !dashboardUrl(*session().profile(), plan()).isEmpty());
-    setEmphasis(*m_openDashboardButton,
-                diagnosis.isWorking() ? ButtonEmphasis::Main : ButtonEmphasis::Normal);
+    const bool hasPendingBar = !DeploymentState::of(session()).pendingSettings().isEmpty();
+    setEmphasis(*m_openDashboardButton, diagnosis.isWorking() && !hasPendingBar
+                                            ? ButtonEmphasis::Main
+                                            : ButtonEmphasis::Normal);
     const std::optional<TestEventState> &event = m_cluster->latestEventTest();
     m_sendTestEventButton->setEnabled(isAnyRunning && !(event && event->isRunning));
 }

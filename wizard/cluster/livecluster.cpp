@@ -214,6 +214,11 @@ void LiveCluster::restartPolling()
                 while (!task.isCancelled()) {
                     task.postToGuiThread(
                         [this, diagnosis = monitor.poll()] { storeDiagnosis(diagnosis); });
+                    if (!options.isLocal) {
+                        task.postToGuiThread([this, plans = monitor.storedPlans()] {
+                            DeploymentState::of(m_session).setStoredPlans(plans);
+                        });
+                    }
                     task.sleepUnlessCancelled(kClusterPollInterval);
                 }
             });

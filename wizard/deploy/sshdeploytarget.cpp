@@ -313,8 +313,10 @@ void SshDeployTarget::finish(const DeploymentResult &result)
     if (isNotWorking)
         m_progressDiagram->setDiagram(layoutTopology(
             plan(), session().profile(), topologyStateForDiagnosis(plan(), result.diagnosis, {})));
-    if (kind == DeploymentKind::Deploy && (isNotWorking || result.outcome.isComplete()))
+    if (kind == DeploymentKind::Deploy && (isNotWorking || result.outcome.isComplete())) {
+        state.setStoredPlans({plan()});
         return emit finished(DeployPhase::Written, message);
+    }
     emit finished(result.outcome.severity == Outcome::Severity::Error ? DeployPhase::Failed
                                                                       : DeployPhase::Stopped,
                   message);

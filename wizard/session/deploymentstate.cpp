@@ -26,6 +26,8 @@ DeploymentState::DeploymentState(PlanSession &session) : QObject(&session), m_se
 {
     connect(&session, &PlanSession::planReplaced, this, &DeploymentState::load);
     connect(&session, &PlanSession::fileStateChanged, this, &DeploymentState::save);
+    connect(&session, &PlanSession::planChanged, this, &DeploymentState::findPendingSettings);
+    connect(this, &DeploymentState::nodesChanged, this, &DeploymentState::forgetStoredPlans);
     load();
 }
 
@@ -42,6 +44,34 @@ void DeploymentState::markAsDeployed()
     for (const NodePlan &node : m_session.plan().nodes)
         m_deployedAddresses.append(node.ip);
     save();
+    emit changed();
+}
+
+void DeploymentState::setStoredPlans(const QList<ClusterPlan> &plans)
+{
+    if (plans.isEmpty() || std::exchange(m_storedPlans, plans) == plans)
+        return;
+    markAsDeployed();
+    findPendingSettings();
+}
+
+void DeploymentState::forgetStoredPlans()
+{
+    m_storedPlans.clear();
+    findPendingSettings();
+}
+
+void DeploymentState::findPendingSettings()
+{
+    QList<SettingChange> settings;
+    for (const ClusterPlan &stored : std::as_const(m_storedPlans)) {
+        for (const SettingChange &change : changedSettings(stored, m_session.plan())) {
+            if (std::ranges::count(settings, change.key, &SettingChange::key) == 0)
+                settings.append(change);
+        }
+    }
+    if (std::exchange(m_pendingSettings, settings) != settings)
+        emit changed();
 }
 
 SshAccess DeploymentState::access() const
@@ -56,6 +86,7 @@ void DeploymentState::load()
 {
     const QVariantMap plans = QSettings().value(kDeployedPlansSettingsKey).toMap();
     m_deployedAddresses = plans.value(m_session.filePath()).toStringList();
+    forgetStoredPlans();
 }
 
 void DeploymentState::save() const

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "plan/storedplan.h"
 #include "session/plansession.h"
 #include "transport/sshaccess.h"
 
@@ -19,28 +20,41 @@ public:
     /// a deployment on its nodes. It returns false for a plan that has none of those hosts any
     /// more.
     ///
-    /// The answer only decides on which page the plan opens, and whether pages observe the nodes
+    /// The answer only decides whether the window is a wizard, and whether pages observe the nodes
     /// without being asked. What a run does always follows from the nodes themselves.
     bool isKnownAsDeployed() const;
     /// Makes isKnownAsDeployed() return true, also when the plan file is opened again.
     void markAsDeployed();
+    /// Sets the plans that the nodes were seen to have. They stay until nodesChanged(). An empty
+    /// list is ignored, so that pending changes do not vanish when the nodes cannot be reached.
+    void setStoredPlans(const QList<ClusterPlan> &plans);
+    /// Returns the settings in which the open plan differs from a stored one. An empty list does
+    /// not prove that nothing is pending: only a Review compares files, and the nodes may be
+    /// unobserved.
+    const QList<SettingChange> &pendingSettings() const { return m_pendingSettings; }
     /// Returns the SSH settings of the plan together with the password that the user has entered.
     SshAccess access() const;
     /// Sets the password for SSH and sudo. It stays in memory only.
     void setSshPassword(const QString &password) { m_sshPassword = password; }
 
 signals:
+    /// Emitted when isKnownAsDeployed() or pendingSettings() may have changed.
+    void changed();
     /// Emitted after a run that changes nodes or servers, which makes earlier observations out of
     /// date.
     void nodesChanged();
 
 private:
     explicit DeploymentState(PlanSession &session);
+    void forgetStoredPlans();
+    void findPendingSettings();
     void load();
     void save() const;
 
     PlanSession &m_session;
     QStringList m_deployedAddresses; ///< The addresses of the nodes at markAsDeployed().
+    QList<ClusterPlan> m_storedPlans;
+    QList<SettingChange> m_pendingSettings;
     QString m_sshPassword;
 };
 

@@ -9,6 +9,8 @@ QString accessibleText(const Step &step)
     QStringList parts{step.title, stepStateName(step.status.state)};
     if (!step.status.summary.isEmpty())
         parts.append(step.status.summary);
+    if (step.hasPendingSettings)
+        parts.append(StepModel::tr("Pending changes"));
     if (step.isCurrent)
         parts.append(StepModel::tr("current"));
     return parts.join(u", "_s);
@@ -63,6 +65,10 @@ QVariant StepModel::data(const QModelIndex &index, int role) const
         return QVariant::fromValue(step.status.state);
     case CurrentRole:
         return step.isCurrent;
+    case NumberedRole:
+        return step.isNumbered;
+    case PendingRole:
+        return step.hasPendingSettings;
     default:
         return {};
     }

@@ -16,6 +16,8 @@ struct Step {
     StepStatus status = {};
     bool isReachable = false;
     bool isCurrent = false;
+    bool isNumbered = true; ///< False for a deployed plan, whose pages are not a sequence.
+    bool hasPendingSettings = false;
 
     bool operator==(const Step &) const = default;
 };
@@ -25,7 +27,14 @@ class StepModel : public QAbstractListModel {
     Q_OBJECT
 
 public:
-    enum Role : int { IdRole = Qt::UserRole, StateRole, SummaryRole, CurrentRole };
+    enum Role : int {
+        IdRole = Qt::UserRole,
+        StateRole,
+        SummaryRole,
+        CurrentRole,
+        NumberedRole,
+        PendingRole
+    };
 
     using QAbstractListModel::QAbstractListModel;
 

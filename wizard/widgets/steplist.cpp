@@ -65,6 +65,23 @@ void paintStepNumber(QPainter &painter, const QRectF &rect, const QModelIndex &s
     painter.drawText(rect, Qt::AlignCenter, QString::number(step.row() + 1));
 }
 
+/// Paints the number or the state of a step. A dot replaces the tick of undeployed settings.
+void paintStepMark(QPainter &painter, const QRect &rect, const QModelIndex &step,
+                   const QStyleOptionViewItem &option)
+{
+    const auto state = step.data(StepModel::StateRole).value<StepState>();
+    if (state == StepState::NotVisited && step.data(StepModel::NumberedRole).toBool()) {
+        paintStepNumber(painter, rect, step, option.palette);
+    } else if (step.data(StepModel::PendingRole).toBool() && state != StepState::Error &&
+               state != StepState::Warning) {
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(accentColour(option.palette));
+        painter.drawEllipse(QRectF(rect).center(), rect.width() / 4.0, rect.width() / 4.0);
+    } else if (const auto *view = qobject_cast<const QAbstractItemView *>(option.widget)) {
+        paintStateIcon(painter, rect, stepIconName(state), *view);
+    }
+}
+
 /// Paints a step with its state icon, title and summary.
 class StepDelegate : public QStyledItemDelegate {
 public:
@@ -103,14 +120,10 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         painter->drawRoundedRect(QRectF(geometry.highlightRect).adjusted(1, 1, -1, -1), radius,
                                  radius);
     }
-    const auto state = index.data(StepModel::StateRole).value<StepState>();
     const QString summary = index.data(StepModel::SummaryRole).toString();
     // Centre the title vertically if there is no summary.
     const int titleVerticalOffset = summary.isEmpty() ? geometry.summary.height() / 2 : 0;
-    if (state == StepState::NotVisited)
-        paintStepNumber(*painter, toVisualRect(geometry.icon), index, option.palette);
-    else if (const auto *view = qobject_cast<const QAbstractItemView *>(option.widget))
-        paintStateIcon(*painter, toVisualRect(geometry.icon), stepIconName(state), *view);
+    paintStepMark(*painter, toVisualRect(geometry.icon), index, option);
     const auto alignment = static_cast<int>(
         QStyle::visualAlignment(option.direction, Qt::AlignLeft | Qt::AlignVCenter));
     const auto drawTextLine = [&](const QRect &rect, const QFont &font, const QColor &colour,

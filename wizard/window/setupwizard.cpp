@@ -13,6 +13,7 @@
 #include "widgets/sidepanel.h"
 #include "widgets/steplist.h"
 #include "window/allissues.h"
+#include "window/pendingbar.h"
 #include "window/planfiles.h"
 #include "window/sandboxbanner.h"
 #include "window/wizardactions.h"
@@ -26,6 +27,7 @@
 #include <QGridLayout>
 #include <QKeyEvent>
 #include <QLineEdit>
+#include <QPushButton>
 #include <QToolButton>
 
 namespace das {
@@ -38,7 +40,8 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
       m_installationFolderWatcher(std::make_unique<FolderScanner>(session)),
       m_pages(new WizardPages(session, pages)),
       m_stepModel(new StepModel(this)),
-      m_startPage(new StartPage(session, this))
+      m_startPage(new StartPage(session, this)),
+      m_pendingBar(new PendingBar)
 {
     installAccessibilityWorkarounds();
     setWindowFlags(Qt::Window);
@@ -48,6 +51,8 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
     connect(m_footer, &WizardFooter::nextClicked, this, &SetupWizard::next);
     connect(m_footer, &WizardFooter::issueButtonClicked, this, &SetupWizard::focusFirstIssue);
     connect(m_footer, &WizardFooter::backClicked, this, [this] { goToAdjacentStep(false); });
+    connect(m_pendingBar->reviewButton(), &QPushButton::clicked, this,
+            [this] { goToStep(u"review"_s); });
     connect(m_planFiles, &PlanFiles::opened, this, &SetupWizard::showOpenedPlan);
     addSidePanel();
     arrangeWidgets();
@@ -108,6 +113,11 @@ bool SetupWizard::goToStep(const QString &stepId)
     setStartPageShown(false);
     onPageEntered(m_pages->currentId());
     return true;
+}
+
+void SetupWizard::goToListedStep(int row)
+{
+    goToStep(m_stepModel->index(row).data(StepModel::IdRole).toString());
 }
 
 void SetupWizard::goToField(const QString &settingPath)
@@ -312,6 +322,8 @@ void SetupWizard::arrangeWidgets()
     cells->addWidget(m_startPage, 1, 1);
     m_startPage->hide();
     cells->addWidget(m_footer, 2, 1);
+    cells->addWidget(m_pendingBar, 2, 1);
+    m_pendingBar->hide();
     cells->setRowStretch(1, 1);
     cells->setColumnStretch(1, 1);
     // A page adapts to the size of the window, and never enlarges it.
@@ -324,6 +336,8 @@ void SetupWizard::connectSession()
     connect(&m_session, &PlanSession::planChanged, this, &SetupWizard::refresh);
     connect(&m_session, &PlanSession::issuesChanged, this, &SetupWizard::refresh);
     connect(&ConnectionTests::of(m_session), &ConnectionTests::changed, this,
+            &SetupWizard::refresh);
+    connect(&DeploymentState::of(m_session), &DeploymentState::changed, this,
             &SetupWizard::refresh);
     connect(&m_session, &PlanSession::secretsChanged, this, &SetupWizard::refreshFooter);
     connect(&m_session, &PlanSession::visitedStepsChanged, this, &SetupWizard::refreshSidePanel);
@@ -373,7 +387,16 @@ void SetupWizard::refreshFooter()
     if (nextText.isEmpty() && m_pages->hasNextPage(id))
         nextText = m_pages->reviewPageIdIfSkipAllowed(id) >= 0 ? WizardFooter::tr("Review pla&n")
                                                                : WizardFooter::tr("&Next");
-    m_footer->setVisible(page->hasFooter() && !isStartPageShown());
+    const DeploymentState &deployment = DeploymentState::of(m_session);
+    // A page with settings always has the bar, so that nothing moves when the user begins to type.
+    const bool hasBar = deployment.isKnownAsDeployed() &&
+                        (m_pages->entries()[id].section == StepSection::Plan ||
+                         (!page->hasFooter() && !deployment.pendingSettings().isEmpty()));
+    m_pendingBar->showSettings(deployment.pendingSettings());
+    m_pendingBar->setEnabled(!page->blocksNavigation());
+    m_pendingBar->setVisible(hasBar && !isStartPageShown());
+    m_footer->setVisible(!hasBar && page->hasFooter() && !isStartPageShown());
+    m_footer->setWizardMode(!deployment.isKnownAsDeployed());
     m_footer->setNextButtonText(nextText);
     m_footer->updateButtonsForPage(*page, m_pages->issuesForStep(id), id > 0);
 }
@@ -394,6 +417,7 @@ void SetupWizard::updateTabOrder()
     // Make Tab go through the page, then the footer, then the side panel. Qt's default order would
     // put the footer before the page.
     QList<QWidget *> tabOrderWidgets = page->tabStops();
+    tabOrderWidgets.append(m_pendingBar->reviewButton());
     tabOrderWidgets += m_footer->tabStops() + m_sidePanel->tabStops();
     for (qsizetype i = 0; i + 1 < tabOrderWidgets.size(); ++i)
         setTabOrder(tabOrderWidgets[i], tabOrderWidgets[i + 1]);
@@ -460,6 +484,8 @@ QList<QWidget *> SetupWizard::focusCycleWidgets() const
         focusCycleWidgets.append(m_sidePanel->issuesButton());
     if (m_footer->isVisible())
         focusCycleWidgets.append(m_footer->buttonToFocus());
+    if (m_pendingBar->isVisible())
+        focusCycleWidgets.append(m_pendingBar->reviewButton());
     return focusCycleWidgets;
 }
 

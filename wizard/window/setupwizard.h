@@ -16,6 +16,7 @@ namespace das {
 class AllIssues;
 class FolderScanner;
 struct ImportedCluster;
+class PendingBar;
 class PlanFiles;
 class PlanPage;
 class SidePanel;
@@ -25,6 +26,7 @@ class WizardFooter;
 class WizardPages;
 
 /// The main window, with a side panel, the pages and a footer. Pages can be visited in any order.
+/// A new plan leads through them with Back and Next. A deployed plan has a PendingBar instead.
 class SetupWizard : public QDialog {
     Q_OBJECT
 
@@ -41,6 +43,8 @@ public:
     PlanPage *page(const QString &stepId) const;
     /// Shows a step. Returns false if the ID is unknown or the current page blocks navigation.
     bool goToStep(const QString &stepId);
+    /// Shows the step in `row` of the side list, counted from 0.
+    void goToListedStep(int row);
     bool isReachable(const QString &stepId) const;
     /// Shows the page for the setting `settingPath`, such as "cluster/domain", and focuses its
     /// field.
@@ -125,6 +129,7 @@ private:
     WizardPages *m_pages;
     StepModel *m_stepModel;
     StartPage *m_startPage;
+    PendingBar *m_pendingBar;
     SidePanel *m_sidePanel = nullptr;
     WizardFooter *m_footer = nullptr;
     AllIssues *m_issuesPopover = nullptr; ///< The issues popover, which is created on first use.

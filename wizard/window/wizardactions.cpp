@@ -100,11 +100,9 @@ void addWizardActions(SetupWizard &wizard, QWidget &pages)
     const auto addShortcut = [&wizard, &pages](const QKeySequence &keys, auto function) {
         QObject::connect(new QShortcut(keys, &pages), &QShortcut::activated, &wizard, function);
     };
-    const QStringList stepIds = wizard.stepIds();
-    for (qsizetype i = 0; i < std::min<qsizetype>(10, stepIds.size()); ++i) {
+    for (int i = 0; i < std::min<qsizetype>(10, wizard.stepIds().size()); ++i) {
         const auto key = static_cast<Qt::Key>(Qt::Key_0 + (i + 1) % 10);
-        addShortcut(QKeyCombination(Qt::CTRL, key),
-                    [&wizard, id = stepIds[i]] { wizard.goToStep(id); });
+        addShortcut(QKeyCombination(Qt::CTRL, key), [&wizard, i] { wizard.goToListedStep(i); });
     }
     addShortcut(QKeyCombination(Qt::ALT, Qt::Key_Left),
                 [&wizard] { wizard.goToAdjacentStep(false); });

@@ -6,6 +6,7 @@
 #include "widgets/controls.h"
 
 #include <QHBoxLayout>
+#include <QKeyEvent>
 #include <QPainter>
 #include <QPushButton>
 #include <QToolButton>
@@ -56,6 +57,21 @@ void WizardFooter::setNextButtonText(const QString &text)
 {
     m_nextButton->setText(text);
     m_nextButton->setVisible(!text.isEmpty());
+}
+
+void WizardFooter::setWizardMode(bool isWizard)
+{
+    m_backButton->setVisible(isWizard);
+    m_nextButton->setDefault(isWizard);
+}
+
+void WizardFooter::keyPressEvent(QKeyEvent *event)
+{
+    const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    if (isEnter && m_nextButton->hasFocus())
+        m_nextButton->click();
+    else
+        QWidget::keyPressEvent(event);
 }
 
 void WizardFooter::paintEvent(QPaintEvent * /*event*/)

@@ -30,6 +30,9 @@ public:
                               bool hasPreviousPage);
     /// Sets the text of the Next button. An empty text hides the button.
     void setNextButtonText(const QString &text);
+    /// Outside the wizard mode, Back is hidden, and Enter clicks the main button only while that
+    /// has the focus, because the button can restart running servers.
+    void setWizardMode(bool isWizard);
 
 signals:
     void issueButtonClicked();
@@ -37,6 +40,7 @@ signals:
     void nextClicked();
 
 protected:
+    void keyPressEvent(QKeyEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
 
 private:

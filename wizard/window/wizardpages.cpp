@@ -1,6 +1,7 @@
 #include "window/wizardpages.h"
 
 #include "change/computechanges.h"
+#include "session/deploymentstate.h"
 #include "widgets/controls.h"
 
 #include <QVBoxLayout>
@@ -58,24 +59,33 @@ QList<PlanPage *> WizardPages::ensureAllPages()
 
 QList<Step> WizardPages::steps()
 {
+    const DeploymentState &deployment = DeploymentState::of(m_session);
+    const bool isDeployed = deployment.isKnownAsDeployed();
     QList<Step> steps;
     for (int id = 0; id < m_pageEntries.size(); ++id) {
         const PageEntry &entry = m_pageEntries[id];
         Step step{.id = entry.id,
                   .title = entry.title(),
                   .status = {.state = StepState::NotVisited},
-                  .isCurrent = id == m_currentId};
+                  .isCurrent = id == m_currentId,
+                  .isNumbered = !isDeployed};
         if (const PlanPage *page = m_pages[id]) {
             const StepStatus status = page->status();
-            step.status = combineStatusWithIssues(status, m_session.isStepVisited(entry.id),
-                                                  issuesForStep(id));
+            step.status = combineStatusWithIssues(
+                status, isDeployed || m_session.isStepVisited(entry.id), issuesForStep(id));
             const QList<Issue> missingValueIssues = page->missingValueIssues();
             if (step.status.state == StepState::Complete &&
                 countIssues(missingValueIssues).errors > 0)
                 step.status = {.summary = tr("Incomplete"), .state = StepState::NotVisited};
             step.isReachable = isPageReachable(id);
+            step.hasPendingSettings =
+                isDeployed &&
+                std::ranges::any_of(
+                    deployment.pendingSettings(), [page](const SettingChange &change) {
+                        return matchesAnySettingPrefix(change.key, page->settingPathPrefixes());
+                    });
         }
-        steps.append(step);
+        steps.insert(isDeployed && entry.id == "cluster"_L1 ? 0 : steps.size(), step);
     }
     return steps;
 }

@@ -33,7 +33,8 @@ public:
     /// Returns whether the page applies to the current plan. The Next and Back buttons skip pages
     /// that do not apply.
     bool isPageNeeded(int id) { return ensurePage(id)->status().state != StepState::NotNeeded; }
-    /// Returns the title and status of every step, for the step list in the side panel.
+    /// Returns the title and status of every step, for the step list in the side panel. The list of
+    /// a deployed plan begins with Cluster.
     QList<Step> steps();
     /// Returns the issues that the side panel counts for page `id`. The Review page counts all
     /// issues of the plan. Any other page counts only the issues in the settings that it edits.

@@ -1,0 +1,132 @@
+#include "look/desktoplook.h"
+#include "page/planpage.h"
+#include "plan/planjson.h"
+#include "plan/sampleplan.h"
+#include "steps/stepmodel.h"
+#include "support/clirun.h"
+#include "support/fileio.h"
+#include "support/mariadbserver.h"
+#include "support/networksandbox.h"
+#include "support/packzip.h"
+#include "support/resultmacros.h"
+#include "support/samplehomes.h"
+#include "support/scenario.h"
+#include "support/sshcluster.h"
+#include "support/testmain.h"
+#include "support/wizarddriver.h"
+
+#include <QApplication>
+#include <QLabel>
+
+#include <unistd.h>
+
+using namespace Qt::StringLiterals;
+
+namespace das::tst_windowchanges {
+
+constexpr int kTimeoutMs = 180'000; ///< Long enough for a busy computer.
+
+/// Changes a running cluster in the window. A colleague has deployed it on the command line, so
+/// the window has neither a password nor a memory of it.
+class TestWindowChanges : public QObject {
+    Q_OBJECT
+
+    test::NetworkSandbox m_network;
+    test::SshCluster m_cluster;
+    test::MariaDbServer m_mysql;
+    std::optional<test::WizardDriver> m_driver;
+
+    void deployAsColleague()
+    {
+        m_cluster.createFile(u"cluster.dasplan"_s, planToJson(m_cluster.plan));
+        qputenv(kDatabasePasswordVariable, "db-Passw0rd");
+        const test::CliRun run =
+            test::runCliCommand({u"deploy"_s, m_cluster.path(u"cluster.dasplan"_s), u"--yes"_s});
+        qunsetenv(kDatabasePasswordVariable);
+        QVERIFY2(run.exitCode == 0, (run.out + run.err).constData());
+    }
+
+    void setHeapSize(const QString &size)
+    {
+        m_driver->session().update({},
+                                   [&size](ClusterPlan &plan) { plan.nodes[1].heapSize = size; });
+    }
+
+    QString pendingText() { return m_driver->find<QLabel>(u"pendingCount"_s)->text(); }
+    const StepModel &steps() { return *m_driver->wizard().findChild<StepModel *>(); }
+
+private slots:
+    void initTestCase()
+    {
+        DAS_NEEDS_PROGRAM("sshd");
+        DAS_NEEDS_PROGRAM("mariadbd");
+        if (::geteuid() != 0 || !m_network.enterNamespaces())
+            DAS_SKIP_UNPRIVILEGED("only root can start the SSH hosts in a network of their own");
+        m_network.writeHostsFile("127.0.0.1 localhost database\n");
+        m_cluster.start({u"receiver1"_s, u"receiver2"_s});
+        m_cluster.useSshConfiguration();
+        QVERIFY2(m_mysql.start(), m_mysql.output().constData());
+        QVERIFY(m_mysql.execute({u"CREATE USER 'das'@'127.0.0.1' IDENTIFIED BY 'db-Passw0rd'"_s,
+                                 u"GRANT ALL PRIVILEGES ON *.* TO 'das'@'127.0.0.1'"_s}));
+        ClusterPlan &plan = m_cluster.plan;
+        plan.source = m_cluster.path(u"pack.zip"_s);
+        QVERIFY(test::makePackZip(plan.source, {u"--scripts"_s}));
+        const ClusterPlan pair = samplePlan(Pattern::MinimumHa, plan.product);
+        plan.eventStore = pair.eventStore;
+        plan.databases = pair.databases;
+        plan.connection().driverJar = m_cluster.path(u"mysql-connector-java-5.1.49.jar"_s);
+        m_mysql.configurePlan(plan, u"das"_s);
+        plan.connection().host = u"database"_s;
+        plan.pattern = Pattern::Custom;
+        plan.deploymentSync = {};
+        plan.nodes.first().roles |= Role::Analyzer | Role::Indexer | Role::Dashboard;
+        test::giveNodesDistinctPorts(plan);
+        m_cluster.enablePreDeploymentChecks();
+        deployAsColleague();
+        applyStyleAndPalette();
+        m_driver.emplace();
+        m_driver->wizard().resize(1200, 780);
+        m_cluster.createFile(u"copy.dasplan"_s, planToJson(plan));
+        QVERIFY_OK(m_driver->session().open(m_cluster.path(u"copy.dasplan"_s)));
+    }
+
+    void running_cluster_is_changed()
+    {
+        DAS_RUN_STEP(window_stops_being_a_wizard_when_it_sees_the_deployment());
+        DAS_RUN_STEP(bar_counts_the_settings_that_the_nodes_lack());
+    }
+
+private:
+    void window_stops_being_a_wizard_when_it_sees_the_deployment()
+    {
+        QVERIFY(m_driver->wizard().goToStep(u"cluster"_s));
+        QVERIFY(steps().indexOfStep(u"cluster"_s).row() > 0);
+        m_driver->click(u"checkClusterButton"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(steps().indexOfStep(u"cluster"_s).row(), 0, kTimeoutMs);
+        QVERIFY2(!m_driver->find(u"reviewAndDeployButton"_s)->isVisible(),
+                 qPrintable(pendingText()));
+        QVERIFY(m_driver->wizard().goToStep(u"nodes"_s));
+        QVERIFY(!m_driver->find(u"nextButton"_s)->isVisible());
+        QVERIFY(!m_driver->find(u"backButton"_s)->isVisible());
+    }
+
+    void bar_counts_the_settings_that_the_nodes_lack()
+    {
+        setHeapSize(u"640m"_s);
+        QCOMPARE(pendingText(), u"1 change is not deployed yet."_s);
+        QVERIFY(steps().indexOfStep(u"nodes"_s).data(StepModel::PendingRole).toBool());
+        QVERIFY(!steps().indexOfStep(u"databases"_s).data(StepModel::PendingRole).toBool());
+        m_driver->saveScreenshot(u"pending-settings"_s);
+        QVERIFY(m_driver->wizard().goToStep(u"cluster"_s));
+        QVERIFY(m_driver->find(u"reviewAndDeployButton"_s)->isVisible());
+        m_driver->saveScreenshot(u"pending-cluster"_s);
+        setHeapSize(m_cluster.plan.nodes[1].heapSize);
+        QVERIFY(!m_driver->find(u"reviewAndDeployButton"_s)->isVisible());
+    }
+};
+
+const test::Registration<TestWindowChanges, QApplication> registration;
+
+} // namespace das::tst_windowchanges
+
+#include "tst_windowchanges.moc"
