@@ -67,6 +67,10 @@ struct Review {
     /// Returns the translated question with which the user confirms the run, or an empty string if
     /// the run stops no server and replaces nobody's work.
     QString question() const;
+    /// Returns true if a user who has confirmed `shown` need not be asked about this review. Both
+    /// must say the same and have the same diffs. A run that removes a node, stops all servers or
+    /// changes an edited file is never covered.
+    bool isCoveredBy(const Review &shown) const;
 };
 
 /// Returns the review of a run whose actions are scheduled.

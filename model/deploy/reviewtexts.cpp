@@ -1,5 +1,6 @@
 #include "deploy/review.h"
 
+#include "change/linediff.h"
 #include "plan/secrets.h"
 #include "support/text.h"
 
@@ -138,6 +139,23 @@ QString Review::question() const
     if (kind == DeploymentKind::Restart && stopsServers)
         return Text::tr("Restart these servers, one after another?");
     return questionOfDeployment(*this);
+}
+
+bool Review::isCoveredBy(const Review &shown) const
+{
+    const auto visibleText = [](const Review &review) {
+        QStringList lines = review.summary() + QStringList(review.question());
+        for (const NodeProgress &node : review.nodes) {
+            lines += {node.node, node.plannedAction};
+            const QList<FileChange> files = review.filesByNode.value(node.node).files;
+            for (const FileChange &file : files)
+                lines.append(unifiedDiff(node.node, file, PasswordVisibility::Masked).unified);
+        }
+        return lines;
+    };
+    return removedNodeCount == 0 && !stopsAllServers &&
+           std::ranges::none_of(filesByNode, changesEditedFile) &&
+           visibleText(*this) == visibleText(shown);
 }
 
 } // namespace das

@@ -9,6 +9,7 @@
 #include "support/networksandbox.h"
 #include "support/packzip.h"
 #include "support/resultmacros.h"
+#include "support/rundialogs.h"
 #include "support/samplehomes.h"
 #include "support/scenario.h"
 #include "support/sshcluster.h"
@@ -50,6 +51,25 @@ class TestWindowChanges : public QObject {
     {
         m_driver->session().update({},
                                    [&size](ClusterPlan &plan) { plan.nodes[1].heapSize = size; });
+    }
+
+    bool hasNodeHeapSize(const QByteArray &size) const
+    {
+        return readFile(m_cluster.plan.nodes[1].home + u"/bin/wso2server.sh"_s)
+            .value()
+            .contains("-Xmx" + size);
+    }
+
+    void reviewHeapSize(const QString &size)
+    {
+        QVERIFY(m_driver->wizard().goToStep(u"nodes"_s));
+        setHeapSize(size);
+        QCOMPARE(pendingText(), u"1 change is not deployed yet."_s);
+        m_driver->click(u"reviewAndDeployButton"_s);
+        QVERIFY(!m_driver->isNextEnabled());
+        QTRY_VERIFY_WITH_TIMEOUT(m_driver->isNextEnabled(), kTimeoutMs);
+        const QString summary = test::reviewSummaryIn(*m_driver->wizard().currentPage());
+        QVERIFY2(summary.contains(size), qPrintable(summary));
     }
 
     QString pendingText() { return m_driver->find<QLabel>(u"pendingCount"_s)->text(); }
@@ -94,6 +114,8 @@ private slots:
     {
         DAS_RUN_STEP(window_stops_being_a_wizard_when_it_sees_the_deployment());
         DAS_RUN_STEP(bar_counts_the_settings_that_the_nodes_lack());
+        DAS_RUN_STEP(changed_value_reaches_the_node_in_two_clicks());
+        DAS_RUN_STEP(deployment_by_a_colleague_during_the_review_is_asked_about());
     }
 
 private:
@@ -122,6 +144,40 @@ private:
         m_driver->saveScreenshot(u"pending-cluster"_s);
         setHeapSize(m_cluster.plan.nodes[1].heapSize);
         QVERIFY(!m_driver->find(u"reviewAndDeployButton"_s)->isVisible());
+    }
+
+    void changed_value_reaches_the_node_in_two_clicks()
+    {
+        reviewHeapSize(u"640m"_s);
+        m_driver->saveScreenshot(u"pending-review"_s);
+        QWidget *otherButton = m_driver->find(u"showChangesButton"_s);
+        otherButton->setFocus();
+        QTest::keyClick(otherButton, Qt::Key_Return);
+        QCOMPARE(m_driver->step(), u"review"_s);
+
+        m_driver->click(u"nextButton"_s);
+        QTRY_VERIFY(m_driver->wizard().isNavigationBlocked());
+        QTRY_VERIFY_WITH_TIMEOUT(!m_driver->wizard().isNavigationBlocked() ||
+                                     QApplication::activeModalWidget(),
+                                 kTimeoutMs);
+        m_driver->saveScreenshot(u"pending-deployed"_s);
+        QCOMPARE(QApplication::activeModalWidget(), nullptr);
+        QCOMPARE(m_driver->dialogs().shownDialogTexts, QStringList());
+        QVERIFY(hasNodeHeapSize("640m"));
+        QCOMPARE(m_cluster.java.runningServerCount(), 2);
+    }
+
+    void deployment_by_a_colleague_during_the_review_is_asked_about()
+    {
+        reviewHeapSize(u"700m"_s);
+        m_cluster.plan.nodes[1].heapSize = u"800m"_s;
+        deployAsColleague();
+        m_driver->click(u"nextButton"_s);
+        QVERIFY(test::answerReview(false, kTimeoutMs).contains(u"800m → 700m"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(!m_driver->wizard().isNavigationBlocked(), kTimeoutMs);
+        QVERIFY(hasNodeHeapSize("800m"));
+        QVERIFY(m_driver->wizard().goToStep(u"cluster"_s));
+        QTRY_COMPARE_WITH_TIMEOUT(pendingText(), u"1 change is not deployed yet."_s, kTimeoutMs);
     }
 };
 

@@ -194,8 +194,17 @@ bool DeployPage::validatePage()
     if (isDeployed())
         return true;
     if (m_phase != DeployPhase::Writing && reasonNotReady().isEmpty())
-        savePasswordsAndDeploy();
+        savePasswordsAndDeploy([this] { confirmAndStartDeployment(); });
     return false;
+}
+
+void DeployPage::deployReviewed(const Review &review)
+{
+    m_deployMethodChooser->choose(m_sshMethod);
+    savePasswordsAndDeploy([this, review] {
+        if (isVisible() && m_target == m_sshMethod)
+            m_sshMethod->deployReviewed(review);
+    });
 }
 
 void DeployPage::hideEvent(QHideEvent *event)
@@ -418,19 +427,20 @@ void DeployPage::discardDeploymentResult()
     setProgressDiagramVisible(false);
 }
 
-/// Saves the generated passwords, and then starts the deployment. Saving first ensures that no node
+/// Saves the generated passwords, and then calls `deploy`. Saving first ensures that no node
 /// receives a password of which the user has no copy.
-void DeployPage::savePasswordsAndDeploy()
+void DeployPage::savePasswordsAndDeploy(const std::function<void()> &deploy)
 {
-    GeneratedPasswords::of(session()).saveAsync([page = QPointer(this)](const Result<> &saved) {
-        if (page.isNull() || page->m_phase == DeployPhase::Writing)
-            return;
-        if (saved)
-            return page->confirmAndStartDeployment();
-        page->m_panel->showMessage(
-            {u"error"_s, tr("The generated passwords are not saved, so nothing was deployed"),
-             saved.error().text()});
-    });
+    GeneratedPasswords::of(session()).saveAsync(
+        [page = QPointer(this), deploy](const Result<> &saved) {
+            if (page.isNull() || page->m_phase == DeployPhase::Writing)
+                return;
+            if (saved)
+                return deploy();
+            page->m_panel->showMessage(
+                {u"error"_s, tr("The generated passwords are not saved, so nothing was deployed"),
+                 saved.error().text()});
+        });
 }
 
 void DeployPage::confirmAndStartDeployment()

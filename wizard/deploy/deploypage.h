@@ -20,6 +20,7 @@ class DeployPanel;
 class DeployPasswords;
 class DeployRisks;
 class DeployTargets;
+struct Review;
 
 /// The page on which the user deploys the cluster. Each deployment method is a DeployTarget.
 class DeployPage : public PlanPage {
@@ -40,6 +41,8 @@ public:
     /// deployment if it is ready, and returns false. If the Backups tab is open, the function only
     /// switches to the Deploy tab.
     bool validatePage() override;
+    /// Deploys over SSH what the user has confirmed on the Review page.
+    void deployReviewed(const Review &review);
 
     /// Sets the function that opens a folder, so that tests do not start a real file manager.
     void setFolderOpener(const FolderOpener &opener) { m_openFolder = opener; }
@@ -59,7 +62,7 @@ private:
     void refresh();
     void showPreDeploymentMessage();
     void discardDeploymentResult();
-    void savePasswordsAndDeploy();
+    void savePasswordsAndDeploy(const std::function<void()> &deploy);
     void confirmAndStartDeployment();
     void start();
     void showProgress(int completedCount);

@@ -96,7 +96,7 @@ QString SshDeployTarget::reasonNotReady() const
     if (!checkSshDeploymentSupport(plan()))
         return isStandalone(plan()) ? tr("This plan cannot be deployed over SSH")
                                     : tr("Not available with Secure Vault");
-    return m_nodeCheck->reasonNotReady();
+    return m_resumeAtNodeId.isEmpty() ? m_nodeCheck->reasonNotReady() : QString();
 }
 
 QList<Risk> SshDeployTarget::risks() const
@@ -179,6 +179,14 @@ void SshDeployTarget::undoLastDeployment()
     emit startRequested();
 }
 
+void SshDeployTarget::deployReviewed(const Review &review)
+{
+    m_nodeCheck->discardResults(); // An earlier check must neither skip nodes nor waive checks.
+    refresh();
+    m_confirmedReview = review;
+    emit startRequested();
+}
+
 QString SshDeployTarget::nextButtonText() const
 {
     return m_resumeAtNodeId.isEmpty() ? tr("&Deploy to %n nodes", nullptr, count())
@@ -209,9 +217,11 @@ void SshDeployTarget::start()
     m_fields->setEnabled(false);
     m_deploymentInProgressMarker.begin(session().filePath());
     // The page has had its check boxes selected only if the user has clicked Next.
-    const QList<Risk> acceptedRisks = m_kind == DeploymentKind::Deploy ? risks() : QList<Risk>();
-    m_tasks.start([this, acceptedRisks, work = deploymentInputFromSession(session()),
-                   baseOptions = createRunOptions(), isStopped = resetStopAndCreateCancelCheck()](
+    const QList<Risk> acceptedRisks =
+        m_kind == DeploymentKind::Deploy && !m_confirmedReview ? risks() : QList<Risk>();
+    m_tasks.start([this, acceptedRisks, confirmedReview = std::exchange(m_confirmedReview, {}),
+                   work = deploymentInputFromSession(session()), baseOptions = createRunOptions(),
+                   isStopped = resetStopAndCreateCancelCheck()](
                       ClusterTask &task, const DeploymentInput & /*inputWithoutPasswords*/,
                       const NodeAccess &access) {
         DeploymentOptions options = withSignInOfTask(baseOptions, access);
@@ -228,7 +238,7 @@ void SshDeployTarget::start()
             return isStopped() || task.isCancelled() ? StopRequest::AfterStep : StopRequest::None;
         };
         const DeploymentResult result =
-            InteractiveRun(m_tasks, task, acceptedRisks).deploy(work, options);
+            InteractiveRun(m_tasks, task, acceptedRisks, confirmedReview).deploy(work, options);
         task.postToGuiThread([this, result] { finish(result); });
     });
 }

@@ -23,6 +23,9 @@ public:
 
     /// Starts to undo the last deployment. The run shows its review before it changes anything.
     void undoLastDeployment();
+    /// Starts the deployment that the user has confirmed as `review`. The run checks the hosts
+    /// itself, and asks again if it finds a risk or anything that `review` does not show.
+    void deployReviewed(const Review &review);
 
     /// Returns the diagram that shows the progress of the nodes. The page owns the widget.
     DiagramView *progressDiagram() const { return m_progressDiagram; }
@@ -70,6 +73,7 @@ private:
     bool m_canRestore = false;      ///< True if the last run has left changes that can be undone.
     QString m_resumeAtNodeId;       ///< The node at which a stopped deployment resumes.
     QString m_deploymentPhaseTitle; ///< The title of the deployment's current phase.
+    std::optional<Review> m_confirmedReview; ///< Set only from deployReviewed() until start().
     InterruptionMarker m_deploymentInProgressMarker;
     /// This member is declared last so that its worker thread ends before the others are destroyed.
     ClusterTasks m_tasks;

@@ -110,6 +110,7 @@ void ChangeSummary::showObservedChanges()
     const Review &review = m_comparison.review();
     const ClusterPreview &preview = m_comparison.preview();
     QStringList lines = review.summary();
+    lines.removeOne(review.eventLossWarning); // It goes into the notes, which never scroll.
     for (const Risk risk : review.risks)
         lines.append(riskTexts(risk).explanation);
     QString icon = review.hasChanges() ? QString() : u"ok"_s;
@@ -120,7 +121,8 @@ void ChangeSummary::showObservedChanges()
                                                           : pendingChangesHeadline(preview),
              lines,
              {tr("Compared with the nodes at %1.")
-                  .arg(review.observedAt.toLocalTime().toString(u"HH:mm"_s))});
+                  .arg(review.observedAt.toLocalTime().toString(u"HH:mm"_s)),
+              review.eventLossWarning, review.question()});
 }
 
 void ChangeSummary::showOfflineChanges()

@@ -34,10 +34,11 @@ QString passwordPrompt(const QString &name, const ClusterPlan &plan)
 } // namespace
 
 InteractiveRun::InteractiveRun(const ClusterTasks &tasks, ClusterTask &task,
-                               QList<Risk> acceptedRisks)
+                               QList<Risk> acceptedRisks, std::optional<Review> confirmedReview)
     : m_tasks(tasks),
       m_task(task),
-      m_acceptedRisks(std::move(acceptedRisks))
+      m_acceptedRisks(std::move(acceptedRisks)),
+      m_confirmedReview(std::move(confirmedReview))
 {
 }
 
@@ -53,7 +54,9 @@ DeploymentResult InteractiveRun::deploy(const DeploymentInput &work, DeploymentO
     options.acceptRisks = [this](const QList<Risk> &risks) { return acceptRisks(risks); };
     if (!options.confirmChanges)
         options.confirmChanges = [this](const Review &review) {
-            return m_isReviewConfirmed || !needsConfirmation(review) || showReview({});
+            const bool mustAsk = m_confirmedReview ? !review.isCoveredBy(*m_confirmedReview)
+                                                   : needsConfirmation(review);
+            return m_isReviewConfirmed || !mustAsk || showReview({});
         };
     if (!options.stopRequest)
         options.stopRequest = [this] {

@@ -15,7 +15,9 @@ class ClusterTasks;
 class InteractiveRun {
 public:
     /// `acceptedRisks` are those that the user has accepted before the run, and is not asked about.
-    InteractiveRun(const ClusterTasks &tasks, ClusterTask &task, QList<Risk> acceptedRisks = {});
+    /// Likewise, the run does not show a review that `confirmedReview` covers.
+    InteractiveRun(const ClusterTasks &tasks, ClusterTask &task, QList<Risk> acceptedRisks = {},
+                   std::optional<Review> confirmedReview = {});
 
     /// Calls deploy(), and asks about sign-ins to former nodes, another deployment, passwords and
     /// risks. It also shows the review, unless `options.confirmChanges` is set. Without
@@ -36,6 +38,7 @@ private:
     const ClusterTasks &m_tasks;
     ClusterTask &m_task;
     QList<Risk> m_acceptedRisks;
+    std::optional<Review> m_confirmedReview;
     Review m_review;
     bool m_isReviewConfirmed = false;
 };

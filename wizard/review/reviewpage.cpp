@@ -5,6 +5,7 @@
 #include "review/changesummary.h"
 #include "review/changesview.h"
 #include "review/changetexts.h"
+#include "review/interactiverun.h"
 #include "review/nodecomparison.h"
 #include "review/plannedchanges.h"
 #include "session/clusterkeys.h"
@@ -38,6 +39,37 @@ ReviewPage::ReviewPage(PlanSession &session)
     connect(&ClusterKeys::of(session), &ClusterKeys::changed, this,
             &ReviewPage::handlePendingChanges);
     connect(&session, &PlanSession::planReplaced, this, [this] { setDiffShown(false); });
+    m_doubleClickGuard.setSingleShot(true);
+    m_doubleClickGuard.setInterval(std::chrono::seconds(1));
+    connect(&m_doubleClickGuard, &QTimer::timeout, this, &PlanPage::statusChanged);
+}
+
+/// Returns true if the page shows changes to deployed nodes, which its main button then deploys.
+bool ReviewPage::offersDeployment() const
+{
+    const Review &review = m_comparison->review();
+    return review.hasChanges() && hasDeployedNodes(review) && m_comparison->isPossible();
+}
+
+QString ReviewPage::reasonNotReady() const
+{
+    const bool isComparing = m_comparison->state() == NodeComparison::State::Running ||
+                             (offersDeployment() && m_doubleClickGuard.isActive());
+    return isComparing ? ChangeSummary::tr("Comparing with the nodes...") : QString();
+}
+
+QString ReviewPage::nextButtonText() const
+{
+    return offersDeployment() ? tr("Deploy over SSH") : QString();
+}
+
+bool ReviewPage::validatePage()
+{
+    if (!offersDeployment())
+        return true;
+    const Review review = m_comparison->review(); // A receiver may invalidate the comparison.
+    emit deploymentConfirmed(review);
+    return false;
 }
 
 StepStatus ReviewPage::status() const
@@ -105,6 +137,7 @@ void ReviewPage::showEvent(QShowEvent *event)
     if (!event->spontaneous()) { // Files may have been edited since the last review.
         m_comparison->invalidate();
         m_changes.invalidate();
+        m_doubleClickGuard.start();
     }
     handlePendingChanges();
 }

@@ -1,6 +1,9 @@
 #pragma once
 
+#include "deploy/review.h"
 #include "page/planpage.h"
+
+#include <QTimer>
 
 class QLabel;
 class QPushButton;
@@ -26,6 +29,13 @@ public:
     bool goToNextItem(bool forward) override;
     QString helpText() const override;
     void testConnections() override;
+    QString reasonNotReady() const override;
+    QString nextButtonText() const override;
+    /// Emits deploymentConfirmed() and returns false if the page offers a deployment.
+    bool validatePage() override;
+
+signals:
+    void deploymentConfirmed(const das::Review &review);
 
 protected:
     void load(const ClusterPlan &plan) override;
@@ -34,6 +44,7 @@ protected:
 private:
     QWidget *createMissingDriversRow();
     const ClusterPreview *shownPreview() const;
+    bool offersDeployment() const;
     void handlePendingChanges();
     void setDiffShown(bool isShown);
 
@@ -46,6 +57,7 @@ private:
     /// The preview that m_changesView has. It is only compared, to detect that another one is due.
     const ClusterPreview *m_previewInView = nullptr;
     QLabel *m_missingDriversLabel = nullptr;
+    QTimer m_doubleClickGuard; ///< Keeps the click that has opened the page from also deploying.
 };
 
 } // namespace das

@@ -1,8 +1,10 @@
 #include "window/setupwizard.h"
 
 #include "connections/connectiontests.h"
+#include "deploy/deploypage.h"
 #include "deploy/interruptionmarker.h"
 #include "product/folderscanner.h"
+#include "review/reviewpage.h"
 #include "session/deploymentstate.h"
 #include "session/startplan.h"
 #include "start/productpage.h"
@@ -300,6 +302,15 @@ void SetupWizard::connectPage(PlanPage &page)
             [this] { m_footer->buttonToFocus()->setFocus(); });
     connect(&page, &PlanPage::goToFieldRequested, this, &SetupWizard::goToField);
     connect(&page, &PlanPage::stepRequested, this, &SetupWizard::goToStep);
+    if (const auto *review = qobject_cast<ReviewPage *>(&page))
+        connect(review, &ReviewPage::deploymentConfirmed, this, &SetupWizard::deployReviewed);
+}
+
+void SetupWizard::deployReviewed(const Review &review)
+{
+    goToStep(u"write"_s);
+    if (auto *page = qobject_cast<DeployPage *>(currentPage()))
+        page->deployReviewed(review);
 }
 
 void SetupWizard::addSidePanel()

@@ -19,6 +19,7 @@ struct ImportedCluster;
 class PendingBar;
 class PlanFiles;
 class PlanPage;
+struct Review;
 class SidePanel;
 class StartPage;
 class StepModel;
@@ -105,6 +106,7 @@ protected:
 private:
     void connectPages();
     void connectPage(PlanPage &page);
+    void deployReviewed(const Review &review);
     void addSidePanel();
     void connectStartPage();
     void setStartPageShown(bool isShown);
