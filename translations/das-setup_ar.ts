@@ -14032,6 +14032,24 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::PendingBar</name>
+    <message>
+        <source>Review a&amp;nd deploy</source>
+        <translation>المراجعة والنشر(&amp;N)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n changes are not deployed yet.</source>
+        <translation>
+            <numerusform>التغييرات التي لم تُنشر بعد: %n.</numerusform>
+            <numerusform>التغييرات التي لم تُنشر بعد: %n.</numerusform>
+            <numerusform>التغييرات التي لم تُنشر بعد: %n.</numerusform>
+            <numerusform>التغييرات التي لم تُنشر بعد: %n.</numerusform>
+            <numerusform>التغييرات التي لم تُنشر بعد: %n.</numerusform>
+            <numerusform>التغييرات التي لم تُنشر بعد: %n.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::PlanDrawing</name>
     <message>
         <source>Nothing was changed.</source>
@@ -14620,6 +14638,10 @@ before: %2</source>
         <source>If the cluster is deployed, the page signs in to the nodes and compares the plan with them. Otherwise, click Compare with nodes. The comparison changes nothing.</source>
         <translation>إذا كان العنقود منشورًا، تسجّل الصفحة الدخول إلى العقد وتقارن الخطة بها. وإلا فانقر على &quot;مقارنة بالعقد&quot;. لا تغيّر المقارنة شيئًا.</translation>
     </message>
+    <message>
+        <source>Deploy over SSH</source>
+        <translation>النشر عبر SSH</translation>
+    </message>
 </context>
 <context>
     <name>das::ReviewSummaryView</name>
@@ -15198,6 +15220,10 @@ before: %2</source>
     <message>
         <source>current</source>
         <translation>الحالية</translation>
+    </message>
+    <message>
+        <source>Pending changes</source>
+        <translation>تغييرات معلّقة</translation>
     </message>
 </context>
 <context>

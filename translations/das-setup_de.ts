@@ -13660,6 +13660,20 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::PendingBar</name>
+    <message>
+        <source>Review a&amp;nd deploy</source>
+        <translation>&amp;Weiter zur Überprüfung</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n changes are not deployed yet.</source>
+        <translation>
+            <numerusform>%n Änderung ist noch nicht bereitgestellt.</numerusform>
+            <numerusform>%n Änderungen sind noch nicht bereitgestellt.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::PlanDrawing</name>
     <message>
         <source>Nothing was changed.</source>
@@ -14215,6 +14229,10 @@ vorher: %2</translation>
     <message>
         <source>If the cluster is deployed, the page signs in to the nodes and compares the plan with them. Otherwise, click Compare with nodes. The comparison changes nothing.</source>
         <translation>Wenn der Cluster bereitgestellt ist, meldet sich die Seite bei den Knoten an und vergleicht den Plan mit ihnen. Klicken Sie andernfalls auf „Mit Knoten vergleichen“. Der Vergleich ändert nichts.</translation>
+    </message>
+    <message>
+        <source>Deploy over SSH</source>
+        <translation>Über SSH bereitstellen</translation>
     </message>
 </context>
 <context>
@@ -14778,6 +14796,10 @@ vorher: %2</translation>
     <message>
         <source>current</source>
         <translation>aktuell</translation>
+    </message>
+    <message>
+        <source>Pending changes</source>
+        <translation>Offene Änderungen</translation>
     </message>
 </context>
 <context>

@@ -719,6 +719,16 @@
     </message>
 </context>
 <context>
+    <name>das::PendingBar</name>
+    <message numerus="yes">
+        <source>%n changes are not deployed yet.</source>
+        <translation>
+            <numerusform>%n change is not deployed yet.</numerusform>
+            <numerusform>%n changes are not deployed yet.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::PlanDrawing</name>
     <message numerus="yes">
         <source>%n connections</source>

@@ -13660,6 +13660,20 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::PendingBar</name>
+    <message>
+        <source>Review a&amp;nd deploy</source>
+        <translation>Revisar y desple&amp;gar</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n changes are not deployed yet.</source>
+        <translation>
+            <numerusform>%n cambio aún no se ha desplegado.</numerusform>
+            <numerusform>%n cambios aún no se han desplegado.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::PlanDrawing</name>
     <message>
         <source>Nothing was changed.</source>
@@ -14215,6 +14229,10 @@ antes: %2</translation>
     <message>
         <source>If the cluster is deployed, the page signs in to the nodes and compares the plan with them. Otherwise, click Compare with nodes. The comparison changes nothing.</source>
         <translation>Si el clúster está desplegado, la página inicia sesión en los nodos y compara el plan con ellos. De lo contrario, haga clic en Comparar con nodos. La comparación no cambia nada.</translation>
+    </message>
+    <message>
+        <source>Deploy over SSH</source>
+        <translation>Desplegar por SSH</translation>
     </message>
 </context>
 <context>
@@ -14778,6 +14796,10 @@ antes: %2</translation>
     <message>
         <source>current</source>
         <translation>actual</translation>
+    </message>
+    <message>
+        <source>Pending changes</source>
+        <translation>Cambios pendientes</translation>
     </message>
 </context>
 <context>

@@ -13660,6 +13660,20 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::PendingBar</name>
+    <message>
+        <source>Review a&amp;nd deploy</source>
+        <translation>Revis&amp;ar e implantar</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n changes are not deployed yet.</source>
+        <translation>
+            <numerusform>%n alteração ainda não foi implantada.</numerusform>
+            <numerusform>%n alterações ainda não foram implantadas.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::PlanDrawing</name>
     <message>
         <source>Nothing was changed.</source>
@@ -14215,6 +14229,10 @@ antes: %2</translation>
     <message>
         <source>If the cluster is deployed, the page signs in to the nodes and compares the plan with them. Otherwise, click Compare with nodes. The comparison changes nothing.</source>
         <translation>Se o cluster estiver implantado, a página faz login nos nós e compara o plano com eles. Caso contrário, clique em Comparar com os nós. A comparação não altera nada.</translation>
+    </message>
+    <message>
+        <source>Deploy over SSH</source>
+        <translation>Implantar via SSH</translation>
     </message>
 </context>
 <context>
@@ -14778,6 +14796,10 @@ antes: %2</translation>
     <message>
         <source>current</source>
         <translation>atual</translation>
+    </message>
+    <message>
+        <source>Pending changes</source>
+        <translation>Alterações pendentes</translation>
     </message>
 </context>
 <context>

@@ -13567,6 +13567,19 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::PendingBar</name>
+    <message>
+        <source>Review a&amp;nd deploy</source>
+        <translation>审阅并部署(&amp;N)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n changes are not deployed yet.</source>
+        <translation>
+            <numerusform>%n 项更改尚未部署。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::PlanDrawing</name>
     <message>
         <source>Nothing was changed.</source>
@@ -14114,6 +14127,10 @@ before: %2</source>
     <message>
         <source>If the cluster is deployed, the page signs in to the nodes and compares the plan with them. Otherwise, click Compare with nodes. The comparison changes nothing.</source>
         <translation>如果集群已部署，此页面会登录节点并将方案与其比较。否则，请点击“与节点比较”。比较不会做任何更改。</translation>
+    </message>
+    <message>
+        <source>Deploy over SSH</source>
+        <translation>通过 SSH 部署</translation>
     </message>
 </context>
 <context>
@@ -14673,6 +14690,10 @@ before: %2</source>
     <message>
         <source>current</source>
         <translation>当前</translation>
+    </message>
+    <message>
+        <source>Pending changes</source>
+        <translation>待部署的更改</translation>
     </message>
 </context>
 <context>
