@@ -14738,15 +14738,15 @@ before: %2</source>
     </message>
     <message>
         <source>&lt;host&gt;</source>
-        <translation>&lt;المضيف&gt;</translation>
+        <translation>&lt;host&gt;</translation>
     </message>
     <message>
         <source>&lt;service&gt;</source>
-        <translation>&lt;الخدمة&gt;</translation>
+        <translation>&lt;service&gt;</translation>
     </message>
     <message>
         <source>&lt;database&gt;</source>
-        <translation>&lt;قاعدة البيانات&gt;</translation>
+        <translation>&lt;database&gt;</translation>
     </message>
     <message>
         <source>Choose &amp;driver...</source>
