@@ -192,6 +192,13 @@ private slots:
         fixture.driver.saveScreenshot(u"review-not-compared"_s);
     }
 
+    void nodes_are_not_ready_before_the_result_of_the_check_has_arrived()
+    {
+        WizardWithFakeNodes fixture;
+        QThreadPool::globalInstance()->waitForDone();
+        QCOMPARE(fixture.page()->reasonNotReady(), u"Checking the nodes"_s);
+    }
+
     void nodes_are_checked_deployed_and_restored()
     {
         WizardWithFakeNodes fixture;

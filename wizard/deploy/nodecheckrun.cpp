@@ -40,6 +40,7 @@ NodeCheckRun::NodeCheckRun(QObject *parent) : QObject(parent)
     connect(&m_watcher, &QFutureWatcherBase::finished, this, [this] {
         if (m_watcher.isCanceled())
             return;
+        m_isAwaitingResult = false;
         const Result<DeploymentResult> checkResult = m_watcher.result();
         m_failure = checkResult ? QString() : checkResult.error().text();
         if (checkResult) {
@@ -71,6 +72,7 @@ void NodeCheckRun::update(const DeploymentInput &work, const SshAccess &access)
     m_hasCheckStarted = std::exchange(m_isCheckRequested, false);
     if (!m_hasCheckStarted)
         return;
+    m_isAwaitingResult = true;
     m_watcher.setFuture(QtConcurrent::run(
         [work, baseOptions = createDeploymentOptions(DeploymentKind::Check, access)](
             QPromise<Result<DeploymentResult>> &promise) {
@@ -97,7 +99,7 @@ QString NodeCheckRun::reasonNotReady() const
 {
     if (!m_hasCheckStarted)
         return tr("Check the nodes to continue");
-    if (m_watcher.isRunning())
+    if (m_isAwaitingResult)
         return tr("Checking the nodes");
     if (!m_failure.isEmpty())
         return tr("The nodes could not be checked");
@@ -124,7 +126,7 @@ DeployMessage NodeCheckRun::message() const
         return {u"todo"_s, tr("Nodes not checked yet"),
                 tr("Checks the requirements and connections of each node. Nothing is changed."),
                 tr("Chec&k nodes")};
-    if (m_watcher.isRunning())
+    if (m_isAwaitingResult)
         return {u"running"_s, tr("Checking %n nodes", nullptr, int(m_nodes.size())),
                 tr("Checks the requirements and connections of each node. Nothing is changed.")};
     if (!m_failure.isEmpty())

@@ -73,6 +73,8 @@ private:
     bool m_isCheckRequested = false;
     bool m_hasCheckStarted = false; ///< True if a check has been started for m_plan and m_access.
     QString m_failure;              ///< The reason why the check could not run. Empty if it ran.
+    /// True until the result has arrived. The watcher stops running before its signal is delivered.
+    bool m_isAwaitingResult = false;
     QFutureWatcher<Result<DeploymentResult>> m_watcher;
 };
 
