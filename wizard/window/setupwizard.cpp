@@ -6,6 +6,7 @@
 #include "product/folderscanner.h"
 #include "review/reviewpage.h"
 #include "session/deploymentstate.h"
+#include "session/generatedpasswords.h"
 #include "session/startplan.h"
 #include "start/productpage.h"
 #include "start/startpage.h"
@@ -46,6 +47,7 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
       m_pendingBar(new PendingBar)
 {
     installAccessibilityWorkarounds();
+    GeneratedPasswords::of(session); // It loads the saved passwords, which any page may need.
     setWindowFlags(Qt::Window);
     setAcceptDrops(true);
     installEventFilter(m_planFiles); // PlanFiles opens plan files that are dropped on the window.
