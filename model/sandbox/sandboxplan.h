@@ -6,8 +6,8 @@
 namespace das {
 
 /// Returns a plan for a trial cluster on this computer, with its installation folders in `folder`.
-/// It has seven nodes if `pack` is the sample pack, and otherwise two. Its ports are currently
-/// free.
+/// The plan has seven nodes if `pack` is the sample pack, and otherwise two. All ports in the plan
+/// are currently free.
 ClusterPlan sandboxPlan(const ProductProfile &profile, const QString &pack, const QString &folder);
 
 /// Returns false if the user has pointed `plan` to a database server, a repository or an

@@ -110,7 +110,8 @@ void ChangeSummary::showObservedChanges()
     const Review &review = m_comparison.review();
     const ClusterPreview &preview = m_comparison.preview();
     QStringList lines = review.summary();
-    lines.removeOne(review.eventLossWarning); // It goes into the notes, which never scroll.
+    // The warning about lost events is shown below the summary, where it cannot scroll away.
+    lines.removeOne(review.eventLossWarning);
     for (const Risk risk : review.risks)
         lines.append(riskTexts(risk).explanation);
     QString icon = review.hasChanges() ? QString() : u"ok"_s;

@@ -47,7 +47,8 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
       m_pendingBar(new PendingBar)
 {
     installAccessibilityWorkarounds();
-    GeneratedPasswords::of(session); // It loads the saved passwords, which any page may need.
+    // Creating GeneratedPasswords loads the saved passwords, which any page may need.
+    GeneratedPasswords::of(session);
     setWindowFlags(Qt::Window);
     setAcceptDrops(true);
     installEventFilter(m_planFiles); // PlanFiles opens plan files that are dropped on the window.
