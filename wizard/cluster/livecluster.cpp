@@ -62,7 +62,7 @@ void LiveCluster::checkStatusNow()
                            &NodeDiagnosis::state) > 0)
         // A node may be unreachable because a password was mistyped, so ask for the passwords
         // again.
-        m_tasks.forgetPasswords();
+        DeploymentState::of(m_session).forgetPasswords();
     m_wasStatusCheckRequested = true;
     restartPolling();
 }
@@ -192,7 +192,6 @@ void LiveCluster::handlePlanChange()
 void LiveCluster::resetForNewPlan()
 {
     m_tasks.cancelAll();
-    m_tasks.forgetPasswords();
     m_plan = m_session.plan();
     m_wasStatusCheckRequested = false;
     m_runningCommand.reset();

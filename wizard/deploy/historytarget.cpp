@@ -21,10 +21,7 @@ HistoryTarget::HistoryTarget(PlanPage &page, PlanSession &session)
         const Row &row = m_model->rows()[index.row()];
         m_tasks.dialogs().showText(row.timeAndAuthor, row.nodes + u"\n\n"_s + row.changes);
     });
-    connect(&session, &PlanSession::planReplaced, this, [this] {
-        m_tasks.cancelAll();
-        m_tasks.forgetPasswords();
-    });
+    connect(&session, &PlanSession::planReplaced, this, [this] { m_tasks.cancelAll(); });
 }
 
 bool HistoryTarget::canSignIn() const
@@ -69,7 +66,7 @@ void HistoryTarget::finish(const DeploymentResult &result)
     if (!result.history.isEmpty())
         DeploymentState::of(session()).markAsDeployed();
     if (!result.outcome.isComplete()) {
-        m_tasks.forgetPasswords(); // One of them may be mistyped.
+        DeploymentState::of(session()).forgetPasswords(); // One of them may be mistyped.
         DeployMessage message = messageForOutcome(result.outcome);
         message.fixButtonText = tr("Re&fresh");
         return showHistory(result.history, message);

@@ -63,7 +63,6 @@ SshDeployTarget::SshDeployTarget(PlanPage &page, PlanSession &session)
             [this](const QModelIndex &index) { showLog(index.row()); });
     connect(m_fields, &SshFields::passwordEdited, this, &DeployTarget::changed);
     connect(m_nodeCheck, &NodeCheckRun::changed, this, &DeployTarget::changed);
-    connect(&session, &PlanSession::planReplaced, &m_tasks, &ClusterTasks::forgetPasswords);
     // The scrolling is queued, because the page has to fill and show the table first.
     connect(m_nodeCheck, &NodeCheckRun::changed, this, &SshDeployTarget::scrollToFailedNode,
             Qt::QueuedConnection);
@@ -338,7 +337,7 @@ void SshDeployTarget::prepareNextRun(const DeploymentResult &result, DeploymentK
     using enum DeploymentResult::Status;
     const bool isUnfinished = result.status == Failed || result.status == Stopped;
     if (result.status == Failed)
-        m_tasks.forgetPasswords(); // One of them may be mistyped.
+        DeploymentState::of(session()).forgetPasswords(); // One of them may be mistyped.
     m_resumeAtNodeId.clear();
     if (kind == DeploymentKind::Undo) {
         m_canRestore = isUnfinished;

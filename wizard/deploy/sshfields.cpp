@@ -97,7 +97,7 @@ void SshFields::addSignInFields()
                              "saved.")});
     password->setEchoMode(QLineEdit::Password);
     connect(password, &QLineEdit::textEdited, this, [this](const QString &text) {
-        DeploymentState::of(m_session).setSshPassword(text);
+        DeploymentState::of(m_session).setPassword(PasswordKind::Ssh, text);
         emit passwordEdited();
     });
 }

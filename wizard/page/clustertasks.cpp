@@ -67,12 +67,6 @@ void ClusterTasks::cancelAll()
     }
 }
 
-void ClusterTasks::forgetPasswords()
-{
-    m_sshPassword.clear();
-    m_sudoPassword.clear();
-}
-
 bool ClusterTasks::canConnect() const
 {
     const auto isComplete = [](const NodePlan &node) {
@@ -111,9 +105,6 @@ QWidget *ClusterTasks::window() const
 NodeAccess ClusterTasks::createNodeAccess(ClusterTask &task)
 {
     NodeAccess options{.access = DeploymentState::of(m_session).access()};
-    if (options.access.password.isEmpty())
-        options.access.password = m_sshPassword;
-    options.access.sudoPassword = m_sudoPassword;
     options.isLocal = areNodesLocal();
     options.isCancelled = [&task] { return task.isCancelled(); };
     options.signIn.trustHostKeys = [this, &task](const QList<HostKey> &keys) {
@@ -143,8 +134,8 @@ void ClusterTasks::askForPassword(PasswordKind kind, const QString &host,
     const bool isForSsh = kind == PasswordKind::Ssh;
     const QString label = isForSsh ? tr("Password for SSH on %1") : tr("Password for sudo on %1");
     dialogs().askForPassword(label.arg(host), tr("&Sign in"),
-                             [this, isForSsh, answer](const QString &password) {
-                                 (isForSsh ? m_sshPassword : m_sudoPassword) = password;
+                             [this, kind, answer](const QString &password) {
+                                 DeploymentState::of(m_session).setPassword(kind, password);
                                  answer(password);
                              });
 }

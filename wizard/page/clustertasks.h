@@ -71,8 +71,6 @@ public:
     /// must be one that DAS Setup supports.
     std::shared_ptr<ClusterTask> start(const Function &function);
     void cancelAll();
-    /// Discards the passwords that the dialogs have asked for, so that the next task asks again.
-    void forgetPasswords();
     /// Returns true if the plan has a supported product, and every node has a valid ID, address and
     /// folder.
     bool canConnect() const;
@@ -92,8 +90,6 @@ private:
 
     PlanSession &m_session;
     const PlanPage &m_page;
-    QString m_sshPassword;
-    QString m_sudoPassword;
     QList<std::weak_ptr<ClusterTask>> m_tasks;
     QThreadPool m_threadPool;
 };

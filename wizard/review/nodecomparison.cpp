@@ -14,10 +14,7 @@ NodeComparison::NodeComparison(PlanSession &session, PlanPage &page)
       m_session(session),
       m_tasks(session, page)
 {
-    connect(&session, &PlanSession::planReplaced, this, [this] {
-        m_wasRequested = false;
-        m_tasks.forgetPasswords();
-    });
+    connect(&session, &PlanSession::planReplaced, this, [this] { m_wasRequested = false; });
     connect(&session, &PlanSession::planChanged, this, &NodeComparison::invalidate);
     connect(&session, &PlanSession::newPasswordNamesChanged, this, &NodeComparison::invalidate);
     connect(&DeploymentState::of(session), &DeploymentState::nodesChanged, this,
@@ -83,7 +80,7 @@ void NodeComparison::finish(const DeploymentResult &result, const ClusterPreview
     m_preview = preview;
     m_failureText = result.outcome.cause;
     if (!result.review) {
-        m_tasks.forgetPasswords(); // One of them may be mistyped.
+        DeploymentState::of(m_session).forgetPasswords(); // One of them may be mistyped.
     } else if (hasDeployedNodes(m_review)) {
         DeploymentState::of(m_session).markAsDeployed();
     }

@@ -79,11 +79,24 @@ SshAccess DeploymentState::access() const
     SshAccess access = sshAccessFromPlan(m_session.plan());
     access.keyFile = m_session.resolvePath(access.keyFile);
     access.password = m_sshPassword;
+    access.sudoPassword = m_sudoPassword;
     return access;
+}
+
+void DeploymentState::setPassword(PasswordKind kind, const QString &password)
+{
+    (kind == PasswordKind::Ssh ? m_sshPassword : m_sudoPassword) = password;
+}
+
+void DeploymentState::forgetPasswords()
+{
+    m_sshPassword.clear();
+    m_sudoPassword.clear();
 }
 
 void DeploymentState::load()
 {
+    forgetPasswords();
     const QVariantMap plans = QSettings().value(kDeployedPlansSettingsKey).toMap();
     m_deployedAddresses = plans.value(m_session.filePath()).toStringList();
     forgetStoredPlans();

@@ -3,6 +3,7 @@
 #include "plan/storedplan.h"
 #include "session/plansession.h"
 #include "transport/sshaccess.h"
+#include "transport/sshtransport.h"
 
 #include <QObject>
 
@@ -32,10 +33,12 @@ public:
     /// not prove that nothing is pending: only a Review compares files, and the nodes may be
     /// unobserved.
     const QList<SettingChange> &pendingSettings() const { return m_pendingSettings; }
-    /// Returns the SSH settings of the plan together with the password that the user has entered.
+    /// Returns the SSH settings of the plan together with the passwords that the user has entered.
     SshAccess access() const;
-    /// Sets the password for SSH and sudo. It stays in memory only.
-    void setSshPassword(const QString &password) { m_sshPassword = password; }
+    /// Remembers a password for all pages, in memory only, until another plan is opened.
+    void setPassword(PasswordKind kind, const QString &password);
+    /// Discards the passwords, so that the next sign-in asks again.
+    void forgetPasswords();
 
 signals:
     /// Emitted when isKnownAsDeployed() or pendingSettings() may have changed.
@@ -56,6 +59,7 @@ private:
     QList<ClusterPlan> m_storedPlans;
     QList<SettingChange> m_pendingSettings;
     QString m_sshPassword;
+    QString m_sudoPassword;
 };
 
 } // namespace das
