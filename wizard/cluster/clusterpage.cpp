@@ -161,7 +161,7 @@ void ClusterPage::showEvent(QShowEvent *event)
 
 void ClusterPage::resizeEvent(QResizeEvent *event)
 {
-    constexpr qreal kMinWidthForColumnLines = 50;
+    constexpr qreal kMinWidthForColumnLines = 44;
     PlanPage::resizeEvent(event);
     const bool isWide = width() >= Grid(this).lines(kMinWidthForColumnLines);
     m_drawingAndDetails->setDirection(isWide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);

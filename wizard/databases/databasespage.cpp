@@ -116,7 +116,6 @@ bool DatabasesPage::focusField(const QString &settingPath)
 {
     if (const QModelIndex cell = m_model->cellForKey(settingPath); cell.isValid()) {
         m_table->setCurrentIndex(cell);
-        m_form->ensureWidgetVisible(m_table);
         m_table->setFocus(Qt::OtherFocusReason);
         return true;
     }
@@ -194,7 +193,7 @@ void DatabasesPage::addDatabaseTable()
     m_table = new PlanTable(u"databasesTable"_s);
     m_table->setAccessibleName(tr("Databases"));
     m_table->setModel(m_model);
-    m_table->setVisibleRowRange(1, 12);
+    m_table->setVisibleRowRange(1);
     m_form->addWidget(m_table);
     m_localRegistryHint = new SecondaryLabel;
     m_localRegistryHint->setObjectName(u"localDatabasesLabel"_s);

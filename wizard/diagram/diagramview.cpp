@@ -23,8 +23,11 @@ namespace {
 
 constexpr qreal kDiagramFontSizePixels = 13;
 constexpr int kDiagramMargin = 12;
+/// Up to this height, the view grows instead of scrolling, because its page can scroll.
+constexpr qreal kMaxUnscrolledHeightLines = 32;
 // The zoom limits of the diagram. At 1, node names are as large as the window's normal text.
-constexpr qreal kMinimumZoomFactor = 0.62;
+constexpr qreal kMinimumZoomFactor = 0.54;
+constexpr qreal kReadableZoomFactor = 0.62; ///< The view asks for enough height for this.
 constexpr qreal kMaximumZoomFactor = 1.5;
 
 /// Returns the gap between two cards in the direction of an arrow key. It is negative if `to` does
@@ -229,6 +232,9 @@ void DiagramView::updateScale()
     // change the zoom, and the bar would flicker on and off.
     const QSizeF availableSize = maximumViewportSize() - margins;
     const qreal unit = QFontInfo(font()).pixelSize() / kDiagramFontSizePixels;
+    setMinimumHeight(
+        std::min(qCeil(drawing.height() * kReadableZoomFactor * unit) + margins.height(),
+                 Grid(this).lines(kMaxUnscrolledHeightLines)));
     m_zoomFactor = std::clamp(std::min(availableSize.width() / drawing.width(),
                                        availableSize.height() / drawing.height()),
                               kMinimumZoomFactor * unit, kMaximumZoomFactor * unit);

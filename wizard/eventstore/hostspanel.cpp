@@ -22,9 +22,7 @@ namespace das {
 
 namespace {
 
-/// The minimum and maximum number of visible table rows. A table with more rows scrolls.
 constexpr int kMinHostRows = 3;
-constexpr int kMaxHostRows = 6;
 /// The height, in table rows, that the empty table needs to show its "No host names" message.
 constexpr int kEmptyTableHeightInRows = 4;
 
@@ -156,7 +154,7 @@ void HostsPanel::updateControls()
     m_removeButton->setEnabled(m_table->selectionModel()->hasSelection());
     const bool isEmpty = m_model->rowCount() == 0;
     m_emptyState->setVisible(isEmpty);
-    m_table->setVisibleRowRange(isEmpty ? kEmptyTableHeightInRows : kMinHostRows, kMaxHostRows);
+    m_table->setVisibleRowRange(isEmpty ? kEmptyTableHeightInRows : kMinHostRows);
 }
 
 } // namespace das

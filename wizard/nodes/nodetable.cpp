@@ -3,6 +3,7 @@
 #include "nodes/nodedelegate.h"
 #include "nodes/nodetablemodel.h"
 #include "widgets/controls.h"
+#include "widgets/pagebody.h"
 #include "widgets/plantable.h"
 
 #include <QHeaderView>
@@ -145,6 +146,13 @@ QString NodeTable::selectedText() const
         });
     }
     return lines.join(u'\n');
+}
+
+void NodeTable::currentChanged(const QModelIndex &current, const QModelIndex &previous)
+{
+    QTableView::currentChanged(current, previous);
+    if (current.isValid())
+        scrollIntoView(*viewport(), visualRect(current));
 }
 
 void NodeTable::keyPressEvent(QKeyEvent *event)

@@ -44,6 +44,7 @@ signals:
     void columnSetChanged(NodeColumnSet columnSet);
 
 protected:
+    void currentChanged(const QModelIndex &current, const QModelIndex &previous) override;
     void keyPressEvent(QKeyEvent *event) override;
     /// Moves to the cell below when the user commits an edit with Enter, as in a spreadsheet.
     void closeEditor(QWidget *editor, QAbstractItemDelegate::EndEditHint hint) override;

@@ -3,6 +3,7 @@
 #include "plan/databases.h"
 #include "widgets/chevronbutton.h"
 #include "widgets/controls.h"
+#include "widgets/pagebody.h"
 
 #include <QLabel>
 #include <QScrollBar>
@@ -22,16 +23,12 @@ constexpr qreal kMaxWidthInLineHeights = 64; ///< The maximum form width, in lin
 
 } // namespace
 
-Form::Form(PlanSession &session, QWidget *parent) : QScrollArea(parent), m_session(session)
+Form::Form(PlanSession &session, QWidget *parent) : QWidget(parent), m_session(session)
 {
-    makeScrollAreaFrameless(*this);
-    setWidgetResizable(true);
-    auto *content = new QWidget;
-    m_rowsLayout = newLayout<QVBoxLayout>(content, 2.0 / 5);
+    m_rowsLayout = newLayout<QVBoxLayout>(this, 2.0 / 5);
     m_rowsLayout->addStretch();
-    content->setMaximumWidth(Grid(this).lines(kMaxWidthInLineHeights));
-    setWidget(content);
-    content->setAutoFillBackground(false);
+    setMaximumWidth(Grid(this).lines(kMaxWidthInLineHeights));
+
     m_showIssuesTimer.setSingleShot(true);
     m_showIssuesTimer.setInterval(300ms);
     connect(&m_showIssuesTimer, &QTimer::timeout, this, &Form::showIssues);
@@ -150,7 +147,6 @@ bool Form::focusField(const QString &planKey)
             }
             if (field == nullptr || !field->isVisibleTo(this))
                 continue;
-            ensureWidgetVisible(field);
             field->setFocus(Qt::OtherFocusReason);
             return true;
         }
@@ -181,20 +177,9 @@ void Form::scrollTo(QWidget *widget)
 {
     QTimer::singleShot(0, widget, [this, widget] {
         m_rowsLayout->activate();
-        QApplication::sendPostedEvents(this->widget(), QEvent::LayoutRequest);
-        const QRect widgetRect(widget->mapTo(this->widget(), QPoint()), widget->size());
-        ensureVisible(widgetRect.left(), widgetRect.bottom(), 0, 1);
-        // Scroll to the widget's top edge last, so that this edge stays visible if the widget is
-        // taller than the form.
-        ensureVisible(widgetRect.left(), widgetRect.top(), 0, 0);
+        QApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+        scrollIntoView(*widget, widget->rect());
     });
-}
-
-QSize Form::minimumSizeHint() const
-{
-    // The form cannot scroll horizontally, so it must be at least as wide as its content.
-    const int width = widget()->minimumSizeHint().width() + verticalScrollBar()->sizeHint().width();
-    return {width, Grid(this).lines(4)};
 }
 
 void Form::scheduleIssueUpdate()

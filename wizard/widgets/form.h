@@ -7,8 +7,8 @@
 #include "widgets/formrow.h"
 
 #include <QList>
-#include <QScrollArea>
 #include <QTimer>
+#include <QWidget>
 
 #include <functional>
 
@@ -17,11 +17,11 @@ class QVBoxLayout;
 
 namespace das {
 
-/// A vertically scrolling list of labelled fields that are bound to the plan.
+/// A list of labelled fields that are bound to the plan.
 ///
 /// Each field shows its issue below it. A new issue appears 300 ms after the last change, or
 /// immediately when the field loses focus. A resolved issue disappears immediately.
-class Form : public QScrollArea {
+class Form : public QWidget {
     Q_OBJECT
 
 public:
@@ -64,8 +64,6 @@ public:
     {
         m_isIssueExcluded = isExcluded;
     }
-
-    QSize minimumSizeHint() const override;
 
 private:
     friend class FormRow;

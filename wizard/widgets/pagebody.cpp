@@ -16,7 +16,9 @@ PageBody::PageBody()
     content->setAutoFillBackground(false);
     connect(qApp, &QApplication::focusChanged, this,
             [this](QWidget * /*old*/, QWidget *focusedWidget) {
-                if (focusedWidget != nullptr && widget()->isAncestorOf(focusedWidget))
+                // Scrolling during a click would move the target away from the pointer.
+                if (focusedWidget != nullptr && widget()->isAncestorOf(focusedWidget) &&
+                    QApplication::mouseButtons() == Qt::NoButton)
                     ensureWidgetVisible(focusedWidget);
             });
 }
@@ -31,11 +33,6 @@ bool PageBody::eventFilter(QObject *watched, QEvent *event)
 void PageBody::resizeEvent(QResizeEvent *event)
 {
     QScrollArea::resizeEvent(event);
-    // Discard the heights that the layout has cached for the child widgets. Qt assumes that a
-    // height depends only on the width, but the height of the issue list (IssueStrip) also depends
-    // on the height of the page.
-    for (QWidget *child : widget()->findChildren<QWidget *>(QString(), Qt::FindDirectChildrenOnly))
-        child->updateGeometry();
     resizeContent();
 }
 
@@ -50,6 +47,18 @@ void PageBody::resizeContent()
                               ? m_contentLayout->minimumHeightForWidth(viewportSize.width())
                               : m_contentLayout->minimumSize().height();
     widget()->resize(viewportSize.width(), std::max(viewportSize.height(), minHeight));
+}
+
+void scrollIntoView(const QWidget &widget, const QRect &rect)
+{
+    for (QWidget *parent = widget.parentWidget(); parent != nullptr;
+         parent = parent->parentWidget()) {
+        if (auto *body = qobject_cast<PageBody *>(parent)) {
+            const int top = widget.mapTo(body->widget(), rect.topLeft()).y();
+            body->ensureVisible(0, top + rect.height(), 0, 0);
+            body->ensureVisible(0, top, 0, 0);
+        }
+    }
 }
 
 } // namespace das

@@ -26,4 +26,8 @@ private:
     QVBoxLayout *m_contentLayout;
 };
 
+/// Scrolls the page that contains `widget` until `rect` is visible, or else its top edge. `rect` is
+/// in the coordinates of `widget`.
+void scrollIntoView(const QWidget &widget, const QRect &rect);
+
 } // namespace das

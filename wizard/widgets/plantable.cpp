@@ -2,6 +2,7 @@
 
 #include "widgets/celldelegate.h"
 #include "widgets/controls.h"
+#include "widgets/pagebody.h"
 #include "widgets/statedelegate.h"
 
 #include <QHeaderView>
@@ -42,6 +43,7 @@ PlanTable::PlanTable(const QString &objectName, QWidget *parent) : QTableView(pa
 {
     setObjectName(objectName);
     setShowGrid(false);
+    setSizeAdjustPolicy(AdjustToContents);
     setWordWrap(false);
     setTextElideMode(Qt::ElideMiddle);
     setItemDelegate(new CellDelegate(this));
@@ -93,7 +95,7 @@ QSize PlanTable::sizeHint() const
     const int rows = model() == nullptr ? 0 : model()->rowCount();
     const int visibleRows = std::clamp(rows, m_minVisibleRowCount,
                                        std::max(m_minVisibleRowCount, m_maxVisibleRowCount));
-    return {QTableView::sizeHint().width(), heightForRows(visibleRows)};
+    return {minimumSizeHint().width(), heightForRows(visibleRows)};
 }
 
 QSize PlanTable::minimumSizeHint() const
@@ -106,6 +108,13 @@ int PlanTable::sizeHintForColumn(int column) const
     const Grid grid(this);
     return std::max(QTableView::sizeHintForColumn(column) + grid.lines(1),
                     grid.chars(m_minColumnWidthsInChars.value(column, 0)));
+}
+
+void PlanTable::currentChanged(const QModelIndex &current, const QModelIndex &previous)
+{
+    QTableView::currentChanged(current, previous);
+    if (current.isValid())
+        scrollIntoView(*viewport(), visualRect(current));
 }
 
 void PlanTable::keyPressEvent(QKeyEvent *event)

@@ -31,9 +31,10 @@ public:
     /// Distributes the table's width among the columns according to their content, now and after
     /// each resize. Call it again whenever the content changes.
     void fitColumnsToWidth();
-    /// Makes the table as tall as its rows, but between `minRows` and `maxRows` rows. Use it for a
-    /// table inside a form.
-    void setVisibleRowRange(int minRows, int maxRows);
+    /// Makes the table as tall as its rows, but between `minRows` and `maxRows` rows. A table on a
+    /// page
+    /// needs no maximum, because the page scrolls.
+    void setVisibleRowRange(int minRows, int maxRows = std::numeric_limits<int>::max());
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
@@ -45,6 +46,7 @@ signals:
     void spaceKeyPressed();
 
 protected:
+    void currentChanged(const QModelIndex &current, const QModelIndex &previous) override;
     int sizeHintForColumn(int column) const override;
     void keyPressEvent(QKeyEvent *event) override;
     /// Moves to the cell below when the user commits an edit with Enter, as in a spreadsheet.
