@@ -25,18 +25,6 @@ namespace {
 constexpr qreal kDatabaseTypeWidthChars = 26;
 constexpr qreal kServiceFieldWidthChars = 18;
 
-/// Gives the labels of `fields` the same width, so that the fields line up vertically.
-void alignLabels(const QWidget &form, const QList<const QWidget *> &fields)
-{
-    QList<QLabel *> labels = form.findChildren<QLabel *>();
-    labels.removeIf([&fields](const QLabel *label) { return !fields.contains(label->buddy()); });
-    int width = 0;
-    for (const QLabel *label : std::as_const(labels))
-        width = std::max(width, label->sizeHint().width());
-    for (QLabel *label : std::as_const(labels))
-        label->setMinimumWidth(width);
-}
-
 QStringList databaseTypeTitles()
 {
     QStringList titles;
@@ -200,8 +188,6 @@ void ServerRows::addCredentialRows()
         new PasswordField(m_session, kDatabasePasswordName, u"accountsPasswordEdit"_s)};
     m_userAndPasswordRow->addField(DatabasesPage::tr("Pass&word"), m_passwordFields[0],
                                    connectionPlanKey("password"_L1), kUserNameFieldWidthChars);
-    alignLabels(m_form,
-                {m_hostRow->fieldForKey(connectionPlanKey("port"_L1)), m_passwordFields[0]});
     m_passwordOnlyRow = m_form.addRow();
     m_passwordOnlyRow->addField(DatabasesPage::tr("Pass&word"), m_passwordFields[1],
                                 connectionPlanKey("password"_L1), kNameFieldWidthChars);
@@ -227,7 +213,7 @@ void ServerRows::addRememberPasswordRow()
 void ServerRows::addUrlPreviewRow()
 {
     m_urlPreviewRow = m_form.addRow();
-    m_urlPreview = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
+    m_urlPreview = new ElidedLabel(2, ElidedLabel::TextColour::Secondary);
     m_urlPreview->setObjectName(u"databaseUrlLabel"_s);
     m_urlPreviewRow->addField(tr("URL"), m_urlPreview, connectionPlanKey("urlOptions"_L1));
     QPushButton *editUrlButton =

@@ -10,7 +10,6 @@
 
 #include <QAction>
 #include <QDir>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSignalBlocker>
@@ -116,22 +115,17 @@ QLayout *PackChoice::createPackPathRow()
         if (plan().source.startsWith(u'~'))
             setPackPath(m_session.resolvePath(plan().source));
     });
-    auto *label = new QLabel(tr("Product &pack"));
-    label->setBuddy(m_pathEdit);
-    auto *pathLayout = newLayout<QHBoxLayout>(nullptr, 2.0 / 3);
-    pathLayout->addWidget(label);
-    pathLayout->addWidget(m_pathEdit, 1);
     auto *buttons = newLayout<QHBoxLayout>();
     const auto addButton = [&](const QString &text, const QString &name,
                                void (PackChoice::*onClicked)()) {
         QPushButton *button = newButton(text, name);
         connect(button, &QPushButton::clicked, this, onClicked);
-        buttons->addWidget(button);
+        buttons->addWidget(button, 0, Qt::AlignBottom);
     };
     addButton(tr("Choose &zip..."), u"chooseZipButton"_s, &PackChoice::chooseFile);
     addButton(tr("Choose folder..."), u"chooseFolderButton"_s, &PackChoice::chooseFolder);
     auto *row = new WrappingRow(1.0 / 2);
-    row->addLayout(pathLayout, 1);
+    row->addWidget(withLabelAbove(tr("Product &pack"), m_pathEdit), 1);
     row->addLayout(buttons);
     return row;
 }

@@ -10,7 +10,6 @@
 
 #include <QComboBox>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QStandardItemModel>
 #include <QStyledItemDelegate>
 
@@ -102,12 +101,9 @@ ProductChoice::ProductChoice(PlanSession &session)
     auto *row = newLayout<QHBoxLayout>(this, 2.0 / 3);
     const auto addComboBox = [&](const QString &text, QComboBox *combo, const QString &name,
                                  int width) {
-        auto *label = new QLabel(text);
-        label->setBuddy(combo);
         combo->setObjectName(name);
         combo->setFixedWidth(grid.chars(width));
-        row->addWidget(label);
-        row->addWidget(combo);
+        row->addWidget(withLabelAbove(text, combo));
     };
     addComboBox(tr("Pro&duct"), m_productCombo, u"productCombo"_s, 40);
     addComboBox(tr("&Version"), m_versionCombo, u"versionCombo"_s, 16);

@@ -160,13 +160,9 @@ void ProductPage::addDeferredWidgets()
     m_pack = new PackChoice(*this, session());
     delete body()->takeAt(0);
     const QList<QWidget *> rows{nameRow, m_pack, m_productChoice};
-    int labelWidth = 0;
-    for (QWidget *row : rows) {
-        body()->insertWidget(int(rows.indexOf(row)), row);
-        labelWidth = std::max(labelWidth, row->findChild<QLabel *>()->sizeHint().width());
-    }
     for (QWidget *row : rows)
-        row->findChild<QLabel *>()->setMinimumWidth(labelWidth);
+        body()->insertWidget(int(rows.indexOf(row)), row);
+
     QList<QWidget *> tabOrder = tabStops();
     tabOrder.removeIf(
         [&existingTabStops](const QWidget *stop) { return existingTabStops.contains(stop); });
@@ -184,22 +180,15 @@ void ProductPage::addDeferredWidgets()
 QWidget *ProductPage::createClusterNameRow()
 {
     const Setting &setting = *settingForPlanKey(u"name"_s);
-    auto *row = new QWidget;
-    auto *label = new QLabel(Text::tr(setting.label), row);
-    m_clusterNameEdit = new QLineEdit(plan().name, row);
+    m_clusterNameEdit = new QLineEdit(plan().name);
     m_clusterNameEdit->setObjectName(u"clusterNameEdit"_s);
     m_clusterNameEdit->setPlaceholderText(tr("such as Orders"));
     m_clusterNameEdit->setMaxLength(kMaxClusterNameLength);
     m_clusterNameEdit->setMaximumWidth(Grid(this).chars(kClusterNameWidthChars));
     setHelp(*m_clusterNameEdit, Text::tr(setting.help));
-    label->setBuddy(m_clusterNameEdit);
     connect(m_clusterNameEdit, &QLineEdit::textEdited, this,
             [this](const QString &text) { session().rename(text.trimmed()); });
-    auto *layout = newLayout<QHBoxLayout>(row, 2.0 / 3);
-    layout->addWidget(label);
-    layout->addWidget(m_clusterNameEdit, 1);
-    layout->addStretch();
-    return row;
+    return withLabelAbove(Text::tr(setting.label), m_clusterNameEdit);
 }
 
 void ProductPage::addDeploymentPatternCards()

@@ -7,6 +7,7 @@
 #include "widgets/screenreader.h"
 
 #include <QAbstractItemView>
+#include <QBoxLayout>
 #include <QClipboard>
 #include <QEvent>
 #include <QPainter>
@@ -130,6 +131,17 @@ QLabel *newHeading(const QString &text, qreal scale)
     heading->setTextFormat(Qt::PlainText);
     heading->setFont(scaledFont(QApplication::font(), scale, QFont::DemiBold));
     return heading;
+}
+
+QWidget *withLabelAbove(const QString &label, QWidget *field)
+{
+    auto *widget = new QWidget;
+    auto *labelWidget = new QLabel(label);
+    labelWidget->setBuddy(field);
+    auto *column = newLayout<QVBoxLayout>(widget, 1.0 / 5);
+    column->addWidget(labelWidget);
+    column->addWidget(field);
+    return widget;
 }
 
 void makeScrollAreaFrameless(QScrollArea &area)

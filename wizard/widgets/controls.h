@@ -58,6 +58,9 @@ Layout *newLayout(QWidget *parent = nullptr, qreal spacingInLines = 1.0 / 2)
     return layout;
 }
 
+/// Returns a widget that shows `label` above `field`, for a field that is not part of a Form.
+QWidget *withLabelAbove(const QString &label, QWidget *field);
+
 /// Removes the frame, background and horizontal scroll bar of `area`, and stops it taking focus.
 void makeScrollAreaFrameless(QScrollArea &area);
 

@@ -5,7 +5,6 @@
 #include "widgets/controls.h"
 #include "widgets/pagebody.h"
 
-#include <QLabel>
 #include <QScrollBar>
 #include <QVBoxLayout>
 
@@ -15,17 +14,13 @@ namespace das {
 
 namespace {
 
-/// The minimum and maximum width of the form's label column, in characters. Between these limits,
-/// the longest label determines the width.
-constexpr qreal kMinLabelWidthChars = 17;
-constexpr qreal kMaxLabelWidthChars = 32;
 constexpr qreal kMaxWidthInLineHeights = 64; ///< The maximum form width, in line heights.
 
 } // namespace
 
 Form::Form(PlanSession &session, QWidget *parent) : QWidget(parent), m_session(session)
 {
-    m_rowsLayout = newLayout<QVBoxLayout>(this, 2.0 / 5);
+    m_rowsLayout = newLayout<QVBoxLayout>(this, 3.0 / 5);
     m_rowsLayout->addStretch();
     setMaximumWidth(Grid(this).lines(kMaxWidthInLineHeights));
 
@@ -50,9 +45,9 @@ QWidget *Form::addAdvancedSection()
     m_advancedButton->setText(tr("Advanced"));
     m_advancedButton->setCheckable(true);
     m_advancedRowsContainer = new QWidget;
-    newLayout<QVBoxLayout>(m_advancedRowsContainer, 2.0 / 5);
+    newLayout<QVBoxLayout>(m_advancedRowsContainer, 3.0 / 5);
     auto *section = new QWidget;
-    auto *layout = newLayout<QVBoxLayout>(section, 2.0 / 5);
+    auto *layout = newLayout<QVBoxLayout>(section, 3.0 / 5);
     layout->addWidget(m_advancedButton, 0, Qt::AlignLeading);
     layout->addWidget(m_advancedRowsContainer);
     m_advancedRowsContainer->hide();
@@ -90,25 +85,6 @@ void Form::openAdvancedSectionForIssues()
                 m_advancedButton->setChecked(true);
         }
     }
-}
-
-/// Returns the width of the label column in pixels. All rows use it, so that their fields align.
-int Form::labelColumnWidth() const
-{
-    const Grid grid(this);
-    return qBound(grid.chars(kMinLabelWidthChars), m_widestLabelWidth,
-                  grid.chars(kMaxLabelWidthChars)) +
-           grid.lines(2.0 / 3);
-}
-
-void Form::widenLabelColumnFor(const QLabel &label)
-{
-    const int width = label.sizeHint().width();
-    if (width <= m_widestLabelWidth)
-        return;
-    m_widestLabelWidth = width;
-    for (FormRow *row : std::as_const(m_rows))
-        row->updateMetrics();
 }
 
 void Form::addWidget(QWidget *widget, int stretch)

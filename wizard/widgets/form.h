@@ -68,8 +68,6 @@ public:
 private:
     friend class FormRow;
     QList<Issue> issues() const;
-    int labelColumnWidth() const;
-    void widenLabelColumnFor(const QLabel &label);
     bool isInAdvancedSection(const QWidget *field) const;
     void openAdvancedSectionForIssues();
     void showIssues();
@@ -81,7 +79,6 @@ private:
     QAbstractButton *m_advancedButton = nullptr;
     QWidget *m_advancedRowsContainer = nullptr;
     QTimer m_showIssuesTimer;
-    int m_widestLabelWidth = 0;
     std::function<bool(const Issue &)> m_isIssueExcluded;
     bool m_isLoadingPlan = false;
     QString m_connectionName; ///< If empty, the form edits the plan's first connection.

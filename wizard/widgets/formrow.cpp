@@ -14,12 +14,14 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QEvent>
+#include <QGridLayout>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSignalBlocker>
 #include <QSpinBox>
+#include <QStyle>
 
 namespace das {
 
@@ -27,7 +29,10 @@ namespace {
 
 /// The layout stretch factor of an input field. It is large so that a field grows to its maximum
 /// width before the spacer at the end of the row takes any space.
-constexpr int kFieldStretchFactor = 1000;
+constexpr int kFieldStretchFactor = 255;
+constexpr int kLabelGridRow = 0;
+constexpr int kFieldGridRow = 1;
+constexpr int kSpacerGridColumn = 8; ///< No row has this many fields and buttons.
 
 /// Returns the widget that receives the keyboard focus on behalf of `field`. Screen readers
 /// describe this widget, so accessible texts must be set on it.
@@ -59,15 +64,13 @@ QString undoTextForSetting(const QString &fieldKey)
 FormRow::FormRow(Form &form) : m_form(form)
 {
     const Grid grid(this);
-    auto *column = newLayout<QVBoxLayout>(this, 2.0 / 5);
-    m_fieldLayout = new QHBoxLayout;
-    m_fieldLayout->setSpacing(grid.lines(1.0 / 2));
-    m_fieldLayout->addStretch(1);
+    auto *column = newLayout<QVBoxLayout>(this, 1.0 / 5);
+    m_fieldLayout = newLayout<QGridLayout>(nullptr, 2.0 / 3);
+    m_fieldLayout->setVerticalSpacing(grid.lines(1.0 / 5));
+    m_fieldLayout->setColumnStretch(kSpacerGridColumn, 1);
     column->addLayout(m_fieldLayout);
     m_belowFieldsLayout = new QVBoxLayout;
     m_belowFieldsLayout->setSpacing(grid.lines(2.0 / 5));
-    m_belowFieldsLayout->setContentsMargins(
-        marginsMirroredForRtl(form.labelColumnWidth(), 0, 0, 0));
     column->addLayout(m_belowFieldsLayout);
     m_explanationLabel = new SecondaryLabel;
     m_explanationLabel->setContentsMargins(0, 0, 0, grid.lines(1.0 / 3));
@@ -179,14 +182,14 @@ QComboBox *FormRow::addComboBox(const ComboBoxSpec &field)
 QPushButton *FormRow::addButton(const QString &text, const QString &objectName)
 {
     QPushButton *button = newButton(text, objectName);
-    m_fieldLayout->insertWidget(m_fieldLayout->count() - 1, button);
+    m_fieldLayout->addWidget(button, kFieldGridRow, m_columnCount++);
     return button;
 }
 
 QPushButton *FormRow::addButtonAtEnd(const QString &text, const QString &objectName)
 {
     QPushButton *button = newButton(text, objectName);
-    m_fieldLayout->addWidget(button);
+    m_fieldLayout->addWidget(button, kFieldGridRow, kSpacerGridColumn + 1);
     return button;
 }
 
@@ -205,7 +208,7 @@ QLabel *FormRow::addSecondaryLabel(const QString &objectName)
     auto *label = new SecondaryLabel;
     label->setObjectName(objectName);
     label->setWordWrap(false);
-    m_fieldLayout->insertWidget(m_fieldLayout->count() - 1, label);
+    m_fieldLayout->addWidget(label, kFieldGridRow, m_columnCount++);
     return label;
 }
 
@@ -268,22 +271,22 @@ QVariant FormRow::settingValue(const ClusterPlan &plan, const QString &fieldKey)
 void FormRow::addField(const QString &label, QWidget *field, const QString &fieldKey, qreal width,
                        const FieldLoader &load)
 {
-    const int insertionIndex = m_fieldLayout->count() - 1;
-    const bool isFirstField = m_fieldBindings.isEmpty();
-    if (isFirstField || !label.isEmpty()) {
+    if (!label.isEmpty()) {
         auto *labelWidget = new QLabel(label);
         labelWidget->setBuddy(field);
-        if (isFirstField) {
-            m_firstFieldLabel = labelWidget;
-            m_form.widenLabelColumnFor(*labelWidget);
-        }
-        m_fieldLayout->insertWidget(insertionIndex, labelWidget);
-        if (!isFirstField)
-            m_fieldLayout->insertSpacing(insertionIndex, Grid(this).lines(1.0 / 2));
+        // A label would otherwise follow the direction of its own text, such as "URL".
+        labelWidget->setAlignment(QStyle::visualAlignment(layoutDirection(), Qt::AlignLeft));
+        m_fieldLayout->addWidget(labelWidget, kLabelGridRow, m_columnCount);
     }
     if (field->accessibleName().isEmpty())
         field->setAccessibleName(withoutMnemonic(label));
-    m_fieldLayout->insertWidget(m_fieldLayout->count() - 1, field, kFieldStretchFactor);
+    // Unlike the stretch factor of a column, that of a widget has no effect while it is hidden.
+    QSizePolicy policy = field->sizePolicy();
+    policy.setHorizontalStretch(kFieldStretchFactor);
+    if (width > 0)
+        policy.setHorizontalPolicy(QSizePolicy::Expanding);
+    field->setSizePolicy(policy);
+    m_fieldLayout->addWidget(field, kFieldGridRow, m_columnCount++);
     addBinding(fieldKey, field, width, load);
 }
 
@@ -338,18 +341,11 @@ void FormRow::showIssue(FieldBinding &binding, const Issue *issue)
 
 void FormRow::updateMetrics()
 {
-    if (m_firstFieldLabel != nullptr) {
-        // Subtract the spacing that the layout adds between the label and the field.
-        m_firstFieldLabel->setFixedWidth(m_form.labelColumnWidth() - m_fieldLayout->spacing());
-    }
-    m_belowFieldsLayout->setContentsMargins(
-        marginsMirroredForRtl(m_form.labelColumnWidth(), 0, 0, 0));
     for (const FieldBinding &binding : std::as_const(m_fieldBindings)) {
         if (binding.width <= 0)
             continue;
         // Limit only the maximum width, so that the field can shrink in a narrow window.
         binding.field->setMaximumWidth(Grid(this).chars(binding.width));
-        binding.field->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     }
 }
 

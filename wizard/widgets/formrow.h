@@ -8,11 +8,10 @@
 
 #include <functional>
 
-class QAbstractButton;
 class QAction;
 class QCheckBox;
 class QComboBox;
-class QHBoxLayout;
+class QGridLayout;
 class QLabel;
 class QLineEdit;
 class QPushButton;
@@ -63,8 +62,7 @@ struct ComboBoxSpec {
     std::function<void(ClusterPlan &, int)> write;
 };
 
-/// A row of a Form with one or more fields. The first field's label is in the form's label column,
-/// and the label of each further field is directly before that field.
+/// A row of a Form with one or more fields. Each label stands above its field.
 class FormRow : public QWidget {
     Q_OBJECT
 
@@ -135,9 +133,9 @@ private:
     void updateMetrics();
 
     Form &m_form;
-    QHBoxLayout *m_fieldLayout;
+    QGridLayout *m_fieldLayout;
+    int m_columnCount = 0;
     QVBoxLayout *m_belowFieldsLayout;
-    QLabel *m_firstFieldLabel = nullptr;
     QLabel *m_explanationLabel = nullptr;
     QList<FieldBinding> m_fieldBindings;
 };
