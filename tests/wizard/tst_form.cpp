@@ -28,6 +28,8 @@ struct TwoFieldFormFixture {
         session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         domainEdit = form.addRow()->addLineEdit({u"cluster/domain"_s, u"clusterDomainEdit"_s});
         hostEdit = form.addRow()->addLineEdit({u"connections/*/host"_s, u"hostEdit"_s});
+        QObject::connect(&session, &PlanSession::planChanged, &form,
+                         [this] { form.load(session.plan()); });
         form.resize(800, 300);
         form.load(session.plan());
         form.show();
@@ -82,7 +84,7 @@ private slots:
         QCOMPARE(fixture.domainEdit->cursorPosition(), 2);
     }
 
-    void issue_appears_after_a_typing_pause_and_disappears_immediately()
+    void typing_changes_the_icon_of_the_field_and_moves_nothing()
     {
         TwoFieldFormFixture fixture;
         const QString help = fixture.domainEdit->accessibleDescription();
@@ -90,10 +92,13 @@ private slots:
         fixture.domainEdit->selectAll();
         QTest::keyClick(fixture.domainEdit, Qt::Key_Delete);
         QVERIFY(fixture.issue->isHidden());
-        QTRY_VERIFY(fixture.issue->isVisible());
         QCOMPARE(fixture.domainEdit->actions().size(), 1);
         QVERIFY(fixture.domainEdit->accessibleDescription() != help);
+        QTest::keyClick(fixture.domainEdit, Qt::Key_Return);
+        QVERIFY(fixture.issue->isVisible());
+        const int heightWithIssue = fixture.domainEdit->parentWidget()->sizeHint().height();
         QTest::keyClicks(fixture.domainEdit, u"a"_s);
+        QCOMPARE(fixture.domainEdit->parentWidget()->sizeHint().height(), heightWithIssue);
         QVERIFY(fixture.issue->isHidden());
         QCOMPARE(fixture.domainEdit->actions().size(), 0);
         QCOMPARE(fixture.domainEdit->accessibleDescription(), help);

@@ -55,8 +55,11 @@ void FieldIssue::showIssue(const Issue &issue)
         announce(*this, m_text->text());
 }
 
-void FieldIssue::clear()
+void FieldIssue::clear(bool keepsRoom)
 {
+    QSizePolicy policy = sizePolicy();
+    policy.setRetainSizeWhenHidden(keepsRoom && (!isHidden() || policy.retainSizeWhenHidden()));
+    setSizePolicy(policy);
     if (!std::exchange(m_ruleId, {}).isEmpty())
         announce(*this, tr("Solved: %1").arg(m_message));
     hide();

@@ -24,7 +24,8 @@ public:
     /// Returns the ID of the validation rule that reported the displayed issue, or an empty string
     /// if no issue is displayed.
     const QString &ruleId() const { return m_ruleId; }
-    void clear();
+    /// Hides the issue. With `keepsRoom`, the widgets below it stay where they are.
+    void clear(bool keepsRoom);
 
 signals:
     void fixRequested();

@@ -24,10 +24,9 @@ Form::Form(PlanSession &session, QWidget *parent) : QWidget(parent), m_session(s
     m_rowsLayout->addStretch();
     setMaximumWidth(Grid(this).lines(kMaxWidthInLineHeights));
 
-    m_showIssuesTimer.setSingleShot(true);
-    m_showIssuesTimer.setInterval(300ms);
-    connect(&m_showIssuesTimer, &QTimer::timeout, this, &Form::showIssues);
-    connect(&session, &PlanSession::planChanged, this, &Form::scheduleIssueUpdate);
+    m_endOfClickTimer.setSingleShot(true);
+    m_endOfClickTimer.setInterval(100ms);
+    connect(&m_endOfClickTimer, &QTimer::timeout, this, &Form::endTyping);
 }
 
 FormRow *Form::addRow()
@@ -104,10 +103,8 @@ void Form::addGap()
 
 void Form::load(const ClusterPlan &plan)
 {
-    m_isLoadingPlan = true;
     for (FormRow *row : std::as_const(m_rows))
         row->load(plan);
-    m_isLoadingPlan = false;
     showIssues();
 }
 
@@ -158,15 +155,6 @@ void Form::scrollTo(QWidget *widget)
     });
 }
 
-void Form::scheduleIssueUpdate()
-{
-    if (m_isLoadingPlan || !isVisible())
-        return;
-    for (FormRow *row : std::as_const(m_rows))
-        row->showIssues(issues(), true);
-    m_showIssuesTimer.start();
-}
-
 QList<Issue> Form::issues() const
 {
     QList<Issue> issues = m_session.issues();
@@ -179,10 +167,21 @@ QList<Issue> Form::issues() const
 
 void Form::showIssues()
 {
-    openAdvancedSectionForIssues();
-    m_showIssuesTimer.stop();
+    if (!m_isUserTyping)
+        openAdvancedSectionForIssues();
+    const QList<Issue> currentIssues = issues();
     for (FormRow *row : std::as_const(m_rows))
-        row->showIssues(issues(), false);
+        row->showIssues(currentIssues);
+}
+
+/// Shows the issues that were held back. If the user leaves the field with a click, that waits
+/// until the click has ended, because its target could move.
+void Form::endTyping()
+{
+    if (QApplication::mouseButtons() != Qt::NoButton)
+        return m_endOfClickTimer.start();
+    m_isUserTyping = false;
+    showIssues();
 }
 
 } // namespace das

@@ -19,8 +19,8 @@ namespace das {
 
 /// A list of labelled fields that are bound to the plan.
 ///
-/// Each field shows its issue below it. A new issue appears 300 ms after the last change, or
-/// immediately when the field loses focus. A resolved issue disappears immediately.
+/// Each field shows its issue below it. While the user types, only the icon in the field follows
+/// its issue, so that nothing moves.
 class Form : public QWidget {
     Q_OBJECT
 
@@ -40,7 +40,7 @@ public:
     /// Adds vertical space that separates groups of rows.
     void addGap();
 
-    /// Updates all fields from `plan` and shows their issues without delay.
+    /// Updates all fields from `plan` and shows their issues.
     void load(const ClusterPlan &plan);
     /// Focuses the visible field for the plan setting `planKey`, such as "cluster/domain". If there
     /// is none, tries the parent paths, such as "cluster". Returns false if no field is found.
@@ -71,16 +71,16 @@ private:
     bool isInAdvancedSection(const QWidget *field) const;
     void openAdvancedSectionForIssues();
     void showIssues();
-    void scheduleIssueUpdate();
+    void endTyping();
 
     PlanSession &m_session;
     QVBoxLayout *m_rowsLayout;
     QList<FormRow *> m_rows;
     QAbstractButton *m_advancedButton = nullptr;
     QWidget *m_advancedRowsContainer = nullptr;
-    QTimer m_showIssuesTimer;
+    QTimer m_endOfClickTimer;
+    bool m_isUserTyping = false;
     std::function<bool(const Issue &)> m_isIssueExcluded;
-    bool m_isLoadingPlan = false;
     QString m_connectionName; ///< If empty, the form edits the plan's first connection.
 };
 

@@ -16,6 +16,7 @@
 #include <QEvent>
 #include <QGridLayout>
 #include <QHBoxLayout>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -108,7 +109,6 @@ QLineEdit *FormRow::addLineEdit(const LineEditSpec &field)
             m_form.session().update(undoTextForSetting(field.fieldKey), field.onEditingFinished,
                                     m_form.withActualConnectionName(field.fieldKey));
         m_form.session().endUndoMerging();
-        m_form.showIssues();
     });
     return edit;
 }
@@ -134,10 +134,7 @@ QSpinBox *FormRow::addSpinBox(const QString &fieldKey, const QString &objectName
             undoTextForSetting(planKey),
             [&](ClusterPlan &plan) { setValueAt(plan, planKey, value); }, planKey);
     });
-    connect(box, &QSpinBox::editingFinished, this, [this] {
-        m_form.session().endUndoMerging();
-        m_form.showIssues();
-    });
+    connect(box, &QSpinBox::editingFinished, this, [this] { m_form.session().endUndoMerging(); });
     return box;
 }
 
@@ -231,13 +228,11 @@ void FormRow::load(const ClusterPlan &plan)
     }
 }
 
-void FormRow::showIssues(const QList<Issue> &issues, bool onlyUpdateShownIssues)
+void FormRow::showIssues(const QList<Issue> &issues)
 {
     for (FieldBinding &binding : m_fieldBindings) {
         const auto found = std::ranges::find(issues, binding.fieldKey, &Issue::where);
-        const Issue *issue = found == issues.end() ? nullptr : &*found;
-        if (!onlyUpdateShownIssues || issue == nullptr || binding.issue->ruleId() == issue->id)
-            showIssue(binding, issue);
+        showIssue(binding, found == issues.end() ? nullptr : &*found);
     }
 }
 
@@ -245,6 +240,18 @@ QWidget *FormRow::fieldForKey(const QString &fieldKey) const
 {
     const auto found = std::ranges::find(m_fieldBindings, fieldKey, &FieldBinding::fieldKey);
     return found == m_fieldBindings.end() ? nullptr : found->field;
+}
+
+/// Tells the form when the user begins and ends typing in a field.
+bool FormRow::eventFilter(QObject * /*watched*/, QEvent *event)
+{
+    const QString text =
+        event->type() == QEvent::KeyPress ? static_cast<QKeyEvent *>(event)->text() : QString();
+    if (m_form.m_isUserTyping && (event->type() == QEvent::FocusOut || text == u"\r"))
+        m_form.endTyping();
+    else if (event->type() == QEvent::KeyPress || event->type() == QEvent::InputMethod)
+        m_form.m_isUserTyping = true;
+    return false;
 }
 
 void FormRow::changeEvent(QEvent *event)
@@ -287,6 +294,8 @@ void FormRow::addField(const QString &label, QWidget *field, const QString &fiel
         policy.setHorizontalPolicy(QSizePolicy::Expanding);
     field->setSizePolicy(policy);
     m_fieldLayout->addWidget(field, kFieldGridRow, m_columnCount++);
+    if (qobject_cast<QLineEdit *>(field) != nullptr || qobject_cast<QSpinBox *>(field) != nullptr)
+        field->installEventFilter(this);
     addBinding(fieldKey, field, width, load);
 }
 
@@ -323,7 +332,7 @@ void FormRow::showIssue(FieldBinding &binding, const Issue *issue)
         if (binding.severityIconAction != nullptr)
             binding.field->removeAction(binding.severityIconAction);
         delete std::exchange(binding.severityIconAction, nullptr);
-        binding.issue->clear();
+        binding.issue->clear(m_form.m_isUserTyping);
         updateAccessibleDescription(*binding.field, binding.description);
         return;
     }
@@ -335,7 +344,8 @@ void FormRow::showIssue(FieldBinding &binding, const Issue *issue)
         binding.severityIconAction->setIcon(severityIcon);
         binding.severityIconAction->setText(issue->message);
     }
-    binding.issue->showIssue(*issue);
+    if (!m_form.m_isUserTyping)
+        binding.issue->showIssue(*issue);
     updateAccessibleDescription(*binding.field, issue->message);
 }
 

@@ -102,13 +102,13 @@ public:
     QLabel *explanation() const { return m_explanationLabel; }
 
     void load(const ClusterPlan &plan);
-    /// Displays below each field the first matching issue from `issues`. If `onlyUpdateShownIssues`
-    /// is true, displayed issues are updated or removed, but no new issue appears.
-    void showIssues(const QList<Issue> &issues, bool onlyUpdateShownIssues);
+    /// Displays below each field the first matching issue from `issues`.
+    void showIssues(const QList<Issue> &issues);
     /// Returns the field for `fieldKey`, or nullptr if this row has no such field.
     QWidget *fieldForKey(const QString &fieldKey) const;
 
 protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
     void changeEvent(QEvent *event) override;
 
 private:
