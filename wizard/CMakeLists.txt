@@ -29,7 +29,6 @@ add_library(das_wizard STATIC
     deploy/historytarget.cpp
     deploy/localdeploytarget.cpp
     deploy/nodecheckrun.cpp
-    deploy/sshfields.cpp
     deploy/interruptionmarker.cpp
     deploy/nodeprogressmodel.cpp
     deploy/sshdeploytarget.cpp

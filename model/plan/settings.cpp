@@ -326,7 +326,10 @@ constexpr Setting kClusterSettings[]{
     {.key = "javaHome"_L1,
      .accessor = kStructMemberAccessor<&ClusterSettings::javaHome>,
      .presence = OmittedIfDefault,
-     .title = QT_TRANSLATE_NOOP("das", "Java folder")},
+     .label = QT_TRANSLATE_NOOP("das", "Java folder"),
+     .help = QT_TRANSLATE_NOOP("das",
+                               "The folder of the JDK on the hosts, which contains bin/java. Leave "
+                               "it empty to use the Java of the user who runs the servers.")},
     {.key = "secureVault"_L1,
      .accessor = kStructMemberAccessor<&ClusterSettings::usesSecureVault>,
      .presence = OmittedIfDefault,
@@ -390,22 +393,50 @@ constexpr Setting kSecuritySettings[]{
                                       "wso2carbon.jks on all nodes.")},
 };
 
+/// The way to sign in changes nothing on the nodes. An empty title keeps it out of the review.
 constexpr Setting kSshSettings[]{
     {.key = "user"_L1,
      .accessor = kStructMemberAccessor<&SshPlan::user>,
-     .presence = OmittedIfDefault},
+     .presence = OmittedIfDefault,
+     .label = QT_TRANSLATE_NOOP("das", "SSH user"),
+     .help = QT_TRANSLATE_NOOP(
+         "das",
+         "The user who signs in to the hosts. Leave it empty to use your SSH configuration."),
+     .title = ""},
     {.key = "port"_L1,
      .accessor = kStructMemberAccessor<&SshPlan::port>,
-     .presence = OmittedIfDefault},
+     .presence = OmittedIfDefault,
+     .label = QT_TRANSLATE_NOOP("das", "SSH port"),
+     .help = QT_TRANSLATE_NOOP(
+         "das", "The SSH port of the nodes' hosts. With 0, your SSH configuration applies."),
+     .minimum = 0,
+     .maximum = 65535,
+     .title = ""},
     {.key = "keyFile"_L1,
      .accessor = kStructMemberAccessor<&SshPlan::keyFile>,
-     .presence = OmittedIfDefault},
+     .presence = OmittedIfDefault,
+     .label = QT_TRANSLATE_NOOP("das", "Key file"),
+     .help = QT_TRANSLATE_NOOP("das",
+                               "The path of your private SSH key. It may be relative to the plan "
+                               "file. Leave it empty to use your SSH agent and configuration."),
+     .title = ""},
     {.key = "jumpHost"_L1,
      .accessor = kStructMemberAccessor<&SshPlan::jumpHost>,
-     .presence = OmittedIfDefault},
+     .presence = OmittedIfDefault,
+     .label = QT_TRANSLATE_NOOP("das", "Jump host"),
+     .help = QT_TRANSLATE_NOOP("das",
+                               "The host through which this computer reaches the nodes, such as "
+                               "admin@gateway:2222. Leave it empty to use your SSH configuration."),
+     .title = ""},
     {.key = "owner"_L1,
      .accessor = kStructMemberAccessor<&SshPlan::owner>,
-     .presence = OmittedIfDefault},
+     .presence = OmittedIfDefault,
+     .label = QT_TRANSLATE_NOOP("das", "Run servers as"),
+     .help = QT_TRANSLATE_NOOP(
+         "das", "The user who owns the installation folders and runs the servers. DAS Setup "
+                "changes to this user with sudo. Leave it empty if the SSH user owns the folders "
+                "or is root: each server then runs as the owner of its folder."),
+     .title = ""},
     {.key = "service"_L1,
      .accessor = kStructMemberAccessor<&SshPlan::installsService>,
      .presence = OmittedIfDefault,

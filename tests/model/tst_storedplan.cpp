@@ -90,7 +90,9 @@ private slots:
     {
         QStringList keys;
         for (const PlanValue &value : allPlanValues(planWithNodes({u"n1"_s}))) {
-            if (value.setting->label == nullptr && value.setting->title == nullptr)
+            if (QByteArray(value.setting->title != nullptr ? value.setting->title
+                                                           : value.setting->label)
+                    .isEmpty())
                 keys.append(value.key);
         }
         QCOMPARE(keys.join(u' '),

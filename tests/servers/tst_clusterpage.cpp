@@ -197,7 +197,7 @@ private slots:
         QCOMPARE(page.driver.find<IssuesView>(u"clusterDetails"_s)->rows().value(0).icon,
                  u"todo"_s);
         page.driver.click(u"sshSettingsButton"_s);
-        QVERIFY(page.driver.find(u"sshDeployUserEdit"_s)->hasFocus());
+        QVERIFY(page.driver.find(u"sshUserEdit"_s)->hasFocus());
     }
 
     void declined_host_key_leaves_the_node_unreachable()

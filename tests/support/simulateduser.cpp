@@ -1,4 +1,5 @@
 #include "support/simulateduser.h"
+#include "widgets/pagebody.h"
 
 #include <QDir>
 #include <QDirIterator>
@@ -44,11 +45,6 @@ void SimulatedUser::click(const QString &name)
     clickAt(widget, widget->rect().center());
 }
 
-void SimulatedUser::clickTab(QTabBar *tabBar, int tabIndex)
-{
-    clickAt(tabBar, tabBar->tabRect(tabIndex).center());
-}
-
 void SimulatedUser::clickCell(QAbstractItemView *view, int row, int column)
 {
     const QModelIndex cell = view->model()->index(row, column);
@@ -84,6 +80,11 @@ void SimulatedUser::advanceToPage(const QString &step)
 void SimulatedUser::clickAt(QWidget *widget, const QPoint &clickPosition)
 {
     QVERIFY2(widget->isVisible() && widget->isEnabled(), qPrintable(widget->objectName()));
+    // A user waits until the page is laid out, and scrolls to the target. Each pass updates one
+    // level of nested layouts.
+    for (int pass = 0; pass < 5; ++pass)
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+    scrollIntoView(*widget, QRect(clickPosition, clickPosition) + QMargins(2, 2, 2, 2));
     QTest::mouseClick(widget->window()->windowHandle(), Qt::LeftButton, {},
                       widget->mapTo(widget->window(), clickPosition));
 }

@@ -5,7 +5,6 @@
 
 #include <QAbstractItemView>
 #include <QMap>
-#include <QTabBar>
 #include <QTemporaryDir>
 
 namespace das::test {
@@ -30,7 +29,6 @@ public:
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {});
     void type(const QString &text);
     void click(const QString &name);
-    void clickTab(QTabBar *tabBar, int tabIndex);
     void clickCell(QAbstractItemView *view, int row, int column);
     /// Clicks the field `name`, replaces its text by typing `text`, and presses Tab.
     void fill(const QString &name, const QString &text);

@@ -5,6 +5,7 @@
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
 
+#include <QAction>
 #include <QApplication>
 #include <QCheckBox>
 #include <QClipboard>
@@ -13,10 +14,9 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QSet>
-#include <QTabBar>
 #include <QTest>
-#include <QToolButton>
 
 using namespace Qt::StringLiterals;
 
@@ -179,8 +179,7 @@ void TestNodesPage::fill_down_copies_or_increments_the_first_value()
         QItemSelectionModel::Select);
     QTest::keyClick(&table(), Qt::Key_D, Qt::ControlModifier);
     QCOMPARE(plan().nodes[4].ip, u"192.0.2.24"_s);
-    auto *fillDownButton = m_driver->find<QToolButton>(u"fillDownButton"_s);
-    QTest::mouseClick(fillDownButton, Qt::LeftButton, Qt::ControlModifier);
+    m_driver->wizard().findChild<QAction *>(u"repeatFirstValue"_s)->trigger();
     QCOMPARE(plan().nodes[4].ip, u"192.0.2.22"_s);
 }
 
@@ -326,11 +325,11 @@ void TestNodesPage::delete_clears_a_cell_and_keeps_its_node()
 void TestNodesPage::row_selection_is_kept_when_switching_table_tabs()
 {
     table().selectRows({2, 3});
-    m_driver->find<QTabBar>(u"nodesViewTabs"_s)->setCurrentIndex(1);
+    m_driver->click(u"nodeColumnsButton"_s);
     QVERIFY(table().isColumnHidden(int(NodeColumn::Receiver)));
     QVERIFY(!table().isColumnHidden(int(NodeColumn::Home)));
     QCOMPARE(table().selectedRows(), (QList<int>{2, 3}));
-    m_driver->find<QTabBar>(u"nodesViewTabs"_s)->setCurrentIndex(0);
+    m_driver->click(u"nodeColumnsButton"_s);
     QVERIFY(table().isColumnHidden(int(NodeColumn::Home)));
     QCOMPARE(table().selectedRows(), (QList<int>{2, 3}));
 }
@@ -356,7 +355,8 @@ void TestNodesPage::issue_selects_its_cell_and_can_be_fixed()
     model().setData(model().cell(1, NodeColumn::Database), plan().nodes[0].database);
     QVERIFY(m_driver->wizard().page(u"nodes"_s)->focusField(u"nodes/1/database"_s));
     QCOMPARE(table().columnSet(), NodeColumnSet::NamesAndFolders);
-    QCOMPARE(m_driver->find<QTabBar>(u"nodesViewTabs"_s)->currentIndex(), 1);
+    QCOMPARE(m_driver->find<QPushButton>(u"nodeColumnsButton"_s)->text(),
+             u"Show roles and ports"_s);
     QCOMPARE(table().currentIndex(), model().cell(1, NodeColumn::Database));
     QVERIFY(!m_driver->isNextEnabled());
     QPushButton *fixButton = nullptr;
@@ -380,14 +380,10 @@ void TestNodesPage::issue_list_leaves_room_for_the_node_table()
     QCoreApplication::processEvents();
     m_driver->saveScreenshot(u"nodes-findings"_s);
     const int rowHeight = table().verticalHeader()->defaultSectionSize();
-    QVERIFY(issueStrip->height() < 2 * rowHeight);
+    QVERIFY(issueStrip->isVisible());
     QVERIFY2(table().viewport()->height() >= 6 * rowHeight,
              qPrintable(QString::number(table().viewport()->height() / rowHeight)));
-    m_driver->click(u"allOfPageButton"_s);
-    const auto *issuesPopover = m_driver->find(u"findingsPopover"_s);
-    QVERIFY(issuesPopover->isVisible());
-    // The popover shows several fix buttons.
-    QVERIFY(issuesPopover->findChildren<QPushButton *>().size() > 1);
+    QCOMPARE(table().verticalScrollBar()->maximum(), 0);
 }
 
 void TestNodesPage::empty_state_is_shown_only_without_nodes()

@@ -144,8 +144,6 @@ void TestNodeTableModel::issues_are_shown_in_their_cells()
     QVERIFY(portCell.data(Qt::AccessibleDescriptionRole).toString().contains("receiver1"_L1));
     QVERIFY(portCell.data(Qt::ToolTipRole).toString().contains("receiver1"_L1));
     QVERIFY(m_model->cell(1, NodeColumn::Address).data(NodeTableModel::SeverityRole).isValid());
-    QCOMPARE(m_model->worstSeverityInColumns(NodeColumnSet::RolesAndPorts), Severity::Error);
-    QVERIFY(m_model->worstSeverityInColumns(NodeColumnSet::NamesAndFolders) != Severity::Error);
     QCOMPARE(m_model->cellForKey(u"nodes/1/port"_s), portCell);
     QCOMPARE(m_model->cellForKey(u"nodes/4"_s), m_model->cell(4, NodeColumn::Id));
     QVERIFY(!m_model->cellForKey(u"nodes"_s).isValid());

@@ -354,7 +354,7 @@ private slots:
         WizardWithFakeNodes fixture(false);
         for (const NodePlan &node : fixture.plan().nodes)
             fixture.nodes.setSshError(node.ip, "admin@host: Permission denied (publickey).");
-        fixture.driver.fill(u"sshDeployUserEdit"_s, u"admin"_s);
+        fixture.driver.fill(u"sshUserEdit"_s, u"admin"_s);
         fixture.driver.click(u"writeRemedyButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Access denied for admin"_s,
                                   test::kBackgroundWorkTimeoutMs);
@@ -595,11 +595,11 @@ private slots:
     {
         WizardWithFakeNodes fixture(false);
         PlanSession &session = fixture.driver.session();
-        fixture.driver.fill(u"sshDeployUserEdit"_s, u"admin"_s);
-        fixture.driver.fill(u"sshDeployKeyFileEdit"_s, u"key"_s);
-        fixture.driver.fill(u"sshDeployJumpHostEdit"_s, u"gateway"_s);
-        fixture.driver.fill(u"sshDeployPortEdit"_s, u"2222"_s);
-        fixture.driver.fill(u"sshDeployOwnerEdit"_s, u"wso2"_s);
+        fixture.driver.fill(u"sshUserEdit"_s, u"admin"_s);
+        fixture.driver.fill(u"sshKeyFileEdit"_s, u"key"_s);
+        fixture.driver.fill(u"sshJumpHostEdit"_s, u"gateway"_s);
+        fixture.driver.fill(u"sshPortEdit"_s, u"2222"_s);
+        fixture.driver.fill(u"sshOwnerEdit"_s, u"wso2"_s);
         fixture.driver.fill(u"sshDeployPasswordEdit"_s, u"secret"_s);
         QVERIFY(
             fixture.plan().ssh ==
@@ -608,7 +608,7 @@ private slots:
         QCOMPARE(access.keyFile, fixture.path(u"key"_s));
         QCOMPARE(access.password, u"secret"_s);
         session.undoStack().undo();
-        QCOMPARE(fixture.driver.find<QLineEdit>(u"sshDeployOwnerEdit"_s)->text(), QString());
+        QCOMPARE(fixture.driver.find<QLineEdit>(u"sshOwnerEdit"_s)->text(), QString());
     }
 
     void undo_warns_if_saved_copies_of_node_files_cannot_be_updated()

@@ -230,7 +230,7 @@ void TestWalkthrough::fillNodesPage()
         m_user->type(node.ip);
         m_user->press(Qt::Key_Return);
     }
-    m_user->clickTab(m_user->driver().find<QTabBar>(u"nodesViewTabs"_s), 1);
+    m_user->click(u"nodeColumnsButton"_s);
     for (int row = 0; row < m_samplePlan.nodes.size(); ++row) {
         const NodePlan &node = m_samplePlan.nodes[row];
         m_user->clickCell(table, row, int(NodeColumn::HostName));

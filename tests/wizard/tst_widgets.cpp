@@ -19,7 +19,6 @@
 #include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
-#include <QScrollArea>
 #include <QSignalSpy>
 #include <QTest>
 #include <QToolTip>
@@ -150,7 +149,7 @@ private slots:
         QVERIFY(fixture.strip->isHidden());
     }
 
-    void issue_strip_stops_growing_at_three_rows()
+    void issue_strip_shows_more_than_three_rows_on_request()
     {
         IssueStripWindow fixture(6);
         QVERIFY(fixture.isActive);
@@ -160,29 +159,8 @@ private slots:
         fixture.saveScreenshot(u"strip"_s);
         QTest::mouseClick(moreIssuesButton, Qt::LeftButton);
         QTRY_VERIFY(fixture.strip->findChild<QPushButton *>(u"moreFindingsButton"_s) == nullptr);
-        QApplication::processEvents();
-        QVERIFY(std::abs(fixture.strip->height() - height) <= 1);
+        QTRY_VERIFY(fixture.strip->height() > height);
         fixture.saveScreenshot(u"strip-all"_s);
-    }
-
-    void narrow_issue_strip_is_as_tall_as_its_rows()
-    {
-        IssueStripWindow fixture(3);
-        QVERIFY(fixture.isActive);
-        fixture.window.resize(420, 500);
-        QCoreApplication::processEvents();
-        QCOMPARE(fixture.strip->height(), fixture.strip->heightForWidth(fixture.strip->width()));
-        const int height = fixture.strip->height();
-        fixture.strip->setSettingPathPrefixes(
-            {fixture.session.issuesForSettings({u"nodes"_s}).first().where});
-        QCoreApplication::processEvents();
-        QCOMPARE(fixture.strip->height(), fixture.strip->heightForWidth(fixture.strip->width()));
-        QVERIFY(fixture.strip->height() < height);
-        // The issue list must be exactly as tall as its rows: no row is clipped, and no space is
-        // left.
-        const auto *rows = fixture.strip->findChild<QScrollArea *>()->widget();
-        QCOMPARE(rows->height(), fixture.strip->height() - 2);
-        QCOMPARE(rows->layout()->heightForWidth(rows->width()), rows->height());
     }
 
     void clicking_a_listed_issue_activates_its_field()

@@ -162,17 +162,6 @@ QString DeployPage::helpText() const
               "you can read them.");
 }
 
-bool DeployPage::focusField(const QString &planKey)
-{
-    QWidget *field = m_sshMethod->fields()->fieldForSetting(planKey);
-    if (field == nullptr || m_phase == DeployPhase::Writing)
-        return false;
-    m_tabs->setCurrentIndex(0);
-    m_deployMethodChooser->choose(m_sshMethod);
-    field->setFocus();
-    return true;
-}
-
 bool DeployPage::blocksNavigation() const
 {
     return m_phase == DeployPhase::Writing;

@@ -34,7 +34,6 @@ public:
     StepStatus status() const override;
     QString reasonNotReady() const override;
     QString helpText() const override;
-    bool focusField(const QString &planKey) override;
     bool blocksNavigation() const override;
     QString nextButtonText() const override;
     /// Handles the Next button. Returns true if nothing is left to deploy. Otherwise, starts the

@@ -12,7 +12,11 @@
 #include "services/preparedatabases.h"
 #include "session/deploymentstate.h"
 #include "session/sessioninput.h"
+#include "widgets/controls.h"
 #include "widgets/plantable.h"
+
+#include <QBoxLayout>
+#include <QCheckBox>
 
 #include <algorithm>
 
@@ -52,7 +56,7 @@ SshDeployTarget::SshDeployTarget(PlanPage &page, PlanSession &session)
           {u"rollout"_s, tr("Over SSH"), tr("Configures the nodes and starts their servers.")}),
       m_model(new NodeProgressModel(this)),
       m_nodeCheck(new NodeCheckRun(this)),
-      m_fields(new SshFields(session)),
+      m_fields(new QWidget),
       m_table(newReadOnlyTable(m_model, u"sshDeployTable"_s, tr("Nodes"), {14, 9, 9, 9, 9, 20},
                                NodeProgressModel::TextColumn)),
       m_progressDiagram(new DiagramView),
@@ -61,13 +65,36 @@ SshDeployTarget::SshDeployTarget(PlanPage &page, PlanSession &session)
     m_progressDiagram->setObjectName(u"sshDeployView"_s);
     connect(m_table, &QAbstractItemView::activated, this,
             [this](const QModelIndex &index) { showLog(index.row()); });
-    connect(m_fields, &SshFields::passwordEdited, this, &DeployTarget::changed);
+    addFields();
     connect(m_nodeCheck, &NodeCheckRun::changed, this, &DeployTarget::changed);
     // The scrolling is queued, because the page has to fill and show the table first.
     connect(m_nodeCheck, &NodeCheckRun::changed, this, &SshDeployTarget::scrollToFailedNode,
             Qt::QueuedConnection);
     connect(this, &DeployTarget::finished, this, &SshDeployTarget::scrollToFailedNode,
             Qt::QueuedConnection);
+}
+
+void SshDeployTarget::addFields()
+{
+    m_createDatabasesCheckBox = new QCheckBox(tr("Create d&atabases and tables"));
+    m_createDatabasesCheckBox->setObjectName(u"sshDeployDatabasesCheck"_s);
+    m_createDatabasesCheckBox->setChecked(true);
+    setHelp(*m_createDatabasesCheckBox, tr("Creates missing databases and tables before the first "
+                                           "start. This computer must reach the database server."));
+    m_closeEventPortsCheckBox = new QCheckBox(
+        tr("Keep publishers away from a restarting receiver with a temporary firewall rule"));
+    m_closeEventPortsCheckBox->setObjectName(u"sshDeployEventPortsCheck"_s);
+    setHelp(*m_closeEventPortsCheckBox,
+            tr("A restarting receiver accepts events and loses them. A temporary firewall rule "
+               "keeps clients away until it stores events again. It needs root, and nft or "
+               "iptables on the host."));
+    auto *column = newLayout<QVBoxLayout>(m_fields);
+    column->addWidget(m_createDatabasesCheckBox);
+    column->addWidget(m_closeEventPortsCheckBox);
+    connect(&session(), &PlanSession::planReplaced, this, [this] {
+        m_createDatabasesCheckBox->setChecked(true);
+        m_closeEventPortsCheckBox->setChecked(false);
+    });
 }
 
 void SshDeployTarget::refresh()
@@ -199,10 +226,10 @@ DeploymentOptions SshDeployTarget::createRunOptions()
     // If some nodes failed the readiness check, confirm() has already asked the user whether to
     // deploy anyway. Skip the checks in that case, so that they do not stop the deployment.
     options.skipsHostChecks = m_nodeCheck->countNodesNotReady() > 0;
-    if (m_fields->createsDatabases())
+    if (m_createDatabasesCheckBox->isChecked())
         options.prepareDatabases = createDatabasesForDeployment;
     options.testDatabasePasswords = testDatabasePasswords;
-    options.confirmClosingEventPorts = [isAllowed = m_fields->closesEventPorts()] {
+    options.confirmClosingEventPorts = [isAllowed = m_closeEventPortsCheckBox->isChecked()] {
         return isAllowed;
     };
     return options;

@@ -3,8 +3,9 @@
 #include "deploy/deployment.h"
 #include "deploy/deploytarget.h"
 #include "deploy/interruptionmarker.h"
-#include "deploy/sshfields.h"
 #include "page/clustertasks.h"
+
+class QCheckBox;
 
 namespace das {
 
@@ -30,7 +31,7 @@ public:
     /// Returns the diagram that shows the progress of the nodes. The page owns the widget.
     DiagramView *progressDiagram() const { return m_progressDiagram; }
 
-    SshFields *fields() override { return m_fields; }
+    QWidget *fields() override { return m_fields; }
     PlanTable *table() override { return m_table; }
     void refresh() override;
     QString reasonNotReady() const override;
@@ -50,6 +51,7 @@ public:
     int count() const override;
 
 private:
+    void addFields();
     DeploymentOptions createRunOptions();
     void showNodeProgress(const QList<NodeProgress> &nodes);
     void finish(const DeploymentResult &result);
@@ -65,7 +67,9 @@ private:
 
     NodeProgressModel *m_model;
     NodeCheckRun *m_nodeCheck;
-    SshFields *m_fields;
+    QWidget *m_fields;
+    QCheckBox *m_createDatabasesCheckBox = nullptr;
+    QCheckBox *m_closeEventPortsCheckBox = nullptr;
     PlanTable *m_table;
     DiagramView *m_progressDiagram;
     /// Whether the current or next run deploys the plan or undoes a deployment.

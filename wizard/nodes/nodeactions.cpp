@@ -31,9 +31,6 @@ NodeActions::NodeActions(PlanSession &session, NodeTableModel &model, NodeTable 
       m_pasteAction(createAction(tr("Paste rows"), u"paste"_s, u"pasteRows"_s, QKeySequence::Paste,
                                  [this] { paste(); }))
 {
-    // Tool buttons display QAction::iconText(), which omits the mnemonic unless it is set
-    // explicitly.
-    m_addNodeAction->setIconText(m_addNodeAction->text());
     createAction(tr("Move up"), u"up"_s, u"moveNodesUp"_s,
                  QKeyCombination(Qt::AltModifier, Qt::Key_Up), [this] { moveSelectedNodes(-1); });
     createAction(tr("Move down"), u"down"_s, u"moveNodesDown"_s,

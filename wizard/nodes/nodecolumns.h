@@ -34,8 +34,7 @@ enum class NodeColumn : quint8 {
 };
 inline constexpr int kNodeColumnCount = 15;
 
-/// The node table shows its columns on two tabs, to avoid horizontal scrolling. Each enumerator
-/// stands for the columns of one tab.
+/// The node table shows one of two sets of columns at a time, to avoid horizontal scrolling.
 enum class NodeColumnSet : quint8 { RolesAndPorts, NamesAndFolders };
 
 /// Returns the columns of `columnSet` in display order.

@@ -1,8 +1,6 @@
 #include "nodes/nodespage.h"
 
 #include "look/colours.h"
-#include "look/grid.h"
-#include "look/icons.h"
 #include "nodes/nodeactions.h"
 #include "nodes/nodetable.h"
 #include "nodes/nodetablemodel.h"
@@ -11,41 +9,20 @@
 #include "widgets/emptystate.h"
 #include "widgets/form.h"
 #include "widgets/issuestrip.h"
-#include "widgets/toolrow.h"
+#include "widgets/secondarylabel.h"
 
-#include <QApplication>
 #include <QHBoxLayout>
+#include <QHeaderView>
 #include <QKeyEvent>
 #include <QLabel>
+#include <QMenu>
 #include <QPushButton>
-#include <QTabBar>
-#include <QToolButton>
+#include <QSpinBox>
 #include <QVBoxLayout>
 
 #include <algorithm>
 
 namespace das {
-
-namespace {
-
-const QStringList kAdvancedTabSettingPaths{u"cluster"_s, u"spark"_s, u"eventProcessor"_s};
-/// The position of the Advanced tab in the tab bar. Tabs 0 and 1 show the node table.
-constexpr int kAdvancedTabIndex = 2;
-
-QToolButton *addToolButton(QLayout *toolbarLayout, QAction *action, bool showsText)
-{
-    auto *button = new QToolButton;
-    button->setObjectName(action->objectName() + u"Button"_s);
-    button->setAutoRaise(true);
-    button->setDefaultAction(action);
-    button->setFocusPolicy(Qt::TabFocus);
-    button->setToolButtonStyle(showsText ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
-    button->setAccessibleName(withoutMnemonic(action->text()));
-    toolbarLayout->addWidget(button);
-    return button;
-}
-
-} // namespace
 
 NodesPage::NodesPage(PlanSession &session)
     : PlanPage(session, u"nodes"_s,
@@ -53,31 +30,19 @@ NodesPage::NodesPage(PlanSession &session)
                   "below it.")),
       m_model(new NodeTableModel(session, this)),
       m_table(new NodeTable(*m_model)),
-      m_nodeActions(new NodeActions(session, *m_model, *m_table)),
-      m_tabBar(newTabBar(u"nodesViewTabs"_s, tr("View"),
-                         {tr("Roles and ports"), tr("Names and paths"), tr("Advanced")})),
-      // Also list the issues of the deployment pattern, such as too few nodes for high
-      // availability, because the user adds and removes nodes on this page.
-      m_issueStrip(newIssueStrip({u"nodes"_s, u"pattern"_s}, u"nodesFindings"_s))
+      m_nodeActions(new NodeActions(session, *m_model, *m_table))
 {
-    auto *tableLayout = new QVBoxLayout;
-    tableLayout->setSpacing(0); // The tabs must touch the top edge of the table.
-    tableLayout->addWidget(buildToolbar());
-    tableLayout->addWidget(m_table, 1);
-    body()->addLayout(tableLayout, 1);
-    body()->addWidget(m_issueStrip);
+    body()->addWidget(m_table);
+    body()->addWidget(buildToolbar());
     buildEmptyTablePlaceholder();
-    connect(m_tabBar, &QTabBar::currentChanged, this, &NodesPage::showTab);
-    connect(m_table, &NodeTable::columnSetChanged, this, [this](NodeColumnSet columnSet) {
-        m_tabBar->setCurrentIndex(static_cast<int>(columnSet));
-    });
+    // Also list the issues of the deployment pattern, such as too few nodes for high
+    // availability, because the user adds and removes nodes on this page.
+    body()->addWidget(newIssueStrip({u"nodes"_s, u"pattern"_s}, u"nodesFindings"_s));
     connect(m_nodeActions, &NodeActions::rowsPasted, this, &NodesPage::openPastePopover);
-    setTabOrder(m_tabBar, m_table);
-    m_issueStrip->collapseToMakeRoomFor(*m_table);
-    m_advancedForm = addForm(tableLayout);
-    m_advancedForm->addGap();
-    m_advancedForm->hide();
-    addAdvancedTabFields();
+
+    m_form = addForm();
+    addAccessFields();
+    addAdvancedFields();
 }
 
 StepStatus NodesPage::status() const
@@ -91,14 +56,8 @@ StepStatus NodesPage::status() const
 
 bool NodesPage::focusField(const QString &planKey)
 {
-    if (!matchesAnySettingPrefix(planKey, settingPathPrefixes()))
-        return false;
-    if (matchesAnySettingPrefix(planKey, kAdvancedTabSettingPaths)) {
-        m_tabBar->setCurrentIndex(kAdvancedTabIndex);
+    if (!matchesAnySettingPrefix(planKey, {u"nodes"_s}))
         return PlanPage::focusField(planKey);
-    }
-    if (m_tabBar->currentIndex() == kAdvancedTabIndex)
-        m_tabBar->setCurrentIndex(0);
     m_table->setFocus(Qt::OtherFocusReason);
     m_table->goToCell(m_model->cellForKey(planKey));
     return true;
@@ -128,7 +87,7 @@ void NodesPage::load(const ClusterPlan &plan)
     m_table->setInapplicableColumns(inapplicableColumns);
     m_emptyTablePlaceholder->setVisible(plan.nodes.isEmpty());
     m_nodeActions->updateActionsEnabled();
-    m_advancedForm->load(plan);
+    m_form->load(plan);
     // Hide the option to persist the event processor's state if this DAS version does not support
     // persistence in a high-availability cluster (facts: event processing, state).
     const ProductProfile *profile = session().profile();
@@ -136,12 +95,11 @@ void NodesPage::load(const ClusterPlan &plan)
                                                profile->traits.supportsHaPersistence);
     const auto analyzerCount = static_cast<int>(plan.nodesWith(Role::Analyzer).size());
     m_analyzerCountLabel->setText(tr("of %n analyzers", nullptr, analyzerCount));
-    updateTabIcons();
 }
 
 void NodesPage::keyPressEvent(QKeyEvent *event)
 {
-    if (event->matches(QKeySequence::Paste) && m_table->isVisible())
+    if (event->matches(QKeySequence::Paste))
         m_nodeActions->pasteAction()->trigger();
     else
         PlanPage::keyPressEvent(event);
@@ -149,28 +107,43 @@ void NodesPage::keyPressEvent(QKeyEvent *event)
 
 QWidget *NodesPage::buildToolbar()
 {
-    const Grid grid(this);
-    auto *row = new ToolRow;
-    auto *toolbarLayout = newLayout<QHBoxLayout>(row, 0);
-    m_addNodeButton = addToolButton(toolbarLayout, m_nodeActions->addNodeAction(), true);
-    toolbarLayout->addSpacing(grid.lines(1.0 / 6));
-    toolbarLayout->addWidget(newSeparator());
-    toolbarLayout->addSpacing(grid.lines(1.0 / 6));
-    for (QAction *action : m_nodeActions->actionsOnSelectedRows())
-        addToolButton(toolbarLayout, action, false);
-    QToolButton *fillSeriesButton =
-        addToolButton(toolbarLayout, m_nodeActions->fillSeriesAction(), false);
-    // A click on the Fill button continues a series (das1, das2), and Ctrl+click repeats the first
-    // value. Test for Ctrl in the button's click handler and not in its QAction, because the
-    // action's shortcut, Ctrl+D, always has Ctrl pressed.
-    disconnect(fillSeriesButton, nullptr, m_nodeActions->fillSeriesAction(), nullptr);
-    connect(fillSeriesButton, &QToolButton::clicked, this, [this] {
-        m_nodeActions->fillDown(QApplication::keyboardModifiers().testFlag(Qt::ControlModifier));
+    QPushButton *addButton =
+        newLinkButton(m_nodeActions->addNodeAction()->text(), u"addNodeButton"_s);
+    connect(addButton, &QPushButton::clicked, m_nodeActions->addNodeAction(), &QAction::trigger);
+
+    auto *menu = new QMenu(this);
+    menu->addActions(m_nodeActions->actionsOnSelectedRows());
+    menu->addAction(m_nodeActions->fillSeriesAction());
+    menu->addAction(tr("Repeat the first value"), this, [this] { m_nodeActions->fillDown(true); })
+        ->setObjectName(u"repeatFirstValue"_s);
+    menu->addAction(m_nodeActions->pasteAction());
+    m_table->setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(m_table, &QWidget::customContextMenuRequested, menu,
+            [this, menu](const QPoint &position) {
+                menu->popup(m_table->viewport()->mapToGlobal(position));
+            });
+    QPushButton *editButton = newLinkButton(tr("Edit rows"), u"editRowsButton"_s);
+    editButton->setMenu(menu);
+
+    using enum NodeColumnSet;
+    QPushButton *columnsButton =
+        newLinkButton(tr("Show names and folders"), u"nodeColumnsButton"_s);
+    connect(columnsButton, &QPushButton::clicked, this, [this] {
+        m_table->setColumnSet(m_table->columnSet() == RolesAndPorts ? NamesAndFolders
+                                                                    : RolesAndPorts);
     });
-    toolbarLayout->addStretch();
-    toolbarLayout->addWidget(m_tabBar, 0, Qt::AlignBottom);
-    row->setCollapsibleButtons({m_addNodeButton});
-    return row;
+    connect(m_table, &NodeTable::columnSetChanged, this, [columnsButton](NodeColumnSet columns) {
+        columnsButton->setText(columns == RolesAndPorts ? tr("Show names and folders")
+                                                        : tr("Show roles and ports"));
+    });
+
+    auto *toolbar = new QWidget;
+    auto *row = newLayout<QHBoxLayout>(toolbar);
+    row->addWidget(addButton);
+    row->addWidget(editButton);
+    row->addStretch();
+    row->addWidget(columnsButton);
+    return toolbar;
 }
 
 void NodesPage::buildEmptyTablePlaceholder()
@@ -187,78 +160,67 @@ void NodesPage::buildEmptyTablePlaceholder()
     addButton(m_nodeActions->pasteAction(), u"emptyPasteButton"_s);
 }
 
-/// Adds the fields of the Advanced tab: cluster-wide settings that few users change.
-void NodesPage::addAdvancedTabFields()
+void NodesPage::addAccessFields()
 {
-    FormRow *row = m_advancedForm->addRow();
+    auto *heading = newLayout<QHBoxLayout>();
+    heading->addWidget(newHeading(tr("Access"), 1.2));
+    heading->addWidget(
+        new SecondaryLabel(tr("Bundles and folders on this computer need none of these settings.")),
+        1);
+    m_form->addLayout(heading);
+    FormRow *row = m_form->addRow();
+    row->addLineEdit(
+        {u"ssh/user"_s, u"sshUserEdit"_s, kNoWidthLimit, tr("from your SSH configuration")});
+    row->addLineEdit({u"ssh/owner"_s, u"sshOwnerEdit"_s, kNoWidthLimit, tr("owner of the folder")});
+    row->addLineEdit(
+        {u"cluster/javaHome"_s, u"javaHomeEdit"_s, kNoWidthLimit, tr("the Java of that user")});
+}
+
+/// Adds the settings that few users change.
+void NodesPage::addAdvancedFields()
+{
+    m_form->addAdvancedSection();
+    FormRow *row = m_form->addAdvancedRow();
+    row->addLineEdit({u"ssh/keyFile"_s, u"sshKeyFileEdit"_s});
+    row->addLineEdit({u"ssh/jumpHost"_s, u"sshJumpHostEdit"_s});
+    row->addSpinBox(u"ssh/port"_s, u"sshPortEdit"_s)->setSpecialValueText(tr("Not set"));
+
+    row = m_form->addAdvancedRow();
     row->addLineEdit({u"cluster/domain"_s, u"clusterDomainEdit"_s});
     row->setExplanation(tr("Nodes with the same domain form one cluster."));
 
-    row = m_advancedForm->addRow();
+    row = m_form->addAdvancedRow();
     row->addLineEdit({.fieldKey = u"cluster/publicName"_s,
                       .objectName = u"publicNameEdit"_s,
                       .placeholder = tr("No load balancer")});
     row->setExplanation(tr("The host name of a load balancer in front of the dashboards."));
 
-    row = m_advancedForm->addRow();
+    row = m_form->addAdvancedRow();
     row->addSpinBox(u"cluster/failoverSeconds"_s, u"failoverSecondsEdit"_s);
     row->addSecondaryLabel(u"failoverUnitLabel"_s)->setText(tr("seconds"));
     row->setExplanation(
         tr("If a host stops responding, the other nodes take over after this time."));
 
-    row = m_advancedForm->addRow();
+    row = m_form->addAdvancedRow();
     row->addSpinBox(u"spark/masterCount"_s, u"sparkMasterCountEdit"_s);
     m_analyzerCountLabel = row->addSecondaryLabel(u"sparkAnalyzersLabel"_s);
     row->setExplanation(
         tr("One master is active, the others are on standby. Use at most one per analyzer."));
 
-    row = m_advancedForm->addRow();
+    row = m_form->addAdvancedRow();
     row->addLineEdit({u"spark/symbolicLink"_s, u"sparkSymbolicLinkEdit"_s});
     row->setExplanation(tr("On every node, this link leads to the installation folder."));
 
-    m_eventProcessorPersistenceRow = m_advancedForm->addRow();
+    m_eventProcessorPersistenceRow = m_form->addAdvancedRow();
     m_eventProcessorPersistenceRow->addCheckBox(u"eventProcessor/persistence"_s,
                                                 u"persistenceCheck"_s);
     m_eventProcessorPersistenceRow->setExplanation(
         tr("Receivers in HA mode resume their queries after a restart."));
 
-    row = m_advancedForm->addRow();
+    row = m_form->addAdvancedRow();
     row->addCheckBox(u"cluster/secureVault"_s, u"secureVaultCheck"_s);
     row->setExplanation(tr("Encrypts the passwords in configuration files. Each start requires the "
                            "keystore password."));
-}
-
-/// Shows the tab at `tabIndex`. The Advanced tab shows a form, so it hides the node
-/// table and its tool buttons.
-void NodesPage::showTab(int tabIndex)
-{
-    const bool isTableTab = tabIndex < kAdvancedTabIndex;
-    for (QWidget *tool :
-         m_tabBar->parentWidget()->findChildren<QWidget *>(Qt::FindDirectChildrenOnly))
-        tool->setVisible(isTableTab || tool == m_tabBar);
-    m_table->setVisible(isTableTab);
-    m_advancedForm->setVisible(tabIndex == kAdvancedTabIndex);
-    if (isTableTab)
-        m_table->setColumnSet(static_cast<NodeColumnSet>(tabIndex));
-    updateTabIcons();
-}
-
-/// Marks each tab that contains an error or a warning with an icon, except for the current tab.
-void NodesPage::updateTabIcons()
-{
-    const QList<Issue> issues = session().issuesForSettings(kAdvancedTabSettingPaths);
-    // The first issue is the most severe one, because the list is sorted with errors first.
-    const Severity advancedSeverity = issues.isEmpty() ? Severity::Hint : issues.first().severity;
-    for (int tabIndex = 0; tabIndex < m_tabBar->count(); ++tabIndex) {
-        const std::optional<Severity> worstSeverity =
-            tabIndex == kAdvancedTabIndex
-                ? advancedSeverity
-                : m_model->worstSeverityInColumns(static_cast<NodeColumnSet>(tabIndex));
-        const bool showsIcon = worstSeverity && *worstSeverity != Severity::Hint &&
-                               tabIndex != m_tabBar->currentIndex();
-        m_tabBar->setTabIcon(tabIndex,
-                             showsIcon ? icon(severityIconName(*worstSeverity)) : QIcon());
-    }
 }
 
 void NodesPage::openPastePopover(const QList<QStringList> &cells)
@@ -268,7 +230,7 @@ void NodesPage::openPastePopover(const QList<QStringList> &cells)
         connect(m_pastePopover, &PastePopover::accepted, m_nodeActions,
                 &NodeActions::applyPastedNodes);
     }
-    m_pastePopover->openWithCells(cells, m_addNodeButton, m_table->width());
+    m_pastePopover->openWithCells(cells, m_table->horizontalHeader(), m_table->width());
 }
 
 } // namespace das

@@ -6,14 +6,11 @@
 #include "page/planpage.h"
 
 class QLabel;
-class QTabBar;
-class QToolButton;
 
 namespace das {
 
 class EmptyState;
 class FormRow;
-class IssueStrip;
 class NodeActions;
 class NodeTable;
 class NodeTableModel;
@@ -37,21 +34,17 @@ protected:
 private:
     QWidget *buildToolbar();
     void buildEmptyTablePlaceholder();
-    void addAdvancedTabFields();
-    void showTab(int tabIndex);
-    void updateTabIcons();
+    void addAccessFields();
+    void addAdvancedFields();
     void openPastePopover(const QList<QStringList> &cells);
 
     NodeTableModel *m_model;
     NodeTable *m_table;
     NodeActions *m_nodeActions;
-    QTabBar *m_tabBar;
-    IssueStrip *m_issueStrip;
     /// The popover that previews pasted spreadsheet rows. It is null until the first paste.
     PastePopover *m_pastePopover = nullptr;
     EmptyState *m_emptyTablePlaceholder = nullptr;
-    QToolButton *m_addNodeButton = nullptr;
-    Form *m_advancedForm = nullptr;
+    Form *m_form = nullptr;
     QLabel *m_analyzerCountLabel = nullptr;
     FormRow *m_eventProcessorPersistenceRow = nullptr;
 };

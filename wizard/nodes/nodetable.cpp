@@ -34,6 +34,9 @@ NodeTable::NodeTable(NodeTableModel &nodes) : m_model(nodes), m_delegate(new Nod
     setAccessibleName(tr("Nodes"));
     setModel(&nodes);
     setShowGrid(false);
+    setSizeAdjustPolicy(AdjustToContents);
+    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setWordWrap(false);
     setSelectionMode(ExtendedSelection);
     setEditTriggers(DoubleClicked | EditKeyPressed | AnyKeyPressed);
@@ -58,7 +61,7 @@ void NodeTable::setColumnSet(NodeColumnSet columnSet)
     const int row = currentIndex().row();
     const QList<int> rows = selectedRows();
     updateColumnVisibility();
-    // Switching tabs may have hidden the column of the current cell. In that case, make the ID cell
+    // The switch may have hidden the column of the current cell. In that case, make the ID cell
     // current and keep the same rows selected.
     if (row >= 0 && isColumnHidden(currentIndex().column())) {
         if (rows.size() > 1)
@@ -146,6 +149,13 @@ QString NodeTable::selectedText() const
         });
     }
     return lines.join(u'\n');
+}
+
+QSize NodeTable::sizeHint() const
+{
+    constexpr int kRowsForEmptyState = 6;
+    const int rows = m_model.rowCount() == 0 ? kRowsForEmptyState : m_model.rowCount();
+    return {Grid(this).chars(30), (1 + rows) * Grid(this).controlHeight() + 2 * frameWidth()};
 }
 
 void NodeTable::currentChanged(const QModelIndex &current, const QModelIndex &previous)

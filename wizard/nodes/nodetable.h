@@ -38,6 +38,9 @@ public:
     /// columns are selected, the first line holds the column titles.
     QString selectedText() const;
 
+    /// Returns a size in which all rows fit, because the page scrolls and the table does not.
+    QSize sizeHint() const override;
+
 signals:
     /// Emitted when the user drags a row header to a new position.
     void rowDragged(int from, int to);

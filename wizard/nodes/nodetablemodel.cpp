@@ -192,18 +192,6 @@ QModelIndex NodeTableModel::cellForKey(const QString &planKey) const
     return cell(row, columnsForPlanKey(planKey).value(0, NodeColumn::Id));
 }
 
-std::optional<Severity> NodeTableModel::worstSeverityInColumns(NodeColumnSet columnSet) const
-{
-    const QList<NodeColumn> columns = columnsInSet(columnSet);
-    std::optional<Severity> worstSeverity;
-    for (auto cellIssue = m_worstIssueByCell.cbegin(); cellIssue != m_worstIssueByCell.cend();
-         ++cellIssue)
-        if (columns.contains(columnAt(cellIssue.key() % kNodeColumnCount)) &&
-            (!worstSeverity || *worstSeverity < cellIssue->severity))
-            worstSeverity = cellIssue->severity;
-    return worstSeverity;
-}
-
 void NodeTableModel::syncWithSession()
 {
     m_httpsPortByRow.clear();

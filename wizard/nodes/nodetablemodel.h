@@ -37,9 +37,6 @@ public:
     /// Returns the node's ID cell if no column shows that setting, or an invalid index if there is
     /// no such node.
     QModelIndex cellForKey(const QString &planKey) const;
-    /// Returns the highest severity among the cells of `columnSet`, or std::nullopt if none has an
-    /// issue.
-    std::optional<Severity> worstSeverityInColumns(NodeColumnSet columnSet) const;
 
     /// Updates the model from the session's current plan and issues.
     void syncWithSession();

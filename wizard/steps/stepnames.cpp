@@ -22,7 +22,7 @@ constexpr std::array kStepInfos{
     StepInfo{"start"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Product"),
              "name source product pattern"_L1},
     StepInfo{"nodes"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Nodes"),
-             "nodes cluster spark eventProcessor"_L1},
+             "nodes cluster spark eventProcessor ssh"_L1},
     StepInfo{"databases"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Databases"),
              "connections databases registry"_L1},
     StepInfo{"event-store"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Event store"),
@@ -32,7 +32,7 @@ constexpr std::array kStepInfos{
     StepInfo{"security"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Security"),
              "security admin keystore"_L1},
     StepInfo{"review"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Review")},
-    StepInfo{"write"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Deploy"), "ssh"_L1},
+    StepInfo{"write"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Deploy")},
     StepInfo{"cluster"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Cluster")},
 };
 

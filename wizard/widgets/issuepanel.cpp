@@ -4,7 +4,6 @@
 #include "look/icons.h"
 #include "steps/stepstatus.h"
 #include "widgets/controls.h"
-#include "widgets/elidedlabel.h"
 #include "widgets/secondarylabel.h"
 #include "widgets/stateicon.h"
 #include "widgets/whybutton.h"
@@ -21,14 +20,11 @@ IssuePanel::IssuePanel(const Issue &issue, Appearance appearance)
 {
     const Grid grid(this);
     auto *layout = newLayout<QHBoxLayout>(this);
-    const int verticalMargin = appearance == Appearance::ElidedLine ? 0 : grid.lines(1.0 / 2);
+    const int verticalMargin = grid.lines(1.0 / 2);
     layout->setContentsMargins(marginsMirroredForRtl(grid.lines(2.0 / 3), verticalMargin,
                                                      grid.lines(1.0 / 2), verticalMargin));
     const QString detail = withFixInstructions(issue.detail, issue.fix);
-    if (appearance == Appearance::ElidedLine)
-        buildSingleLineContent(issue, detail);
-    else
-        buildMultiLineContent(issue, detail);
+    buildContent(issue, detail);
     auto *whyButton = new WhyButton;
     layout->addWidget(whyButton, 0, Qt::AlignVCenter);
     whyButton->setRuleId(issue.id);
@@ -41,7 +37,7 @@ IssuePanel::IssuePanel(const Issue &issue, Appearance appearance)
     setAccessibleDescription(detail);
 }
 
-void IssuePanel::buildMultiLineContent(const Issue &issue, const QString &detail)
+void IssuePanel::buildContent(const Issue &issue, const QString &detail)
 {
     auto *row = static_cast<QHBoxLayout *>(layout());
     row->addWidget(new StateIcon(severityIconName(issue.severity)), 0, Qt::AlignTop);
@@ -55,23 +51,6 @@ void IssuePanel::buildMultiLineContent(const Issue &issue, const QString &detail
         textLayout->itemAt(1)->widget()->setObjectName(u"noticeDetail"_s);
     }
     row->addLayout(textLayout, 1);
-}
-
-void IssuePanel::buildSingleLineContent(const Issue &issue, const QString &detail)
-{
-    auto *row = static_cast<QHBoxLayout *>(layout());
-    auto *severityIcon = new StateIcon(severityIconName(issue.severity));
-    severityIcon->setAlignedToFirstLine(false);
-    row->addWidget(severityIcon, 0, Qt::AlignVCenter);
-    auto *title = new ElidedLabel(1, ElidedLabel::TextColour::Text, QFont::DemiBold);
-    title->setText(issue.message);
-    row->addWidget(title, 0, Qt::AlignVCenter);
-    auto *detailLabel = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
-    detailLabel->setText(detail);
-    // If the row is too narrow, shorten the issue's detail text first, so that its title stays
-    // readable.
-    detailLabel->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    row->addWidget(detailLabel, 1, Qt::AlignVCenter);
 }
 
 void IssuePanel::setActivationHandler(const std::function<void()> &handler)

@@ -16,9 +16,9 @@ class IssuePanel : public QWidget {
     Q_OBJECT
 
 public:
-    /// The panel's appearance: a card with rounded corners, the first row of a list, a later row
-    /// with a separator line above it, or a single line of elided text.
-    enum class Appearance : quint8 { Card, FirstRow, Row, ElidedLine };
+    /// The panel's appearance: a card with rounded corners, the first row of a list, or a later row
+    /// with a separator line above it.
+    enum class Appearance : quint8 { Card, FirstRow, Row };
 
     explicit IssuePanel(const Issue &issue, Appearance appearance = Appearance::Card);
 
@@ -33,8 +33,7 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    void buildMultiLineContent(const Issue &issue, const QString &detail);
-    void buildSingleLineContent(const Issue &issue, const QString &detail);
+    void buildContent(const Issue &issue, const QString &detail);
 
     Severity m_severity;
     Appearance m_appearance;
