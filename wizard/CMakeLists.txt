@@ -14,9 +14,8 @@ add_library(das_wizard STATIC
     databases/databasetests.cpp
     databases/serverrows.cpp
     databases/sqlview.cpp
-    deploy/backupsmodel.cpp
-    deploy/backupstarget.cpp
     deploy/bundlestarget.cpp
+    deploy/clusterrun.cpp
     deploy/deploymodel.cpp
     deploy/deploypage.cpp
     deploy/deploypanel.cpp
@@ -24,9 +23,8 @@ add_library(das_wizard STATIC
     deploy/deployrisks.cpp
     deploy/deploytarget.cpp
     deploy/deploytargets.cpp
-    deploy/folderbackups.cpp
     deploy/folderrun.cpp
-    deploy/historytarget.cpp
+    deploy/historypage.cpp
     deploy/localdeploytarget.cpp
     deploy/nodecheckrun.cpp
     deploy/interruptionmarker.cpp

@@ -82,7 +82,8 @@ QList<Phase> folderUndoPhases()
 {
     return {{kInspecting, inspectFolders},    {kInspecting, requireIntactHistory},
             {kComparing, scheduleFolderUndo}, {kComparing, checkHosts},
-            {kReviewing, reviewChanges},      {kConfiguring, changeNodes}};
+            {kComparing, readFilesToRestore}, {kReviewing, reviewChanges},
+            {kConfiguring, changeNodes}};
 }
 
 QList<Phase> serverPhases()
@@ -139,8 +140,8 @@ Result<> runPhases(DeploymentRun &run)
 bool changesOnlyFiles(const DeploymentOptions &options)
 {
     using enum DeploymentKind;
-    return options.isLocal &&
-           (options.kind == DryRun || options.kind == Deploy || options.kind == Undo);
+    return options.isLocal && (options.kind == DryRun || options.kind == Deploy ||
+                               options.kind == Undo || options.kind == History);
 }
 
 QString DeploymentResult::firstFailureText() const

@@ -42,6 +42,7 @@ struct NodeProgress {
     QString newHostKey = {}; ///< The fingerprint of a host key that the user has not trusted.
 
     bool isBusy() const { return !activity.isEmpty(); }
+    bool isUnreachable() const { return hasFailed && step == DeploymentStep::Waiting; }
     bool hasNewHostKey() const { return !newHostKey.isEmpty(); }
     /// Marks the node as failed, and sets the members `message` and `remedy` from `failure`. If the
     /// server's log (NodeProgress::details) shows a more specific cause, that cause is used

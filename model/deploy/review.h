@@ -19,7 +19,7 @@ struct DeploymentRun;
 /// Describes the changes that a deployment or an undo makes to the files of one node.
 struct NodeReview {
     /// The changes for display, in which a node may have masked its passwords. An undo has them
-    /// only over SSH, and only for the nodes that stay in the cluster.
+    /// only for the nodes that stay in the cluster.
     QList<FileChange> files = {};
     /// The paths of the deployed files that somebody has edited on the node since.
     QStringList editedPaths = {};

@@ -1,13 +1,11 @@
 #include "deploy/deploypage.h"
 
 #include "connections/connectionstatus.h"
-#include "deploy/backupstarget.h"
 #include "deploy/bundlestarget.h"
 #include "deploy/deploypanel.h"
 #include "deploy/deploypasswords.h"
 #include "deploy/deployrisks.h"
 #include "deploy/deploytargets.h"
-#include "deploy/historytarget.h"
 #include "deploy/localdeploytarget.h"
 #include "deploy/sshdeploytarget.h"
 #include "diagram/diagramview.h"
@@ -17,7 +15,6 @@
 #include "session/deploymentstate.h"
 #include "session/generatedpasswords.h"
 #include "session/sandboxrun.h"
-#include "widgets/controls.h"
 #include "widgets/plantable.h"
 
 #include <QAbstractButton>
@@ -28,7 +25,6 @@
 #include <QPointer>
 #include <QStackedWidget>
 #include <QStandardPaths>
-#include <QTabBar>
 
 using namespace std::chrono_literals;
 
@@ -42,10 +38,8 @@ DeployPage::DeployPage(PlanSession &session)
       m_passwordFields(new DeployPasswords(session)),
       m_risks(new DeployRisks(this)),
       m_panel(new DeployPanel),
-      m_openFolder([](const QUrl &url) { QDesktopServices::openUrl(url); }),
-      m_tabs(newTabBar(u"writeTabs"_s, tr("View"), {tr("Deploy"), tr("Backups")}))
+      m_openFolder([](const QUrl &url) { QDesktopServices::openUrl(url); })
 {
-    headerButtonLayout()->addWidget(m_tabs, 0, Qt::AlignBottom);
     m_fields->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     // Set the parent before addDeployMethods() runs. Otherwise, the password fields would appear as
     // a separate window.
@@ -75,10 +69,6 @@ DeployPage::DeployPage(PlanSession &session)
         if (isVisible())
             refresh();
     };
-    connect(&session, &PlanSession::planChanged, this, [this] {
-        if (m_target == m_nodeHistory) // The plan may have other nodes now.
-            showBackups();
-    });
     connect(&session, &PlanSession::planChanged, this, refreshAfterEdit);
     connect(&session, &PlanSession::secretsChanged, this, refreshAfterEdit);
     connect(&session, &PlanSession::planReplaced, this, [this] {
@@ -124,7 +114,7 @@ QString DeployPage::reasonNotReady() const
 {
     if (m_phase == DeployPhase::Writing)
         return tr("Deployment in progress");
-    if (isDeployed() || isBackupsTabShown())
+    if (isDeployed())
         return {};
     if (hasErrors())
         return tr("Fix %n errors in the plan", nullptr,
@@ -169,17 +159,12 @@ bool DeployPage::blocksNavigation() const
 
 QString DeployPage::nextButtonText() const
 {
-    const bool onlyContinues =
-        isDeployed() || m_phase == DeployPhase::Writing || isBackupsTabShown();
+    const bool onlyContinues = isDeployed() || m_phase == DeployPhase::Writing;
     return onlyContinues ? QString() : m_target->nextButtonText();
 }
 
 bool DeployPage::validatePage()
 {
-    if (isBackupsTabShown() && m_phase != DeployPhase::Writing) {
-        m_tabs->setCurrentIndex(0);
-        return false;
-    }
     if (isDeployed())
         return true;
     if (m_phase != DeployPhase::Writing && reasonNotReady().isEmpty())
@@ -200,7 +185,6 @@ void DeployPage::hideEvent(QHideEvent *event)
 {
     PlanPage::hideEvent(event);
     if (!event->spontaneous() && m_phase != DeployPhase::Writing) {
-        m_tabs->setCurrentIndex(0); // The page always opens on the Deploy tab.
         setProgressDiagramVisible(false);
         m_passwordFields->hideAll();
     }
@@ -208,10 +192,8 @@ void DeployPage::hideEvent(QHideEvent *event)
 
 void DeployPage::load(const ClusterPlan & /*plan*/)
 {
-    if (m_phase == DeployPhase::Ready && !isBackupsTabShown() && !m_hasUserChosenDeployMethod)
+    if (m_phase == DeployPhase::Ready && !m_hasUserChosenDeployMethod)
         showDeployMethod(defaultDeployMethod());
-    if (m_target == m_folderBackups)
-        m_folderBackups->reloadBackups();
     refresh();
 }
 
@@ -248,21 +230,13 @@ void DeployPage::addDeployMethods()
     m_localFoldersMethod = localFolders;
     m_bundlesMethod = new BundlesTarget(*this, session());
     m_sshMethod = new SshDeployTarget(*this, session());
-    m_folderBackups = new BackupsTarget(*this, session());
-    m_nodeHistory = new HistoryTarget(*this, session());
     m_deployMethodChooser = new DeployTargets({m_sshMethod, m_localFoldersMethod, m_bundlesMethod});
     body()->addWidget(m_deployMethodChooser);
-    for (DeployTarget *target : std::initializer_list<DeployTarget *>{
-             m_sshMethod, m_localFoldersMethod, m_bundlesMethod, m_folderBackups, m_nodeHistory})
+    for (DeployTarget *target :
+         std::initializer_list<DeployTarget *>{m_sshMethod, m_localFoldersMethod, m_bundlesMethod})
         addDeployMethod(target);
     m_tableStack->addWidget(m_sshMethod->progressDiagram());
     connect(m_deployMethodChooser, &DeployTargets::chosen, this, &DeployPage::onDeployMethodChosen);
-    connect(m_nodeHistory, &HistoryTarget::undoRequested, this, [this] {
-        m_tabs->setCurrentIndex(0);
-        m_deployMethodChooser->choose(m_sshMethod);
-        m_sshMethod->undoLastDeployment();
-    });
-    connect(m_tabs, &QTabBar::currentChanged, this, &DeployPage::showTab);
     // Show the fields for node bundles as a placeholder. load() selects the right deployment method
     // once a plan exists.
     showDeployMethod(m_bundlesMethod);
@@ -278,15 +252,11 @@ void DeployPage::addDeployMethod(DeployTarget *target)
             refresh();
     });
     connect(target, &DeployTarget::deploymentResultOutdated, this, [this, target] {
-        if (target == m_folderBackups && m_phase != DeployPhase::Writing)
-            m_phase = DeployPhase::Ready;
-        else if (target == m_target)
+        if (target == m_target)
             discardDeploymentResult();
         refresh();
     });
     connect(target, &DeployTarget::startRequested, this, &DeployPage::start);
-    connect(target, &DeployTarget::backupsTabRequested, this,
-            [this] { m_tabs->setCurrentIndex(1); });
     connect(target, &DeployTarget::progressChanged, this, &DeployPage::showProgress);
     connect(target, &DeployTarget::finished, this, &DeployPage::finish);
 }
@@ -295,12 +265,7 @@ void DeployPage::showDeployMethod(DeployTarget *target)
 {
     m_target = target;
     const int index = m_tableStack->indexOf(target->table());
-    const bool isBackupsTab = isBackupsTabShown();
-    if (!isBackupsTab) {
-        m_selectedDeployMethod = target;
-        m_deployMethodChooser->setChosen(target);
-    }
-    m_deployMethodChooser->setVisible(!isBackupsTab);
+    m_deployMethodChooser->setChosen(target);
     m_fields->setCurrentIndex(index);
     // Ignore the size hints of the hidden widgets, so that the stacked widget is only as tall as
     // its current one.
@@ -330,41 +295,6 @@ void DeployPage::onDeployMethodChosen(DeployTarget *target)
     refresh();
 }
 
-/// Switches tabs. The result of the last deployment is kept while the Backups tab is shown.
-void DeployPage::showTab(int tab)
-{
-    if (tab == 1)
-        showBackups();
-    else
-        showDeployMethod(m_selectedDeployMethod);
-    m_phase = tab == 0 && m_lastSuccessfulDeployment ? DeployPhase::Written : DeployPhase::Ready;
-    m_passwordFields->hideAll();
-    refresh();
-    if (m_phase == DeployPhase::Written)
-        showDeploymentResult();
-}
-
-/// Shows the backups in the folders on this computer if there are such folders, and the user has
-/// not chosen to deploy over SSH. Otherwise, shows those on the nodes.
-void DeployPage::showBackups()
-{
-    const bool hasLocalFolder = std::ranges::any_of(plan().nodes, [](const NodePlan &node) {
-        return QFileInfo(node.folderOnThisComputer()).isDir();
-    });
-    if (m_nodeHistory->canSignIn() && (m_selectedDeployMethod == m_sshMethod || !hasLocalFolder)) {
-        m_nodeHistory->reload();
-        showDeployMethod(m_nodeHistory);
-    } else {
-        m_folderBackups->reloadBackups();
-        showDeployMethod(m_folderBackups);
-    }
-}
-
-bool DeployPage::isBackupsTabShown() const
-{
-    return m_target == m_folderBackups || m_target == m_nodeHistory;
-}
-
 /// Refreshes the page after the list of file changes to deploy has been recomputed. Does not
 /// refresh it while it shows a running deployment or its result.
 void DeployPage::onPlannedChangesUpdated()
@@ -383,7 +313,6 @@ void DeployPage::refresh()
 {
     const bool isDeploying = m_phase == DeployPhase::Writing;
     m_deployMethodChooser->setEnabled(!isDeploying);
-    m_tabs->setEnabled(!isDeploying);
     m_passwordFields->setEnabled(!isDeploying);
     if (m_phase == DeployPhase::Ready) {
         PlannedChanges::of(session()).request();
@@ -520,8 +449,7 @@ bool DeployPage::isDeployed() const
 bool DeployPage::hasErrors() const
 {
     const QList<Issue> &issues = session().issues();
-    return m_target->requiresValidPlan() && !issues.isEmpty() &&
-           issues.first().severity == Severity::Error;
+    return !issues.isEmpty() && issues.first().severity == Severity::Error;
 }
 
 } // namespace das

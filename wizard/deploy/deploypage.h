@@ -9,12 +9,9 @@
 #include <functional>
 
 class QStackedWidget;
-class QTabBar;
 
 namespace das {
 
-class BackupsTarget;
-class HistoryTarget;
 class SshDeployTarget;
 class DeployPanel;
 class DeployPasswords;
@@ -67,9 +64,6 @@ private:
     void showProgress(int completedCount);
     void finish(DeployPhase finalPhase, const DeployMessage &message);
     void showDeploymentResult();
-    void showTab(int tab);
-    void showBackups();
-    bool isBackupsTabShown() const;
     void onFixButtonClicked();
     /// Returns true if nothing is left to deploy.
     bool isDeployed() const;
@@ -85,8 +79,6 @@ private:
     /// The deployment method whose fields and table are shown. While the Backups tab is open, this
     /// is m_folderBackups or m_nodeHistory.
     DeployTarget *m_target = nullptr;
-    /// The deployment method that is selected on the Deploy tab.
-    DeployTarget *m_selectedDeployMethod = nullptr;
     QStackedWidget *m_fields;
     QStackedWidget *m_tableStack;
     DeployPasswords *m_passwordFields;
@@ -97,14 +89,11 @@ private:
     DeployPhase m_phase = DeployPhase::Ready;
     int m_deployedItemCount = 0;
     std::optional<SuccessfulDeployment> m_lastSuccessfulDeployment;
-    QTabBar *m_tabs;
     /// True once the user has chosen a deployment method for this plan.
     bool m_hasUserChosenDeployMethod = false;
     DeployTarget *m_localFoldersMethod = nullptr;
     DeployTarget *m_bundlesMethod = nullptr;
     SshDeployTarget *m_sshMethod = nullptr;
-    BackupsTarget *m_folderBackups = nullptr;
-    HistoryTarget *m_nodeHistory = nullptr;
 };
 
 } // namespace das

@@ -88,8 +88,6 @@ public:
     virtual QList<Risk> risks() const { return risksOfPlan(plan()); }
     /// Returns whether start() depends on the offline comparison in PlannedChanges.
     virtual bool requiresOfflineComparison() const { return true; }
-    /// Returns whether the plan must be free of errors before start() may be called.
-    virtual bool requiresValidPlan() const { return true; }
 
     /// Returns true if the nodes already match the plan. The Next button then goes to the next page
     /// without deploying.
@@ -130,8 +128,6 @@ signals:
     void deploymentResultOutdated();
     /// Asks the page to call start() although the user has not clicked Next.
     void startRequested();
-    /// Asks the page to show the Backups tab.
-    void backupsTabRequested();
     void progressChanged(int completedCount);
     void finished(das::DeployPhase end, const das::DeployMessage &message);
 

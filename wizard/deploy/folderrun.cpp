@@ -14,7 +14,6 @@ FolderRun::FolderRun(PlanSession &session, const PlanPage &page, QObject *parent
 
 void FolderRun::start(const DeploymentInput &work, const DeploymentOptions &options)
 {
-    m_isRunning = true;
     m_tasks.start([this, work, options](ClusterTask &task, const DeploymentInput & /*sessionInput*/,
                                         const NodeAccess & /*access*/) {
         bool isAsReviewed = true;
@@ -31,10 +30,7 @@ void FolderRun::start(const DeploymentInput &work, const DeploymentOptions &opti
             result.outcome.cause = tr("The folders have changed since they were read, so the files "
                                       "that you have seen are out of date.");
         }
-        task.postToGuiThread([this, result] {
-            m_isRunning = false;
-            emit finished(result);
-        });
+        task.postToGuiThread([this, result] { emit finished(result); });
     });
 }
 

@@ -5,7 +5,7 @@
 
 namespace das {
 
-/// Runs a deployment or an undo in folders on this computer. It calls deploy() in a worker thread,
+/// Runs a deployment in folders on this computer. It calls deploy() in a worker thread,
 /// and shows its questions as dialogs.
 class FolderRun : public QObject {
     Q_OBJECT
@@ -17,7 +17,6 @@ public:
     /// whether the run would do what the user has seen. The page must have asked about the risks
     /// of the plan. The run itself asks about risks that it finds in the folders.
     void start(const DeploymentInput &work, const DeploymentOptions &options);
-    bool isRunning() const { return m_isRunning; }
 
 signals:
     void finished(const das::DeploymentResult &result);
@@ -25,7 +24,6 @@ signals:
 private:
     bool confirmRunningServers(ClusterTask &task, const QStringList &nodes) const;
 
-    bool m_isRunning = false;
     /// This member is declared last so that its worker thread ends before the others are destroyed.
     ClusterTasks m_tasks;
 };

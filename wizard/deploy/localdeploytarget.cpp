@@ -211,7 +211,7 @@ QStringList LocalDeployTarget::missingPasswords() const
 void LocalDeployTarget::handleFixButtonClick()
 {
     if (m_isSuccessMessageShown)
-        return emit backupsTabRequested();
+        return emit page().stepRequested(u"history"_s);
     changes().invalidate();
     emit deploymentResultOutdated();
 }
@@ -332,7 +332,7 @@ void LocalDeployTarget::finish(const DeploymentResult &result)
     if (hasOnlySampleNodes(plan()))
         message.secondaryButtonText = tr("Create bundles");
     else
-        message.fixButtonText = tr("&Restore...");
+        message.fixButtonText = tr("Show &history");
     emit finished(DeployPhase::Written, message);
 }
 

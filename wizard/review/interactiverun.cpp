@@ -19,7 +19,8 @@ namespace {
 
 bool needsConfirmation(const Review &review)
 {
-    return !review.question().isEmpty() || (hasDeployedNodes(review) && review.hasChanges());
+    return review.kind == DeploymentKind::Undo || !review.question().isEmpty() ||
+           (hasDeployedNodes(review) && review.hasChanges());
 }
 
 QString passwordPrompt(const QString &name, const ClusterPlan &plan)

@@ -7,6 +7,7 @@
 #include "review/changesview.h"
 #include "review/changetexts.h"
 #include "review/reviewsummaryview.h"
+#include "support/text.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/secondarylabel.h"
@@ -68,6 +69,12 @@ ReviewDialog::ReviewDialog(const Review &review, const ClusterPreview &preview,
     const bool hasDiffs = preview.fileCount() > 0;
     layout->addLayout(createButtonRow(hasDiffs));
     QStringList lines = review.summary();
+    if (!review.unmanagedServers.isEmpty())
+        lines.prepend(
+            tr("%1. Stop them first: a running server would use old and new values at once.")
+                .arg(Text::tr("%1: %2").arg(
+                    tr("%n servers are running", nullptr, int(review.unmanagedServers.size())),
+                    review.unmanagedServers.join(u", "_s))));
     if (hasDiffs)
         lines.append(pendingChangesHeadline(preview));
     m_summary->setLines(lines);

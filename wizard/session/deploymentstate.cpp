@@ -1,6 +1,7 @@
 #include "session/deploymentstate.h"
 
 #include "cluster/clusterinspector.h"
+#include "deploy/deploymenthistory.h"
 
 #include <QFileInfo>
 #include <QSettings>
@@ -53,6 +54,13 @@ void DeploymentState::setStoredPlans(const QList<ClusterPlan> &plans)
         return;
     markAsDeployed();
     findPendingSettings();
+}
+
+void DeploymentState::setLastDeployment(const PastDeployment &deployment)
+{
+    markAsDeployed();
+    if (deployment.plan)
+        setStoredPlans({*deployment.plan});
 }
 
 void DeploymentState::forgetStoredPlans()

@@ -9,6 +9,8 @@
 
 namespace das {
 
+struct PastDeployment;
+
 /// Holds how the window signs in to the nodes of the open plan, and whether it may do so unasked.
 class DeploymentState : public QObject {
     Q_OBJECT
@@ -29,6 +31,8 @@ public:
     /// Sets the plans that the nodes were seen to have. They stay until nodesChanged(). An empty
     /// list is ignored, so that pending changes do not vanish when the nodes cannot be reached.
     void setStoredPlans(const QList<ClusterPlan> &plans);
+    /// Marks the plan as deployed, and takes the stored plan from `deployment` if that has one.
+    void setLastDeployment(const PastDeployment &deployment);
     /// Returns the settings in which the open plan differs from a stored one. An empty list does
     /// not prove that nothing is pending: only a Review compares files, and the nodes may be
     /// unobserved.

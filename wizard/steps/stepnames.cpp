@@ -34,6 +34,7 @@ constexpr std::array kStepInfos{
     StepInfo{"review"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Review")},
     StepInfo{"write"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Deploy")},
     StepInfo{"cluster"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Cluster")},
+    StepInfo{"history"_L1, QT_TRANSLATE_NOOP("das::StepNames", "History")},
 };
 
 const StepInfo &stepInfoForId(const QString &id)

@@ -127,11 +127,6 @@ void PlanTable::keyPressEvent(QKeyEvent *event)
         emit removeRequested();
         return;
     }
-    if (state() != EditingState && event->key() == Qt::Key_Space &&
-        !currentIndex().flags().testFlag(Qt::ItemIsEditable)) {
-        emit spaceKeyPressed();
-        return;
-    }
     QTableView::keyPressEvent(event);
 }
 

@@ -42,8 +42,6 @@ public:
 signals:
     /// Emitted when the user presses Delete while no cell is being edited.
     void removeRequested();
-    /// Emitted when the user presses Space on a cell that is not editable.
-    void spaceKeyPressed();
 
 protected:
     void currentChanged(const QModelIndex &current, const QModelIndex &previous) override;

@@ -3,6 +3,7 @@
 #include "cluster/clusterpage.h"
 #include "databases/databasespage.h"
 #include "deploy/deploypage.h"
+#include "deploy/historypage.h"
 #include "deploymentsync/deploymentsyncpage.h"
 #include "eventstore/eventstorepage.h"
 #include "nodes/nodespage.h"
@@ -35,6 +36,7 @@ const QList<PageEntry> &pageTable()
         makePageEntry<ReviewPage>(u"review"_s, StepSection::Review),
         makePageEntry<DeployPage>(u"write"_s, StepSection::Deliver),
         makePageEntry<ClusterPage>(u"cluster"_s, StepSection::Deliver),
+        makePageEntry<HistoryPage>(u"history"_s, StepSection::Deliver),
     };
     return pages;
 }

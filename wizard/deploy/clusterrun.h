@@ -1,0 +1,52 @@
+#pragma once
+
+#include "deploy/deployment.h"
+#include "deploy/interruptionmarker.h"
+#include "page/clustertasks.h"
+
+namespace das {
+
+class ClusterTask;
+class PlanPage;
+class PlanSession;
+
+/// Carries out a deployment or an undo in a worker thread, and describes its progress. The run asks
+/// its questions in dialogs (see InteractiveRun).
+class ClusterRun : public QObject {
+    Q_OBJECT
+
+public:
+    ClusterRun(PlanSession &session, PlanPage &page);
+
+    /// Starts a run with the open plan, and adds the sign-in to `options`. The run asks neither
+    /// about `acceptedRisks` nor about a review that equals `confirmedReview`.
+    void start(const DeploymentOptions &options, const QList<Risk> &acceptedRisks = {},
+               const std::optional<Review> &confirmedReview = {});
+    /// Ends the run after its current step.
+    void stop();
+    bool isRunning() const { return m_isRunning; }
+    bool isStopping() const { return m_isStopping; }
+
+    /// Returns the progress of the nodes in the current or last run.
+    const QList<NodeProgress> &nodes() const { return m_nodes; }
+    /// Returns what the run is doing, such as "Starting group 2 of 3".
+    QString headline() const;
+
+signals:
+    void progressChanged();
+    void finished(const das::DeploymentResult &result);
+
+private:
+    void reportProgressTo(ClusterTask &task, DeploymentOptions &options);
+    void finish(const DeploymentResult &result);
+
+    QList<NodeProgress> m_nodes;
+    QString m_phaseTitle;
+    bool m_isRunning = false;
+    std::atomic_bool m_isStopping = false;
+    InterruptionMarker m_interruptionMarker;
+    /// This member is declared last so that its worker thread ends before the others are destroyed.
+    ClusterTasks m_tasks;
+};
+
+} // namespace das
