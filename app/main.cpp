@@ -1,3 +1,4 @@
+#include "connections/connectiontests.h"
 #include "keyring/desktopkeyring.h"
 #include "look/desktoplook.h"
 #include "page/planpage.h"
@@ -163,6 +164,7 @@ int main(int argc, char *argv[])
     if (const QString folder = parser.value(u"sandbox"_s); !folder.isEmpty())
         sandbox.start(folder);
     if (parser.isSet(screenshotsOptionName)) {
+        das::ConnectionTests::of(session).disableAutomaticTests();
         while (sandbox.state() == das::SandboxRun::State::Starting)
             QApplication::processEvents(QEventLoop::WaitForMoreEvents);
         return writeScreenshots(wizard, parser.value(screenshotsOptionName));

@@ -26,9 +26,8 @@ add_library(das_wizard STATIC
     deploy/folderrun.cpp
     deploy/historypage.cpp
     deploy/localdeploytarget.cpp
-    deploy/nodecheckrun.cpp
     deploy/interruptionmarker.cpp
-    deploy/nodeprogressmodel.cpp
+    deploy/nodecheckmessage.cpp
     deploy/sshdeploytarget.cpp
     deploymentsync/deploymentsyncpage.cpp
     diagram/accessiblediagram.cpp
@@ -75,12 +74,12 @@ add_library(das_wizard STATIC
     review/changetreemodel.cpp
     review/diffview.cpp
     review/interactiverun.cpp
-    review/nodecomparison.cpp
+    review/nodecheck.cpp
     review/passwordchange.cpp
     review/plannedchanges.cpp
     review/reviewdialog.cpp
-    review/reviewpage.cpp
     review/reviewsummaryview.cpp
+    review/reviewview.cpp
     review/worddiff.cpp
     security/keypairrows.cpp
     security/securityform.cpp
@@ -142,6 +141,7 @@ add_library(das_wizard STATIC
     widgets/steplist.cpp
     widgets/toolrow.cpp
     widgets/whybutton.cpp
+    widgets/wrappingcheckbox.cpp
     widgets/wrappingrow.cpp
     window/allissues.cpp
     window/pagetable.cpp

@@ -230,6 +230,7 @@ Review reviewOfRun(const DeploymentRun &run)
                   .notes = run.notes,
                   .stopsServers = run.schedule.stopsServers,
                   .stopsAllServers = run.schedule.stopsAllServers,
+                  .restartsReceiver = run.isReceiverScheduledFor<RestartServer>(),
                   .eventLossWarning = eventLossWarning(run)};
     ClusterState members = run.state;
     members.nodes.removeIf(

@@ -51,8 +51,9 @@ struct Review {
     QStringList notes = {}; ///< Translated sentences about what stays as it is.
     /// The number of nodes that stop because they are no longer in the plan.
     int removedNodeCount = 0;
-    bool stopsServers = false;    ///< True if a running server stops, even for a restart.
-    bool stopsAllServers = false; ///< True if the whole cluster is down for a while.
+    bool stopsServers = false;     ///< True if a running server stops, even for a restart.
+    bool stopsAllServers = false;  ///< True if the whole cluster is down for a while.
+    bool restartsReceiver = false; ///< True if closing the event ports would have an effect.
     /// A warning about the events that may be lost. It is empty if no server stops.
     QString eventLossWarning = {};
     /// The nodes whose files change under a running server that the run does not restart.
@@ -67,9 +68,12 @@ struct Review {
     /// Returns the translated question with which the user confirms the run, or an empty string if
     /// the run stops no server and replaces nobody's work.
     QString question() const;
+    /// Returns the translated text of a check box if a click on "Deploy" is not enough: the run
+    /// removes a node, stops all servers or changes an edited file. Returns an empty string
+    /// otherwise.
+    QString consent() const;
     /// Returns true if a user who has confirmed `shown` need not be asked about this review. Both
-    /// must say the same and have the same diffs. A run that removes a node, stops all servers or
-    /// changes an edited file is never covered.
+    /// must say the same and have the same diffs.
     bool isCoveredBy(const Review &shown) const;
 };
 

@@ -141,6 +141,18 @@ QString Review::question() const
     return questionOfDeployment(*this);
 }
 
+QString Review::consent() const
+{
+    QStringList sentences;
+    if (removedNodeCount > 0)
+        sentences.append(Text::tr("Stop and remove %n nodes.", nullptr, removedNodeCount));
+    if (stopsAllServers)
+        sentences.append(Text::tr("Stop all servers at the same time."));
+    if (std::ranges::any_of(filesByNode, changesEditedFile))
+        sentences.append(Text::tr("Change files that were edited on the nodes."));
+    return sentences.join(u' ');
+}
+
 bool Review::isCoveredBy(const Review &shown) const
 {
     const auto visibleText = [](const Review &review) {
@@ -153,9 +165,10 @@ bool Review::isCoveredBy(const Review &shown) const
         }
         return lines;
     };
-    return removedNodeCount == 0 && !stopsAllServers &&
-           std::ranges::none_of(filesByNode, changesEditedFile) &&
-           visibleText(*this) == visibleText(shown);
+    // A note may have gone since, such as that about a password which is still to be entered.
+    Review confirmed = shown;
+    confirmed.notes.removeIf([this](const QString &note) { return !notes.contains(note); });
+    return visibleText(*this) == visibleText(confirmed);
 }
 
 } // namespace das

@@ -1,3 +1,4 @@
+#include "connections/connectiontests.h"
 #include "session/plansession.h"
 #include "stall.h"
 #include "window/pagetable.h"
@@ -81,6 +82,9 @@ int main(int argc, char *argv[])
         std::cerr << qPrintable(opened.error().text()) << '\n';
         return 1;
     }
+    // The addresses of the plan do not exist, so neither a test nor ssh may contact them.
+    ConnectionTests::of(session).disableAutomaticTests();
+    qputenv("PATH", {});
     SetupWizard wizard(session);
     QEventLoop wizardStartupLoop;
     QObject::connect(&wizard, &SetupWizard::opened, &wizardStartupLoop, &QEventLoop::quit);

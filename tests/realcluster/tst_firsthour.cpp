@@ -62,16 +62,12 @@ private:
         m_keyboardUser.tabTo(u"mysqlPasswordEdit"_s);
         m_keyboardUser.replaceFocusedText(qEnvironmentVariable("DAS_DATABASE_PASSWORD"));
         m_keyboardUser.advanceToPage(u"review"_s);
-        m_keyboardUser.simulatedUser().click(u"downloadJarsButton"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(!driver().session().plan().connection().driverJar.isEmpty(),
-                                 kDeploymentTimeoutMs);
-        m_keyboardUser.advanceToPage(u"write"_s);
         QCOMPARE(m_keyboardUser.enteredValueCount(), kExpectedTypedValueCount);
     }
 
     void fresh_hosts_are_ready_once_their_keys_are_trusted()
     {
-        m_keyboardUser.simulatedUser().click(u"writeRemedyButton"_s);
+        m_keyboardUser.simulatedUser().click(u"rolloutTargetRadio"_s);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"2 unknown host keys"_s,
                                   test::kBackgroundWorkTimeoutMs);
         m_keyboardUser.simulatedUser().click(u"writeRemedyButton"_s);
@@ -82,16 +78,18 @@ private:
     void both_nodes_are_deployed_and_join_the_cluster()
     {
         // The user has named no owner, so the new folders in /opt belong to root.
-        m_keyboardUser.simulatedUser().click(u"acceptRiskCheck-root"_s);
+        driver().click(u"acceptRiskCheck-root"_s);
         QVERIFY2(driver().isNextEnabled(), qPrintable(driver().reason()));
-        driver().next();
+        driver().next(); // This downloads the JDBC driver first.
+        QTRY_VERIFY2_WITH_TIMEOUT(driver().wizard().isNavigationBlocked(),
+                                  qPrintable(driver().reason()), kDeploymentTimeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(!driver().wizard().isNavigationBlocked(), kDeploymentTimeoutMs);
         QVERIFY2(headline().startsWith(u"Both nodes are running"_s), qPrintable(headline()));
     }
 
     void cluster_page_shows_the_active_and_the_standby_node()
     {
-        m_keyboardUser.advanceToPage(u"cluster"_s);
+        driver().next();
         auto *view = driver().find<DiagramView>(u"clusterView"_s);
         const auto hasRunningNodeWithHaRole = [view](QLatin1StringView haRole) {
             return std::ranges::any_of(view->cards(), [haRole](const DiagramBox &card) {

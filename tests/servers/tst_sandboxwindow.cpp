@@ -87,8 +87,6 @@ private slots:
         driver.saveScreenshot(u"sandbox-tested"_s);
 
         user.clickAndCount(u"nextButton"_s);
-        QCOMPARE(driver.step(), u"write"_s);
-        user.clickAndCount(u"nextButton"_s);
         for (const NodePlan &node : user.plan().nodes) {
             QVERIFY(node.home.startsWith(QDir::homePath()));
             QTRY_VERIFY_WITH_TIMEOUT(test::readFilesBelow(node.home)

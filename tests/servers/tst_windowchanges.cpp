@@ -18,6 +18,7 @@
 
 #include <QApplication>
 #include <QLabel>
+#include <QSettings>
 
 #include <unistd.h>
 
@@ -116,15 +117,16 @@ private slots:
         DAS_RUN_STEP(bar_counts_the_settings_that_the_nodes_lack());
         DAS_RUN_STEP(changed_value_reaches_the_node_in_two_clicks());
         DAS_RUN_STEP(deployment_by_a_colleague_during_the_review_is_asked_about());
+        DAS_RUN_STEP(stop_of_all_servers_needs_a_check_box_and_no_question());
     }
 
 private:
     void window_stops_being_a_wizard_when_it_sees_the_deployment()
     {
-        QVERIFY(m_driver->wizard().goToStep(u"cluster"_s));
-        QVERIFY(steps().indexOfStep(u"cluster"_s).row() > 0);
-        m_driver->click(u"checkClusterButton"_s);
+        QSettings().clear();
+        m_driver->wizard().showOpenedPlan();
         QTRY_COMPARE_WITH_TIMEOUT(steps().indexOfStep(u"cluster"_s).row(), 0, kTimeoutMs);
+        QVERIFY(m_driver->wizard().goToStep(u"cluster"_s));
         QVERIFY2(!m_driver->find(u"reviewAndDeployButton"_s)->isVisible(),
                  qPrintable(pendingText()));
         QVERIFY(m_driver->wizard().goToStep(u"nodes"_s));
@@ -153,7 +155,7 @@ private:
         QWidget *otherButton = m_driver->find(u"showChangesButton"_s);
         otherButton->setFocus();
         QTest::keyClick(otherButton, Qt::Key_Return);
-        QCOMPARE(m_driver->step(), u"review"_s);
+        QVERIFY(!m_driver->wizard().isNavigationBlocked());
 
         m_driver->click(u"nextButton"_s);
         QTRY_VERIFY(m_driver->wizard().isNavigationBlocked());
@@ -165,6 +167,23 @@ private:
         QCOMPARE(m_driver->dialogs().shownDialogTexts, QStringList());
         QVERIFY(hasNodeHeapSize("640m"));
         QCOMPARE(m_cluster.java.runningServerCount(), 2);
+    }
+
+    void stop_of_all_servers_needs_a_check_box_and_no_question()
+    {
+        m_driver->session().update(
+            {}, [](ClusterPlan &plan) { plan.cluster.domain = u"other.domain"_s; });
+        m_driver->click(u"reviewAndDeployButton"_s);
+        QTRY_VERIFY2_WITH_TIMEOUT(m_driver->reason().contains(u"Stop all servers"_s),
+                                  qPrintable(m_driver->reason()), kTimeoutMs);
+        QVERIFY(!m_driver->isNextEnabled());
+        m_driver->saveScreenshot(u"pending-consent"_s);
+        m_driver->click(u"consentCheck"_s);
+        m_driver->next();
+        QTRY_VERIFY_WITH_TIMEOUT(!m_driver->wizard().isNavigationBlocked() ||
+                                     QApplication::activeModalWidget(),
+                                 kTimeoutMs);
+        QVERIFY(hasNodeHeapSize("700m"));
     }
 
     void deployment_by_a_colleague_during_the_review_is_asked_about()

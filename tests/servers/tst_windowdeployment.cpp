@@ -4,8 +4,7 @@
 #include "page/planpage.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
-#include "review/nodecomparison.h"
-#include "review/plannedchanges.h"
+#include "review/nodecheck.h"
 #include "support/faultserver.h"
 #include "support/fileio.h"
 #include "support/keyboarduser.h"
@@ -26,7 +25,6 @@
 #include <QDir>
 #include <QLabel>
 #include <QSettings>
-#include <QTabBar>
 
 #include <array>
 #include <list>
@@ -104,17 +102,17 @@ class TestWindowDeployment : public QObject {
         return files;
     }
 
-    const NodeComparison &comparison()
+    const NodeCheck &comparison()
     {
-        return *driver().wizard().page(u"review"_s)->findChild<NodeComparison *>();
+        return *driver().wizard().page(u"review"_s)->findChild<NodeCheck *>();
     }
 
     void waitForComparisonWithNodes()
     {
-        QTRY_VERIFY2_WITH_TIMEOUT(comparison().state() > NodeComparison::State::Running,
+        QTRY_VERIFY2_WITH_TIMEOUT(comparison().state() > NodeCheck::State::Running,
                                   qPrintable(driver().reason()), kDeploymentTimeoutMs);
-        QVERIFY2(comparison().state() == NodeComparison::State::Ready,
-                 qPrintable(comparison().failureText()));
+        QVERIFY2(comparison().state() == NodeCheck::State::Passed,
+                 qPrintable(comparison().result().outcome.cause));
     }
 
     /// Returns the product's files that differ from the snapshot `before`, as "HOST/PATH".
@@ -143,9 +141,8 @@ class TestWindowDeployment : public QObject {
 
     void startDeployment()
     {
-        QVERIFY(driver().wizard().goToStep(u"write"_s));
-        driver().click(u"rolloutTargetRadio"_s);
-        driver().click(u"writeRemedyButton"_s);
+        QVERIFY(driver().wizard().goToStep(u"review"_s));
+
         acceptRootServers();
         QTRY_VERIFY2_WITH_TIMEOUT(driver().isNextEnabled(), qPrintable(driver().reason()),
                                   kDeploymentTimeoutMs);
@@ -167,11 +164,6 @@ class TestWindowDeployment : public QObject {
         QCOMPARE(reviewedFiles, QStringList(expectedFile));
         const test::FolderSnapshot before = snapshotFilesOnAllHosts();
         startDeployment();
-        auto *dialog = test::waitForDialog<ReviewDialog>(kDeploymentTimeoutMs);
-        QVERIFY2(dialog != nullptr, qPrintable(headline()));
-        test::saveDialogScreenshot(*dialog, u"review-dialog"_s);
-        QCOMPARE(filesWrittenSince(before), QStringList());
-        QVERIFY(test::answerReview(true).contains(u"restart the servers"_s));
         waitForEndOfRun();
         QCOMPARE(filesWrittenSince(before), reviewedFiles);
     }
@@ -254,8 +246,8 @@ private slots:
         if (!m_network.enterNamespaces())
             DAS_SKIP_UNPRIVILEGED("no network of its own may be made here");
         m_keyboardUser = std::make_unique<test::KeyboardUser>();
-        // Clear the settings, so that no deployment target is preselected.
-        QSettings().clear();
+        // A first-time user has not chosen a deployment method before.
+        QSettings().remove(u"write/target"_s);
         m_dialogs = std::make_unique<Dialogs>(&driver().wizard());
         driver().wizard().setDialogs(*m_dialogs);
         QVERIFY(m_network.setUserHomeFolder(QDir::homePath()));
@@ -298,9 +290,9 @@ private:
 
     void host_keys_are_trusted_and_nodes_are_checked()
     {
-        press(Qt::Key_K, Qt::AltModifier);
+        QTest::keyClick(driver().find(u"rolloutTargetRadio"_s), Qt::Key_Space);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 unknown host keys"_s, kDeploymentTimeoutMs);
-        press(Qt::Key_U, Qt::AltModifier);
+        press(Qt::Key_R, Qt::AltModifier);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes are ready"_s, kDeploymentTimeoutMs);
         QCOMPARE(snapshotFilesOnAllHosts(), m_initialSnapshot);
     }
@@ -309,10 +301,7 @@ private:
     {
         acceptRootServers();
         QTRY_VERIFY_WITH_TIMEOUT(driver().isNextEnabled(), kDeploymentTimeoutMs);
-        const PlannedChanges &changes = PlannedChanges::of(driver().session());
-        QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready,
-                                  kDeploymentTimeoutMs);
-        const QStringList pathsShownOnReviewPage = filesOfPreview(changes.preview());
+        const QStringList pathsShownOnReviewPage = filesOfPreview(comparison().preview());
         press(Qt::Key_D, Qt::AltModifier);
         QTRY_VERIFY(driver().wizard().isNavigationBlocked());
         waitForEndOfRun();
@@ -324,15 +313,17 @@ private:
 
     void cluster_page_shows_that_all_nodes_run()
     {
-        m_keyboardUser->advanceToPage(u"cluster"_s);
+        press(Qt::Key_Return);
+        QCOMPARE(driver().step(), u"cluster"_s);
         QTRY_COMPARE_WITH_TIMEOUT(driver().wizard().page(u"cluster"_s)->status().summary,
                                   u"7 of 7 running"_s, kDeploymentTimeoutMs);
     }
 
     void restore_returns_every_node_to_its_previous_state()
     {
-        press(Qt::Key_Left, Qt::AltModifier);
-        QCOMPARE(driver().step(), u"write"_s);
+        press(Qt::Key_Right, Qt::AltModifier);
+        QTRY_VERIFY_WITH_TIMEOUT(driver().find(u"undoDeploymentButton"_s)->isEnabled(),
+                                 kDeploymentTimeoutMs);
         press(Qt::Key_U, Qt::AltModifier);
         QVERIFY(test::answerReview(true, kDeploymentTimeoutMs)
                     .contains(u"This undoes the deployment of"_s));
@@ -367,8 +358,6 @@ private:
         driver().session().setSecret(kDatabasePasswordName, u"mistyped"_s);
         QVERIFY(driver().wizard().goToStep(u"review"_s));
         QTRY_VERIFY_WITH_TIMEOUT(driver().session().packs().keystore, kDeploymentTimeoutMs);
-        QVERIFY(comparison().state() == NodeComparison::State::NotAsked);
-        driver().click(u"compareNodesButton"_s);
         waitForComparisonWithNodes();
         const QString summary = test::reviewSummaryIn(*driver().wizard().page(u"review"_s));
         QVERIFY2(summary.startsWith(u"Last deployment"_s) && summary.contains(u"640m"_s),
@@ -380,10 +369,11 @@ private:
 
     void second_administrator_undoes_the_change()
     {
-        driver().find<QTabBar>(u"writeTabs"_s)->setCurrentIndex(1);
-        QTRY_VERIFY_WITH_TIMEOUT(headline().startsWith(u"Last deployment"_s), kDeploymentTimeoutMs);
-        driver().saveScreenshot(u"backups-on-nodes"_s);
-        driver().click(u"writeRemedyButton"_s);
+        QVERIFY(driver().wizard().goToStep(u"history"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(driver().find(u"undoDeploymentButton"_s)->isEnabled(),
+                                 kDeploymentTimeoutMs);
+        driver().saveScreenshot(u"history-nodes"_s);
+        driver().click(u"undoDeploymentButton"_s);
         const QString review = test::answerReview(true, kDeploymentTimeoutMs);
         QVERIFY2(review.contains(u"640m →"_s), qPrintable(review));
         waitForEndOfRun(u"7 nodes restored"_s);
@@ -400,7 +390,7 @@ private:
         driver().session().update({},
                                   [](ClusterPlan &plan) { plan.nodes[5].heapSize = u"700m"_s; });
         QVERIFY(driver().wizard().goToStep(u"review"_s));
-        driver().click(u"compareNodesButton"_s);
+
         deployReviewedChange(u"indexer2/bin/wso2server.sh"_s);
     }
 };

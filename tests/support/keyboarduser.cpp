@@ -34,8 +34,7 @@ void KeyboardUser::planCluster(const WizardInputValues &inputValues)
         [&] { advanceToPage(u"deployment-synchronizer"_s); },
         [&] { replaceFocusedText(inputValues.svnRepositoryUrl); }, [&] { tabTo(u"svnUserEdit"_s); },
         [&] { replaceFocusedText(inputValues.svnUser); }, [&] { tabTo(u"svnPasswordEdit"_s); },
-        [&] { replaceFocusedText(inputValues.svnPassword); }, [&] { advanceToPage(u"review"_s); },
-        [&] { advanceToPage(u"write"_s); }};
+        [&] { replaceFocusedText(inputValues.svnPassword); }, [&] { advanceToPage(u"review"_s); }};
     for (const std::function<void()> &step : steps) {
         step();
         if (QTest::currentTestFailed())

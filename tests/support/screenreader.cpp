@@ -1,6 +1,7 @@
 #include "support/screenreader.h"
 
 #include "support/clirun.h"
+#include "support/fileio.h"
 #include "support/serverprocess.h"
 #include "support/stock.h"
 
@@ -55,8 +56,14 @@ bool ScreenReader::start()
         return false;
     m_atSpiLauncher.setProcessEnvironment(m_environment);
     m_atSpiLauncher.start(kAtSpiLauncherPath, {u"--launch-immediately"_s});
-    return m_atSpiLauncher.waitForStarted() &&
-           runCliCommand({u"sample"_s, u"--out"_s, m_session.path(u"plan"_s)}).exitCode == 0;
+    if (!m_atSpiLauncher.waitForStarted() ||
+        runCliCommand({u"sample"_s, u"--out"_s, m_session.path(u"plan"_s)}).exitCode != 0)
+        return false;
+    // The Review page tests the connections by itself, so all addresses must be on this computer.
+    const QString plan = m_session.path(u"plan/sample.dasplan"_s);
+    return writeFile(plan, readFile(plan).value_or("").replace("192.0.2.", "127.0.2."),
+                     kPublicFileMode)
+        .has_value();
 }
 
 QJsonDocument ScreenReader::read(const QString &page, const QStringList &arguments)

@@ -8,6 +8,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSettings>
+#include <QStyle>
 #include <QToolButton>
 
 namespace das::test {
@@ -118,8 +119,16 @@ void WizardDriver::fill(const QString &name, const QString &text)
 
 void WizardDriver::click(const QString &name)
 {
-    if (auto *widget = find<QWidget>(name))
-        QTest::mouseClick(widget, Qt::LeftButton);
+    auto *widget = find<QWidget>(name);
+    if (widget == nullptr)
+        return;
+    // A check box or radio button can be wider than the area that takes clicks.
+    const bool hasIndicator = widget->inherits("QCheckBox") || widget->inherits("QRadioButton");
+    const QPoint position = hasIndicator
+                                ? QStyle::visualPos(widget->layoutDirection(), widget->rect(),
+                                                    {8, widget->height() / 2})
+                                : QPoint();
+    QTest::mouseClick(widget, Qt::LeftButton, {}, position);
 }
 
 void WizardDriver::next()

@@ -198,13 +198,12 @@ private slots:
         QCOMPARE(tree->model()->rowCount(), 0);
     }
 
-    void missing_passwords_do_not_disable_the_next_button()
+    void changes_are_shown_although_passwords_are_missing()
     {
         SampleWizardFixture fixture;
         fixture.openFileChangesView();
         const auto *notes = fixture.driver.find<QLabel>(u"reviewNotes"_s);
         QVERIFY(notes->text().contains(u"Deploy asks for 2 passwords"_s));
-        QVERIFY(fixture.driver.isNextEnabled());
         // Add to the session's passwords instead of replacing them, because they already include
         // the generated administrator password.
         auto secrets = fixture.driver.session().secrets();

@@ -347,7 +347,7 @@ private slots:
         QVERIFY(issuesButton->accessibleDescription().startsWith(u"errors: 1,"_s));
         QVERIFY(fixture.driver.isNextEnabled());
         fixture.goToPage(u"review"_s);
-        QVERIFY(fixture.driver.reason().startsWith(u"1 error"_s));
+        QTRY_VERIFY(fixture.sidePanelStepSummary(u"review"_s).startsWith(u"1 error"_s));
 
         fixture.driver.session().update(
             {}, [](ClusterPlan &plan) { plan.eventStore.zookeeperPort = 2182; });

@@ -1,7 +1,9 @@
+#include "connections/connectiontests.h"
 #include "deploy/deploymodel.h"
 #include "deploy/deploypage.h"
 #include "support/clirun.h"
 #include "support/resultmacros.h"
+#include "support/scriptedprobes.h"
 #include "support/simulateduser.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
@@ -37,7 +39,7 @@ QMap<QString, QByteArray> readFilesBelow(const QString &folder)
     return files;
 }
 
-/// A wizard with the sample plan and its product pack, showing the Deploy page.
+/// A wizard with the sample plan and its product pack, showing the Review page.
 class SampleWizardFixture {
 public:
     SampleWizardFixture()
@@ -47,11 +49,11 @@ public:
         plan = m_folder.filePath(u"sample.dasplan"_s);
         QVERIFY_OK(driver.session().open(plan));
         driver.wizard().resize(1180, 800);
-        QVERIFY(driver.wizard().goToStep(u"write"_s));
+        QVERIFY(driver.wizard().goToStep(u"review"_s));
     }
     QString path(const QString &name) const { return m_folder.filePath(name); }
     QString headline() { return driver.find<QLabel>(u"writeHeadline"_s)->text(); }
-    DeployPage *page() { return qobject_cast<DeployPage *>(driver.wizard().page(u"write"_s)); }
+    DeployPage *page() { return qobject_cast<DeployPage *>(driver.wizard().page(u"review"_s)); }
     void enterPasswords()
     {
         driver.fill(u"writeDatabasePasswordEdit"_s, u"mysql-pass"_s);
@@ -140,7 +142,7 @@ private slots:
         fixture.driver.session().update(
             u"source"_s, [&](ClusterPlan &plan) { plan.source = fixture.m_folder.path(); });
         QTRY_VERIFY(!includeProductCheckBox->isEnabled());
-        QVERIFY(includeProductCheckBox->text().contains(u"requires the pack's zip"_s));
+        QVERIFY(includeProductCheckBox->accessibleName().contains(u"requires the pack's zip"_s));
     }
 
     void files_of_another_plan_are_replaced_only_after_confirmation()
@@ -200,6 +202,21 @@ private slots:
         QVERIFY(QFileInfo::exists(fixture.path(u"receiver1.zip~"_s)));
     }
 
+    void failed_connection_test_is_named_but_does_not_block()
+    {
+        SampleWizardFixture fixture;
+        ConnectionTests::of(fixture.driver.session()).setTaskFactory([](const ProbeInput &) {
+            return QList{
+                test::fakeConnectionTest(u"hdfs"_s, u"name:9000"_s, u"eventStore/hdfs"_s,
+                                         {{u"Server"_s, ProbeStatus::Failed, u"No response"_s}})};
+        });
+        fixture.enterPasswords();
+        fixture.page()->testConnections();
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.driver.isNextEnabled() &&
+                                     fixture.driver.reason().startsWith(u"1 error"_s),
+                                 test::kBackgroundWorkTimeoutMs);
+    }
+
     void missing_passwords_are_requested()
     {
         SampleWizardFixture fixture;
@@ -236,7 +253,7 @@ private slots:
 
     void spinner_animates_while_a_bundle_is_packed()
     {
-        // Use a separate model and table. The Deploy page resets its own rows whenever its state
+        // Use a separate model and table. The Review page resets its own rows whenever its state
         // changes, which would discard the rows that this test sets.
         DeployModel model(u"Bundle"_s, {});
         model.setRows({{u"receiver1.zip"_s}, {u"receiver2.zip"_s}, {u"dashboard.zip"_s}});
@@ -294,7 +311,7 @@ private slots:
              {std::pair(otherPlanFile, QDir::homePath() + u"/das-setup/other/bundles"_s),
               std::pair(fixture.plan, fixture.path(u"out"_s))}) {
             QVERIFY_OK(fixture.driver.session().open(plan));
-            QVERIFY(fixture.driver.wizard().goToStep(u"write"_s));
+            QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
             QCOMPARE(fixture.driver.find<QLineEdit>(u"writeFolderEdit"_s)->text(), folder);
         }
     }

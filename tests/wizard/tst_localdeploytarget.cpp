@@ -1,9 +1,11 @@
 #include "deploy/deploymodel.h"
 #include "deploy/deploypage.h"
+#include "review/changesview.h"
 #include "review/diffview.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
+#include "support/rundialogs.h"
 #include "support/samplehomes.h"
 #include "support/simulateduser.h"
 #include "support/standinserver.h"
@@ -15,10 +17,8 @@
 #include <QApplication>
 #include <QDir>
 #include <QLabel>
-#include <QListWidget>
 #include <QPushButton>
 #include <QSettings>
-#include <QTabBar>
 #include <QTableView>
 #include <QTextEdit>
 
@@ -30,7 +30,7 @@ using test::WizardDriver;
 
 namespace {
 
-/// A wizard on the Deploy page, with the sample plan and an installation folder for each node.
+/// A wizard on the Review page, with the sample plan and an installation folder for each node.
 class LocalDeploymentFixture {
 public:
     LocalDeploymentFixture()
@@ -39,7 +39,7 @@ public:
         initialSnapshot = test::snapshotTree(homesFolder());
         QVERIFY_OK(driver.session().open(planFile()));
         driver.wizard().resize(1180, 800);
-        QVERIFY(driver.wizard().goToStep(u"write"_s));
+        QVERIFY(driver.wizard().goToStep(u"review"_s));
         driver.click(u"homesTargetRadio"_s);
     }
 
@@ -56,16 +56,36 @@ public:
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes configured"_s,
                                   test::kBackgroundWorkTimeoutMs);
     }
-    void waitForRestoreButton(const QString &text)
+    /// Undoes the last deployment on the History page.
+    void undo()
     {
-        const auto *button = driver.find<QPushButton>(u"restoreButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(button->text(), text, test::kBackgroundWorkTimeoutMs);
-        QTRY_VERIFY(button->isEnabled());
+        clickUndo();
+        QVERIFY(test::answerReview(true).startsWith(u"Undo this deployment?"_s));
+        waitForEndOfRun();
     }
+
+    void clickUndo(bool restoresEditedFiles = false)
+    {
+        QVERIFY(driver.wizard().goToStep(u"history"_s));
+        QTRY_VERIFY2_WITH_TIMEOUT(driver.find(u"undoDeploymentButton"_s)->isEnabled(),
+                                  qPrintable(headline() + detail()),
+                                  test::kBackgroundWorkTimeoutMs);
+        if (restoresEditedFiles)
+            driver.click(u"restoreEditedCheck"_s);
+        driver.saveScreenshot(u"history-folders"_s);
+        driver.click(u"undoDeploymentButton"_s);
+    }
+
+    void waitForEndOfRun()
+    {
+        QTRY_VERIFY_WITH_TIMEOUT(!driver.wizard().isNavigationBlocked(),
+                                 test::kBackgroundWorkTimeoutMs);
+    }
+
     QString homesFolder() const { return m_folder.filePath(u"homes"_s); }
     QString home(const QString &node) const { return homesFolder() + u'/' + node; }
     QString planFile() const { return test::samplePlanPath(m_folder.path()); }
-    DeployPage *page() { return qobject_cast<DeployPage *>(driver.wizard().page(u"write"_s)); }
+    DeployPage *page() { return qobject_cast<DeployPage *>(driver.wizard().page(u"review"_s)); }
     QString headline() { return driver.find<QLabel>(u"writeHeadline"_s)->text(); }
     QString detail() { return driver.find<QLabel>(u"writeDetail"_s)->text(); }
     QString nodeStateText(int row)
@@ -138,34 +158,27 @@ private slots:
                                   test::kBackgroundWorkTimeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         fixture.deployAndWait();
-        fixture.driver.click(u"writeRemedyButton"_s);
-        fixture.waitForRestoreButton(u"&Restore 7 nodes..."_s);
-        fixture.driver.saveScreenshot(u"backups"_s);
-        QCOMPARE(fixture.page()->status().summary.section(u',', 0, 0), u"7 nodes"_s);
-
-        fixture.driver.dialogs().shouldAcceptQuestions = false;
-        fixture.driver.click(u"restoreButton"_s);
-        QCOMPARE(fixture.driver.dialogs().confirmationQuestions,
-                 QStringList{u"Restore 7 nodes?"_s});
-        QVERIFY(!fixture.page()->blocksNavigation());
-
-        fixture.driver.dialogs().shouldAcceptQuestions = true;
+        {
+            const test::StandInServer server(fixture.home(u"analyzer1"_s));
+            fixture.clickUndo();
+            QVERIFY(test::answerReview(false).contains(u"1 server is running: analyzer1"_s));
+            fixture.waitForEndOfRun();
+        }
+        QFile::remove(fixture.home(u"analyzer1"_s) + u"/wso2carbon.pid"_s);
+        QCOMPARE(fixture.headline(), u"Nothing was changed"_s);
         for (const test::FolderSnapshot &expected :
              {afterFirstDeployment, fixture.initialSnapshot}) {
-            fixture.waitForRestoreButton(u"&Restore 7 nodes..."_s);
-            fixture.driver.click(u"restoreButton"_s);
-            QTRY_VERIFY_WITH_TIMEOUT(!fixture.page()->blocksNavigation(),
-                                     test::kBackgroundWorkTimeoutMs);
+            fixture.undo();
             QVERIFY(fixture.headline().startsWith(u"7 nodes restored"_s));
             QCOMPARE(test::firstDifference(
                          test::withoutScriptContents(test::snapshotTree(fixture.homesFolder())),
                          test::withoutScriptContents(expected)),
                      QString());
         }
-        const auto *button = fixture.driver.find<QPushButton>(u"restoreButton"_s);
-        QTRY_COMPARE(button->text(), u"&Restore nodes..."_s);
-        QVERIFY(!button->isEnabled());
-        fixture.driver.saveScreenshot(u"backups-done"_s);
+        fixture.driver.click(u"writeRemedyButton"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"No deployment to undo"_s,
+                                  test::kBackgroundWorkTimeoutMs);
+        QVERIFY(!fixture.driver.find(u"undoDeploymentButton"_s)->isEnabled());
     }
 
     void node_moves_to_a_new_folder_and_back()
@@ -193,7 +206,7 @@ private slots:
                                      .startsWith(u"indexer1: moves from "_s),
                                  test::kBackgroundWorkTimeoutMs);
         fixture.driver.saveScreenshot(u"review-move"_s);
-        QVERIFY(fixture.driver.wizard().goToStep(u"write"_s));
+        QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
         QTRY_VERIFY_WITH_TIMEOUT(fixture.detail().contains(u"A node that moves"_s) &&
                                      fixture.page()->isComplete(),
                                  test::kBackgroundWorkTimeoutMs);
@@ -205,59 +218,8 @@ private slots:
         QCOMPARE(readFile(newInstallationFolder + indexDataPath).value_or("missing"), "old");
 
         QVERIFY_OK(writeFile(newInstallationFolder + indexDataPath, "new", kPublicFileMode));
-        fixture.driver.click(u"writeRemedyButton"_s);
-        const auto *button = fixture.driver.find<QPushButton>(u"restoreButton"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(button->isEnabled() && button->text().startsWith(u"&Restore 1"_s),
-                                 test::kBackgroundWorkTimeoutMs);
-        fixture.driver.dialogs().shouldAcceptQuestions = true;
-        fixture.driver.click(u"restoreButton"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.headline().contains(u"restored"_s),
-                                 test::kBackgroundWorkTimeoutMs);
+        fixture.undo();
         QCOMPARE(readFile(fixture.home(u"indexer1"_s) + indexDataPath).value_or("missing"), "new");
-    }
-
-    void next_button_leaves_the_backups_tab_without_restoring_files()
-    {
-        LocalDeploymentFixture fixture;
-        fixture.enterPasswords();
-        fixture.deployAndWait();
-        auto *tabs = fixture.driver.find<QTabBar>(u"writeTabs"_s);
-        tabs->setCurrentIndex(1);
-        QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.driver.isNextEnabled(), test::kBackgroundWorkTimeoutMs);
-        fixture.driver.next();
-        QCOMPARE(fixture.driver.step(), u"write"_s);
-        QCOMPARE(tabs->currentIndex(), 0);
-
-        tabs->setCurrentIndex(1);
-        fixture.waitForRestoreButton(u"&Restore 7 nodes..."_s);
-        QCOMPARE(fixture.page()->nextButtonText(), QString());
-        fixture.driver.next();
-        QCOMPARE(tabs->currentIndex(), 0);
-        QVERIFY(!fixture.page()->blocksNavigation());
-    }
-
-    void reopened_plan_offers_its_backups()
-    {
-        LocalDeploymentFixture fixture;
-        fixture.enterPasswords();
-        fixture.deployAndWait();
-        fixture.driver.session().start({});
-        QVERIFY_OK(fixture.driver.session().open(fixture.planFile()));
-        QVERIFY(fixture.driver.wizard().goToStep(u"write"_s));
-        auto *tabs = fixture.driver.find<QTabBar>(u"writeTabs"_s);
-        tabs->setCurrentIndex(1);
-        fixture.waitForRestoreButton(u"&Restore 7 nodes..."_s);
-        // Exclude one node from the restore.
-        auto *homes = fixture.driver.find<QTableView>(u"backupHomesTable"_s);
-        homes->selectRow(1);
-        homes->setFocus();
-        QTest::keyClick(homes, Qt::Key_Space);
-        fixture.waitForRestoreButton(u"&Restore 6 nodes..."_s);
-        fixture.driver.click(u"restoreButton"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.headline().startsWith(u"6 nodes restored"_s),
-                                 test::kBackgroundWorkTimeoutMs);
-        QVERIFY(fixture.firstChangeSinceSnapshot().contains(u"receiver2"_s));
     }
 
     void edited_file_is_reported_before_a_restore()
@@ -269,20 +231,16 @@ private slots:
             fixture.home(u"receiver1"_s) + u"/repository/conf/carbon.xml"_s;
         const QByteArray editedContent = readFile(carbonXmlPath).value() + "<!-- by hand -->\n";
         QVERIFY_OK(writeFile(carbonXmlPath, editedContent, kPublicFileMode));
-        fixture.driver.click(u"writeRemedyButton"_s);
-        fixture.waitForRestoreButton(u"&Restore 7 nodes..."_s);
-        QTRY_VERIFY2_WITH_TIMEOUT(
-            fixture.detail().contains(u"receiver1 has edited files: carbon.xml"_s),
-            qPrintable(fixture.detail()), test::kBackgroundWorkTimeoutMs);
-        fixture.driver.saveScreenshot(u"backups-edited"_s);
-        // The warning says that receiver1 has edited files. Its button excludes that node from the
-        // restore.
-        fixture.driver.click(u"writeRemedyButton"_s);
-        fixture.waitForRestoreButton(u"&Restore 6 nodes..."_s);
-        fixture.driver.click(u"restoreButton"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.headline().startsWith(u"6 nodes restored"_s),
-                                 test::kBackgroundWorkTimeoutMs);
+        fixture.clickUndo();
+        fixture.waitForEndOfRun();
+        QVERIFY2(fixture.detail().contains(u"carbon.xml"_s), qPrintable(fixture.detail()));
+        fixture.driver.saveScreenshot(u"history-edited"_s);
         QCOMPARE(readFile(carbonXmlPath).value(), editedContent);
+
+        fixture.clickUndo(true);
+        QVERIFY(test::answerReview(true).contains(u"Edited on receiver1"_s));
+        fixture.waitForEndOfRun();
+        QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
     }
 
     void restore_preview_shows_every_file_without_passwords()
@@ -290,33 +248,19 @@ private slots:
         LocalDeploymentFixture fixture;
         fixture.enterPasswords();
         fixture.deployAndWait();
-        fixture.driver.find<QTabBar>(u"writeTabs"_s)->setCurrentIndex(1);
-        fixture.waitForRestoreButton(u"&Restore 7 nodes..."_s);
-        fixture.driver.click(u"showBackupChangesButton"_s);
-        auto *files = fixture.driver.wizard().findChild<QListWidget *>(u"restoredFilesList"_s);
-        QVERIFY(files != nullptr);
-        const auto *diff = files->window()->findChild<DiffView *>();
+        fixture.clickUndo();
+        auto *dialog = test::waitForDialog<ReviewDialog>();
+        QVERIFY(dialog != nullptr);
+        dialog->findChild<QPushButton *>(u"reviewChangesButton"_s)->click();
         QString allDiffs;
-        for (int row = 0; row < files->count(); ++row) {
-            files->setCurrentRow(row);
-            QVERIFY2(!diff->toPlainText().isEmpty(), qPrintable(files->item(row)->text()));
-            allDiffs += diff->toPlainText();
+        constexpr int kMoreThanTheChangesOfOneNode = 100;
+        for (int i = 0; i < kMoreThanTheChangesOfOneNode; ++i) {
+            dialog->findChild<ChangesView *>()->goToNextChange(true);
+            allDiffs += dialog->findChild<DiffView *>()->toPlainText();
         }
         QVERIFY(allDiffs.contains(u"jdbc:mysql://"_s));
         QVERIFY(!allDiffs.contains(u"mysql-pass"_s));
         QVERIFY(!allDiffs.contains(u"svn-pass"_s));
-    }
-
-    void check_box_excludes_a_node_from_the_restore()
-    {
-        LocalDeploymentFixture fixture;
-        fixture.enterPasswords();
-        fixture.deployAndWait();
-        fixture.driver.find<QTabBar>(u"writeTabs"_s)->setCurrentIndex(1);
-        fixture.waitForRestoreButton(u"&Restore 7 nodes..."_s);
-        QAbstractItemModel *nodes = fixture.driver.find<QTableView>(u"backupHomesTable"_s)->model();
-        QVERIFY(nodes->setData(nodes->index(1, 0), Qt::Unchecked, Qt::CheckStateRole));
-        fixture.waitForRestoreButton(u"&Restore 6 nodes..."_s);
     }
 
     void running_server_needs_confirmation()
@@ -395,11 +339,7 @@ private slots:
         fixture.enterPasswords();
         fixture.deployAndWait();
         fixture.simulateInterruptedDeployment();
-        fixture.driver.click(u"writeRemedyButton"_s);
-        fixture.waitForRestoreButton(u"&Restore 7 nodes..."_s);
-        fixture.driver.click(u"restoreButton"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.headline().startsWith(u"7 nodes restored"_s),
-                                 test::kBackgroundWorkTimeoutMs);
+        fixture.undo();
         QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
     }
 

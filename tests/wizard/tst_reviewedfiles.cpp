@@ -67,6 +67,7 @@ public:
     /// reviewedFiles, keyed by "NODE/PATH".
     void collectReviewedFiles()
     {
+        QVERIFY(driver.wizard().goToStep(u"nodes"_s)); // Entering the page compares again.
         QVERIFY(driver.wizard().goToStep(u"review"_s));
         QTRY_VERIFY2_WITH_TIMEOUT(changes().state() == PlannedChanges::State::Ready,
                                   qPrintable(changes().error().text()), kBackgroundWorkTimeoutMs);
@@ -92,7 +93,7 @@ public:
         collectReviewedFiles();
         QVERIFY(!reviewedFiles.isEmpty());
         const Files filesBefore = productFiles();
-        QVERIFY(driver.wizard().goToStep(u"write"_s));
+        QVERIFY(driver.wizard().goToStep(u"review"_s));
         driver.click(targetName + u"TargetRadio"_s);
         if (targetName == "bundles"_L1)
             driver.fill(u"writeFolderEdit"_s, path(u"bundles"_s));
@@ -253,7 +254,7 @@ private slots:
         QCOMPARE(files, QStringList(u"indexer2"_s + kAxis2File));
         QCOMPARE(window.reviewedFiles.keys(), files);
 
-        QVERIFY(window.driver.wizard().goToStep(u"write"_s));
+        QVERIFY(window.driver.wizard().goToStep(u"review"_s));
         QVERIFY(window.driver.find<QRadioButton>(u"homesTargetRadio"_s)->isChecked());
     }
 
@@ -311,7 +312,7 @@ private slots:
         session.update(
             {}, [](ClusterPlan &plan) { plan.security.keystore = kNewKeystorePathPlaceholder; });
         QVERIFY_OK(session.save(window.path(u"plan.dasplan"_s)));
-        QVERIFY(window.driver.wizard().goToStep(u"write"_s));
+        QVERIFY(window.driver.wizard().goToStep(u"review"_s));
         window.driver.click(u"homesTargetRadio"_s);
         QTRY_VERIFY_WITH_TIMEOUT(hasKeystoreFile(session.plan()), kBackgroundWorkTimeoutMs);
         window.startDeployment();
@@ -324,7 +325,7 @@ private slots:
         QVERIFY_OK(session.save(window.path(u"copy.dasplan"_s)));
         QVERIFY(window.driver.wizard().goToStep(u"review"_s));
         QTRY_VERIFY_WITH_TIMEOUT(hasKeystoreFile(session.plan()), kBackgroundWorkTimeoutMs);
-        QVERIFY(window.driver.wizard().goToStep(u"write"_s));
+        QVERIFY(window.driver.wizard().goToStep(u"review"_s));
         window.driver.click(u"homesTargetRadio"_s);
         QTRY_VERIFY2_WITH_TIMEOUT(window.driver.isNextEnabled(),
                                   qPrintable(window.labelText(u"writeDetail"_s)),
@@ -365,7 +366,7 @@ private slots:
             QVERIFY(QDir().mkpath(window.path(bin)));
             QVERIFY(writeFile(window.path(bin) + u"/version.txt"_s, "WSO2", kPublicFileMode));
         }
-        QVERIFY(window.driver.wizard().goToStep(u"write"_s));
+        QVERIFY(window.driver.wizard().goToStep(u"review"_s));
         window.driver.click(u"homesTargetRadio"_s);
         QTRY_VERIFY_WITH_TIMEOUT(
             window.driver.wizard().findChild<QWidget *>(u"chooseNodeFolderButton0"_s),
@@ -383,7 +384,7 @@ private slots:
                 node.home = u"/opt/on-the-host"_s;
         });
         QVERIFY(QDir(window.path(u"homes/indexer1"_s)).removeRecursively());
-        QVERIFY(window.driver.wizard().goToStep(u"write"_s));
+        QVERIFY(window.driver.wizard().goToStep(u"review"_s));
         window.driver.click(u"homesTargetRadio"_s);
         QTRY_COMPARE_WITH_TIMEOUT(window.driver.reason(), u"Choose the folders"_s,
                                   kBackgroundWorkTimeoutMs);

@@ -64,12 +64,13 @@ void TestScreenReader::initTestCase()
 void TestScreenReader::every_control_of_every_page_has_a_name()
 {
     const QStringList titles = pageTitles();
-    // The reader goes back from page to page, but the Cluster page has no Back button.
+    // The reader goes back from page to page, but Cluster and History have no Back button.
     QJsonObject pages =
-        m_reader.read(u"write"_s, QStringList{u"pages"_s} + titles.first(titles.size() - 1))
+        m_reader.read(u"review"_s, QStringList{u"pages"_s} + titles.first(titles.size() - 2))
             .object();
-    pages.insert(titles.last(),
-                 m_reader.read(u"cluster"_s, {u"pages"_s, titles.last()})[titles.last()]);
+    for (const QString &step : {u"cluster"_s, u"history"_s})
+        pages.insert(stepTitle(step),
+                     m_reader.read(step, {u"pages"_s, stepTitle(step)})[stepTitle(step)]);
     QCOMPARE(pages.keys().size(), titles.size());
     // Every page shows the plan menu, the issues button, the step list and one list item for
     // each step.

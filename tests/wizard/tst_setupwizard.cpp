@@ -87,7 +87,7 @@ QList<PageEntry> fivePages()
             createPageEntry(u"b"_s, u"x2"_s, StepSection::Plan),
             createPageEntry(u"c"_s, u"cluster"_s, StepSection::Plan),
             createPageEntry(u"d"_s, u"x4"_s, StepSection::Review),
-            createPageEntry(u"e"_s, u"x5"_s, StepSection::Deliver)};
+            createPageEntry(u"e"_s, u"x5"_s, StepSection::Operate)};
 }
 
 ClusterPlan validPlan()
@@ -146,7 +146,7 @@ private slots:
         QTRY_COMPARE(nextButton->text(), u"Review pla&n"_s);
         driver.next();
         QCOMPARE(driver.step(), u"review"_s);
-        QCOMPARE(nextButton->text(), u"&Next"_s);
+        QCOMPARE(nextButton->text(), u"&Create 2 bundles"_s);
         QVERIFY(driver.session().isStepVisited(u"event-store"_s));
     }
 

@@ -1,8 +1,8 @@
 #include "deploy/deployment.h"
 #include "deploy/deploypage.h"
 #include "deploy/interruptionmarker.h"
-#include "deploy/nodeprogressmodel.h"
 #include "diagram/diagramview.h"
+#include "drawing/cards.h"
 #include "plan/secretsfile.h"
 #include "review/changesview.h"
 #include "review/reviewdialog.h"
@@ -17,18 +17,13 @@
 #include "support/testmain.h"
 #include "support/windowtexts.h"
 #include "support/wizarddriver.h"
-#include "widgets/statedelegate.h"
 
-#include <QAbstractItemModelTester>
 #include <QApplication>
 #include <QCheckBox>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSettings>
-#include <QTabBar>
-#include <QTableView>
-#include <QThreadPool>
 
 using namespace Qt::StringLiterals;
 
@@ -42,20 +37,19 @@ namespace {
 /// servers around them is unknown.
 const QString kDeployedHeadline = u"All 7 nodes are running. There are 13 warnings."_s;
 
-/// A wizard on the Deploy page, with the sample plan and simulated nodes.
+/// A wizard on the Review page, with the sample plan and simulated nodes.
 class WizardWithFakeNodes {
 public:
-    explicit WizardWithFakeNodes(bool checksNodes = true)
+    explicit WizardWithFakeNodes(bool choosesSsh = true)
     {
         QCOMPARE(test::runCliCommand({u"sample"_s, u"--out"_s, m_folder.path()}).exitCode, 0);
         QVERIFY_OK(driver.session().open(path(u"sample.dasplan"_s)));
         driver.wizard().resize(1180, 800);
-        QVERIFY(driver.wizard().goToStep(u"write"_s));
-        driver.click(u"rolloutTargetRadio"_s);
+        QVERIFY(driver.wizard().goToStep(u"review"_s));
         // Clear the check box that creates the databases, because the test has no database server.
-        driver.click(u"sshDeployDatabasesCheck"_s);
-        if (checksNodes)
-            driver.click(u"writeRemedyButton"_s);
+        driver.find<QCheckBox>(u"sshDeployDatabasesCheck"_s)->setChecked(false);
+        if (choosesSsh)
+            chooseSsh();
     }
 
     QString path(const QString &name) const { return m_folder.filePath(name); }
@@ -90,16 +84,23 @@ public:
         waitForEndOfRun(expectedHeadline);
     }
     const ClusterPlan &plan() const { return driver.session().plan(); }
-    DeployPage *page() { return qobject_cast<DeployPage *>(driver.wizard().page(u"write"_s)); }
+    DeployPage *page() { return qobject_cast<DeployPage *>(driver.wizard().page(u"review"_s)); }
     QString headline() { return driver.find<QLabel>(u"writeHeadline"_s)->text(); }
     QString detail() { return driver.find<QLabel>(u"writeDetail"_s)->text(); }
-    QModelIndex cell(int row, NodeProgressModel::Column column)
+    QString cardLabel(const QString &node)
     {
-        return driver.find<QTableView>(u"sshDeployTable"_s)->model()->index(row, column);
+        return driver.find<DiagramView>(u"sshDeployView"_s)->card(u"node:"_s + node).label;
     }
-    QString cellIconName(int row, NodeProgressModel::Column column)
+    void chooseSsh() { driver.click(u"rolloutTargetRadio"_s); }
+    void waitForHeadline(const QString &text)
     {
-        return cell(row, column).data(StateDelegate::IconNameRole).toString();
+        QTRY_COMPARE_WITH_TIMEOUT(headline(), text, test::kBackgroundWorkTimeoutMs);
+    }
+    void checkAgain()
+    {
+        driver.click(u"writeRemedyButton"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(headline() != u"Checking the nodes"_s,
+                                 test::kBackgroundWorkTimeoutMs);
     }
 
     QTemporaryDir m_folder;
@@ -113,20 +114,27 @@ class TestSshDeployTarget : public QObject {
     Q_OBJECT
 
 private slots:
-    void no_ssh_connection_is_opened_until_the_user_asks()
+    void hosts_are_contacted_only_while_ssh_is_the_chosen_way()
     {
         WizardWithFakeNodes window(false);
-        QThreadPool::globalInstance()->waitForDone();
+        const auto *notes = window.driver.find<QLabel>(u"reviewNotes"_s);
+        const auto waitForNote = [notes](const QString &text) {
+            QTRY_VERIFY_WITH_TIMEOUT(notes->isVisible() && notes->text().contains(text),
+                                     test::kBackgroundWorkTimeoutMs);
+        };
+        waitForNote(u"The nodes were not asked"_s);
         QVERIFY(!window.nodes.wasContactedSinceLastCall());
-        QCOMPARE(window.driver.reason(), u"Check the nodes to continue"_s);
-        window.driver.saveScreenshot(u"rollout-not-checked"_s);
-        window.driver.click(u"writeRemedyButton"_s);
-        window.waitUntilNodesAreReady();
+        window.chooseSsh();
+        QVERIFY(!window.page()->isComplete());
+        waitForNote(u"Compared with the nodes at"_s);
         QVERIFY(window.nodes.wasContactedSinceLastCall());
+        QVERIFY(window.driver.find(u"topologyView"_s)->isVisible());
+        QVERIFY(test::duplicateMnemonics(window.driver.wizard()).isEmpty());
 
+        window.driver.click(u"bundlesTargetRadio"_s);
         window.driver.session().update(
-            u"address"_s, [](ClusterPlan &plan) { plan.nodes[0].ip = u"192.0.2.99"_s; });
-        QThreadPool::globalInstance()->waitForDone();
+            {}, [](ClusterPlan &plan) { plan.nodes[0].ip = u"192.0.2.99"_s; });
+        waitForNote(u"The nodes were not asked"_s);
         QVERIFY(!window.nodes.wasContactedSinceLastCall());
     }
 
@@ -141,6 +149,7 @@ private slots:
         QCOMPARE(test::answerPasswordQuestion({}), u"Enter the Subversion password"_s);
         fixture.waitForEndOfRun(u"Failed on this computer"_s);
         QVERIFY(!fixture.hasRun(fixture.nodeAddress(u"receiver1"_s), u"install"_s));
+        fixture.checkAgain();
 
         fixture.page()->validatePage();
         QCOMPARE(test::answerPasswordQuestion(u"svn-pass"_s), u"Enter the Subversion password"_s);
@@ -152,7 +161,7 @@ private slots:
         WizardWithFakeNodes fixture(false);
         PlanSession &session = fixture.driver.session();
         session.update({}, [](ClusterPlan &plan) { plan.security.hasCustomAdminPassword = true; });
-        fixture.driver.click(u"writeRemedyButton"_s);
+        fixture.chooseSsh();
         fixture.enterPasswords();
         session.setSecret(kAdminPasswordName, std::nullopt);
         const QString previous =
@@ -164,83 +173,43 @@ private slots:
         QCOMPARE(session.secrets().value(kAdminPasswordName), saved);
     }
 
-    void review_page_signs_in_only_if_asked_or_deployed()
+    void ssh_password_is_asked_once_for_all_pages()
     {
         WizardWithFakeNodes fixture(false);
-        QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
-        const auto *notes = fixture.driver.find<QLabel>(u"reviewNotes"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(notes->text().contains(u"The nodes were not asked"_s),
-                                 test::kBackgroundWorkTimeoutMs);
-        QVERIFY(!fixture.nodes.wasContactedSinceLastCall());
-        QVERIFY(test::duplicateMnemonics(fixture.driver.wizard()).isEmpty());
-        fixture.driver.saveScreenshot(u"review-offline"_s);
-        fixture.driver.click(u"compareNodesButton"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(notes->text().startsWith(u"Compared with the nodes at"_s),
-                                 test::kBackgroundWorkTimeoutMs);
-
-        QVERIFY_OK(fixture.driver.session().open(fixture.path(u"sample.dasplan"_s)));
-        QVERIFY(fixture.driver.wizard().goToStep(u"write"_s));
-        DeploymentState::of(fixture.driver.session()).markAsDeployed();
-        fixture.nodes.setSshError(fixture.nodeAddress(u"indexer1"_s),
-                                  "root@10.0.0.5: Permission denied (publickey).");
-        QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
-        const PlanPage &page = *fixture.driver.wizard().page(u"review"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(
-            test::reviewSummaryIn(page).startsWith(u"The nodes could not be compared. indexer1"_s),
-            test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(page.status().state, StepState::Warning);
-        fixture.driver.saveScreenshot(u"review-not-compared"_s);
-    }
-
-    void nodes_are_not_ready_before_the_result_of_the_check_has_arrived()
-    {
-        WizardWithFakeNodes fixture;
-        QThreadPool::globalInstance()->waitForDone();
-        QCOMPARE(fixture.page()->reasonNotReady(), u"Checking the nodes"_s);
-    }
-
-    void nodes_are_checked_deployed_and_restored()
-    {
-        WizardWithFakeNodes fixture;
-        const QAbstractItemModelTester tester(
-            fixture.driver.find<QTableView>(u"sshDeployTable"_s)->model());
-        QCOMPARE(fixture.headline(), u"Checking 7 nodes"_s);
-        QVERIFY(!fixture.page()->blocksNavigation());
+        for (const NodePlan &node : fixture.plan().nodes)
+            fixture.nodes.setSshPassword(node.ip, "ssh-pass");
+        fixture.chooseSsh();
+        QVERIFY(test::answerPasswordQuestion(u"ssh-pass"_s).startsWith(u"Password for SSH"_s));
         fixture.waitUntilNodesAreReady();
-        QCOMPARE(fixture.cell(6, NodeProgressModel::TextColumn).data().toString(),
-                 u"Debian 12, Java 8, 41 GB free"_s);
-        QCOMPARE(fixture.cellIconName(6, NodeProgressModel::ReachedColumn), u"ok"_s);
-        QCOMPARE(fixture.cellIconName(6, NodeProgressModel::ConfiguredColumn), u"todo"_s);
-        fixture.driver.saveScreenshot(u"rollout-ready"_s);
+        QVERIFY(fixture.driver.wizard().goToStep(u"history"_s));
+        fixture.driver.click(u"writeRemedyButton"_s);
+        fixture.waitForHeadline(u"No deployment to undo"_s);
+        fixture.driver.session().start({});
+        QCOMPARE(DeploymentState::of(fixture.driver.session()).access().password, QString());
+    }
 
+    void one_click_deploys_and_the_result_leads_to_the_cluster()
+    {
+        WizardWithFakeNodes fixture;
         fixture.enterPasswords();
-        QVERIFY(!fixture.page()->validatePage());
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), kDeployedHeadline,
-                                  test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(fixture.cellIconName(0, NodeProgressModel::JoinedColumn), u"ok"_s);
-        QCOMPARE(fixture.cell(0, NodeProgressModel::TextColumn).data().toString(),
-                 u"started in 49 s"_s);
-        fixture.driver.saveScreenshot(u"rollout-done"_s);
-        QVERIFY(fixture.page()->validatePage());
-
-        QVERIFY(test::duplicateMnemonics(fixture.driver.wizard()).isEmpty());
-        fixture.driver.click(u"writeRemedyButton"_s);
-        QVERIFY(test::answerReview(true).contains(u"This undoes the deployment of"_s));
-        fixture.waitForEndOfRun(u"7 nodes restored"_s);
+        fixture.driver.saveScreenshot(u"rollout-ready"_s);
+        fixture.deployAndExpectHeadline(kDeployedHeadline);
         QCOMPARE(fixture.driver.dialogs().shownDialogTexts, QStringList());
-        QCOMPARE(fixture.page()->nextButtonText(), u"&Deploy to 7 nodes"_s);
+        QVERIFY(fixture.cardLabel(u"receiver1"_s).contains(u"Running"_s));
+        QVERIFY(fixture.detail().contains(u"Next, send a test event"_s));
+        fixture.driver.saveScreenshot(u"rollout-done"_s);
+        fixture.driver.next();
+        QCOMPARE(fixture.driver.step(), u"cluster"_s);
     }
 
-    void warnings_of_the_host_check_are_shown()
+    void equal_warnings_of_several_hosts_are_one_line()
     {
         WizardWithFakeNodes fixture(false);
-        fixture.nodes.setCheckOutput(fixture.nodeAddress(u"receiver1"_s),
-                                     "warning=ps is missing\n");
-        fixture.driver.click(u"writeRemedyButton"_s);
+        for (const QString &node : {u"receiver1"_s, u"receiver2"_s})
+            fixture.nodes.setCheckOutput(fixture.nodeAddress(node), "warning=ps is missing\n");
+        fixture.chooseSsh();
         fixture.waitUntilNodesAreReady();
-        QVERIFY2(fixture.detail().contains(u"warnings"_s), qPrintable(fixture.detail()));
-        QCOMPARE(fixture.cell(0, NodeProgressModel::TextColumn).data().toString(),
-                 u"ps is missing"_s);
+        QCOMPARE(fixture.detail(), u"receiver1, receiver2: ps is missing"_s);
     }
 
     void root_as_the_servers_user_must_be_accepted()
@@ -315,8 +284,7 @@ private slots:
         fixture.driver.click(u"writeRemedyButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"2 unknown host keys"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(fixture.cell(1, NodeProgressModel::TextColumn).data().toString(),
-                 u"new key: SHA256:second"_s);
+        QVERIFY(fixture.detail().contains(u"receiver2: SHA256:second"_s));
         QVERIFY(!fixture.page()->isComplete());
         fixture.driver.saveScreenshot(u"rollout-new-hosts"_s);
         fixture.driver.click(u"writeRemedyButton"_s);
@@ -333,33 +301,30 @@ private slots:
         fixture.nodes.setSshError(fixture.nodeAddress(u"indexer2"_s),
                                   "ssh: connect to host 10.0.0.6 port 22: Connection refused");
         fixture.driver.click(u"writeRemedyButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"2 nodes cannot be reached"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Cannot sign in to 2 nodes"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QVERIFY(!fixture.page()->isComplete());
-        QCOMPARE(fixture.cellIconName(4, NodeProgressModel::ReachedColumn), u"error"_s);
-        QTRY_COMPARE(fixture.driver.find<QTableView>(u"sshDeployTable"_s)->currentIndex().row(), 4);
+        QVERIFY(fixture.detail().contains(u"ssh-add"_s));
         fixture.driver.saveScreenshot(u"rollout-not-reached"_s);
-        emit fixture.driver.find<QTableView>(u"sshDeployTable"_s)
-            ->activated(fixture.cell(4, NodeProgressModel::TextColumn));
-        // The details dialog suggests ssh-add as the fix.
-        QVERIFY(fixture.driver.dialogs().shownDialogTexts.last().contains(u"ssh-add"_s));
         fixture.driver.click(u"writeAlternativeButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"5 nodes are ready"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QCOMPARE(fixture.page()->nextButtonText(), u"&Deploy to 5 nodes"_s);
     }
 
-    void wrong_ssh_user_is_named_in_the_headline()
+    void wrong_ssh_user_is_named_once_and_leads_to_its_field()
     {
         WizardWithFakeNodes fixture(false);
         for (const NodePlan &node : fixture.plan().nodes)
             fixture.nodes.setSshError(node.ip, "admin@host: Permission denied (publickey).");
-        fixture.driver.fill(u"sshUserEdit"_s, u"admin"_s);
-        fixture.driver.click(u"writeRemedyButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Access denied for admin"_s,
-                                  test::kBackgroundWorkTimeoutMs);
+        fixture.driver.session().update({}, [](ClusterPlan &plan) { plan.ssh.user = u"admin"_s; });
+        fixture.chooseSsh();
+        fixture.waitForHeadline(u"Cannot sign in to 7 nodes"_s);
+        QCOMPARE(fixture.detail().count(u"Access denied for admin"_s), 1);
         QVERIFY2(fixture.detail().contains("ssh-copy-id"_L1), qPrintable(fixture.detail()));
         fixture.driver.saveScreenshot(u"rollout-denied"_s);
+        fixture.driver.click(u"sshSettingsButton"_s);
+        QVERIFY(fixture.driver.find(u"sshUserEdit"_s)->hasFocus());
     }
 
     void progress_headline_shows_that_nodes_are_being_inspected()
@@ -388,11 +353,10 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"2 nodes have issues"_s,
                                   test::kBackgroundWorkTimeoutMs);
         fixture.driver.saveScreenshot(u"rollout-not-ready"_s);
-        emit fixture.driver.find<QTableView>(u"sshDeployTable"_s)
-            ->activated(fixture.cell(2, NodeProgressModel::NodeColumn));
-        QCOMPARE(fixture.driver.dialogs().shownDialogTexts.size(), 1);
+        QVERIFY(!fixture.page()->isComplete());
+        fixture.driver.click(u"writeAlternativeButton"_s);
+        fixture.waitForHeadline(u"The host check is skipped"_s);
         fixture.page()->validatePage();
-        QCOMPARE(fixture.driver.dialogs().shownDialogTexts.size(), 2);
         // Without the host checks, the services are not asked either.
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(),
                                   u"All 7 nodes are running. There are 7 warnings."_s,
@@ -410,18 +374,15 @@ private slots:
         // Open the plan again, as after a restart of the program.
         fixture.driver.session().start({});
         QVERIFY_OK(fixture.driver.session().open(fixture.path(u"sample.dasplan"_s)));
-        QVERIFY(fixture.driver.wizard().goToStep(u"write"_s));
-        auto *tabs = fixture.driver.find<QTabBar>(u"writeTabs"_s);
-        tabs->setCurrentIndex(1);
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.headline().startsWith(u"Last deployment"_s),
-                                 test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(fixture.driver.find<QTableView>(u"historyTable"_s)->model()->rowCount(), 1);
-        fixture.driver.click(u"writeRemedyButton"_s);
+        QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
+        QVERIFY(fixture.driver.wizard().goToStep(u"history"_s));
+        fixture.waitForHeadline(u"1 deployment can be undone"_s);
+        QVERIFY(fixture.driver.find(u"pastDeployment"_s)->isVisible());
+        fixture.driver.click(u"undoDeploymentButton"_s);
         QVERIFY(test::answerReview(true).startsWith(u"Undo this deployment?"_s));
-        fixture.waitForEndOfRun(u"7 nodes restored"_s);
-        tabs->setCurrentIndex(1);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"No deployment to undo"_s,
-                                  test::kBackgroundWorkTimeoutMs);
+        fixture.waitForHeadline(u"7 nodes restored"_s);
+        fixture.driver.click(u"writeRemedyButton"_s);
+        fixture.waitForHeadline(u"No deployment to undo"_s);
 
         // The plan still opens on the Cluster page.
         QVERIFY_OK(fixture.driver.session().open(fixture.path(u"sample.dasplan"_s)));
@@ -432,7 +393,7 @@ private slots:
     void backups_of_an_unknown_plan_are_read_only_on_request()
     {
         WizardWithFakeNodes fixture(false);
-        fixture.driver.find<QTabBar>(u"writeTabs"_s)->setCurrentIndex(1);
+        QVERIFY(fixture.driver.wizard().goToStep(u"history"_s));
         QCOMPARE(fixture.headline(), u"The nodes were not asked yet"_s);
         QVERIFY(!fixture.nodes.wasContactedSinceLastCall());
         fixture.driver.click(u"writeRemedyButton"_s);
@@ -456,10 +417,8 @@ private slots:
                                   test::kBackgroundWorkTimeoutMs);
         QVERIFY2(fixture.detail().contains(u"analyzer1: A port is in use"_s),
                  qPrintable(fixture.detail()));
-        QCOMPARE(fixture.cellIconName(2, NodeProgressModel::StartedColumn), u"error"_s);
-        QCOMPARE(fixture.cellIconName(4, NodeProgressModel::StartedColumn), u"todo"_s);
-        QCOMPARE(fixture.cell(6, NodeProgressModel::TextColumn).data().toString(),
-                 u"waits for other nodes"_s);
+        QVERIFY(fixture.cardLabel(u"analyzer1"_s).contains(u"Failed"_s));
+        QCOMPARE(fixture.cardLabel(u"indexer1"_s), u"indexer1, Configured"_s);
         QCOMPARE(fixture.page()->nextButtonText(), u"&Resume from analyzer1"_s);
         QVERIFY(test::duplicateMnemonics(fixture.driver.wizard()).isEmpty());
         fixture.driver.saveScreenshot(u"rollout-failed"_s);
@@ -478,8 +437,9 @@ private slots:
         fixture.waitUntilNodesAreReady();
         fixture.nodes.setCommandBlocked(fixture.nodeAddress(u"analyzer1"_s), u"start"_s, true);
         fixture.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.cellIconName(2, NodeProgressModel::StartedColumn),
-                                  u"running"_s, test::kBackgroundWorkTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.cardLabel(u"receiver1"_s).endsWith(u"Joined"_s) &&
+                                     fixture.cardLabel(u"analyzer1"_s).endsWith(u"In progress"_s),
+                                 test::kBackgroundWorkTimeoutMs);
         QVERIFY(fixture.page()->blocksNavigation());
         QTRY_VERIFY(fixture.driver.find(u"stopWritingButton"_s)->isVisible());
         fixture.driver.saveScreenshot(u"rollout-progress"_s);
@@ -497,7 +457,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Stopped before the end"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QCOMPARE(fixture.page()->nextButtonText(), u"&Resume from indexer1"_s);
-        QVERIFY(fixture.driver.find(u"sshDeployTable"_s)->isVisible());
+        QVERIFY(diagramView->isVisible());
     }
 
     void program_reports_an_interrupted_deployment_at_startup()
@@ -519,7 +479,7 @@ private slots:
         fixture.driver.wizard().offerRecovery();
         QCOMPARE(shownDialogTexts, QStringList{u"DAS Setup closed during a deployment"_s});
         QCOMPARE(fixture.driver.session().filePath(), plan);
-        QCOMPARE(fixture.driver.step(), u"write"_s);
+        QCOMPARE(fixture.driver.step(), u"review"_s);
         fixture.driver.wizard().offerRecovery();
         QCOMPARE(shownDialogTexts.size(), 1);
 
@@ -550,8 +510,13 @@ private slots:
 
         fixture.nodes.setCommandFailure(fixture.nodeAddress(u"indexer2"_s), u"restart"_s,
                                         "error=no line");
+        // Once the page has shown the restarts, no question follows.
+        fixture.checkAgain();
+        QVERIFY(test::reviewSummaryIn(*fixture.page()).contains(u"1. dashboard  restarts"_s));
+        const auto *firewall = fixture.driver.find<QCheckBox>(u"sshDeployEventPortsCheck"_s);
+        QVERIFY(firewall->isVisible() && !firewall->isChecked());
+        fixture.driver.saveScreenshot(u"rollout-restarts"_s);
         fixture.page()->validatePage();
-        QCOMPARE(test::answerReview(true), review);
         fixture.waitForEndOfRun(u"Failed on indexer2"_s);
         QVERIFY2(fixture.detail().startsWith(u"indexer2: no line"_s), qPrintable(fixture.detail()));
         QCOMPARE(fixture.page()->nextButtonText(), u"&Resume from indexer2"_s);
@@ -569,6 +534,7 @@ private slots:
         QCOMPARE(fixture.driver.dialogs().confirmationQuestions,
                  QStringList{u"Sign in to hosts that are not in the plan?"_s});
         QVERIFY(!fixture.hasRun(u"192.0.2.99"_s, u"inspect"_s));
+        fixture.checkAgain();
 
         fixture.driver.dialogs().shouldAcceptQuestions = true;
         fixture.page()->validatePage();
@@ -588,25 +554,25 @@ private slots:
         fixture.waitForEndOfRun(u"Nothing was changed"_s);
         QCOMPARE(fixture.driver.dialogs().confirmationQuestions,
                  QStringList{u"Another deployment has not finished: admin@elsewhere, today"_s});
+        fixture.checkAgain();
         fixture.deployAndExpectHeadline(kDeployedHeadline);
     }
 
-    void ssh_settings_except_the_password_are_stored_in_the_plan()
+    void ssh_settings_are_stored_in_the_plan()
     {
         WizardWithFakeNodes fixture(false);
         PlanSession &session = fixture.driver.session();
+        fixture.driver.wizard().goToField(u"ssh/keyFile"_s);
         fixture.driver.fill(u"sshUserEdit"_s, u"admin"_s);
         fixture.driver.fill(u"sshKeyFileEdit"_s, u"key"_s);
         fixture.driver.fill(u"sshJumpHostEdit"_s, u"gateway"_s);
         fixture.driver.fill(u"sshPortEdit"_s, u"2222"_s);
         fixture.driver.fill(u"sshOwnerEdit"_s, u"wso2"_s);
-        fixture.driver.fill(u"sshDeployPasswordEdit"_s, u"secret"_s);
         QVERIFY(
             fixture.plan().ssh ==
             SshPlan({u"admin"_s, 2222, u"key"_s, u"gateway"_s, u"wso2"_s, true, true, 600, {}}));
         const SshAccess access = DeploymentState::of(session).access();
         QCOMPARE(access.keyFile, fixture.path(u"key"_s));
-        QCOMPARE(access.password, u"secret"_s);
         session.undoStack().undo();
         QCOMPARE(fixture.driver.find<QLineEdit>(u"sshOwnerEdit"_s)->text(), QString());
     }

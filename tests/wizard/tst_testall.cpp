@@ -11,6 +11,7 @@
 #include "widgets/elidedlabel.h"
 
 #include <QApplication>
+#include <QLabel>
 #include <QTest>
 #include <QToolButton>
 
@@ -90,6 +91,7 @@ struct ReviewPageFixture {
                                                                     u"wso2das-3.0.0"_s))
         : driver(plan)
     {
+        tests().disableAutomaticTests(); // These tests are about the button.
         tests().setTaskFactory([tasks](const ProbeInput &) { return tasks; });
         driver.session().setSecrets(
             {{kDatabasePasswordName, u"s3cret"_s}, {kSvnPasswordName, u"s3cret"_s}});
@@ -103,7 +105,7 @@ struct ReviewPageFixture {
 
     ConnectionTests &tests() { return ConnectionTests::of(driver.session()); }
     QString labelText(const QString &name) { return driver.find<ElidedLabel>(name)->text(); }
-    QString statusText() { return labelText(u"topologyExportLabel"_s); }
+    QString statusText() { return driver.find<QLabel>(u"topologyExportLabel"_s)->text(); }
     QString buttonText()
     {
         return driver.find<QToolButton>(u"testAllButton"_s)->text().remove(u'&');
@@ -160,7 +162,7 @@ private slots:
 
         // The window stays responsive while the tests run: the user can switch pages and edit a
         // value.
-        QVERIFY(fixture.driver.isNextEnabled());
+        QVERIFY(!fixture.driver.wizard().isNavigationBlocked());
         fixture.driver.clickBack();
         QCOMPARE(fixture.driver.step(), u"security"_s);
         fixture.driver.fill(u"clusterDomainEdit"_s, u"other.domain"_s);
@@ -197,8 +199,8 @@ private slots:
         QCOMPARE(fixture.cardLabel(kHBaseCardId), u"HBase 1.1.2, Warning"_s);
         QCOMPARE(fixture.cardIssueText(kHdfsCardId), u"hbase1.example.com:9000 is in safe mode"_s);
         QVERIFY(fixture.cardLabel(kSubversionCardId).contains("No response"_L1));
-        QCOMPARE(fixture.driver.reason(), u"4 errors, 1 warning (you can continue)"_s);
-        QVERIFY(fixture.driver.isNextEnabled());
+        QCOMPARE(errorAndWarningCountText(countIssues(fixture.driver.session().allIssues())),
+                 u"4 errors, 1 warning"_s);
         QVERIFY(fixture.cardIssueText(kSubversionCardId).contains("refuses"_L1));
         fixture.driver.saveScreenshot(u"topology-tested"_s);
     }
@@ -244,7 +246,8 @@ private slots:
         ReviewPageFixture fixture(sampleConnectionTests());
         fixture.driver.session().setSecrets({{kSvnPasswordName, u"s3cret"_s}});
         fixture.driver.click(u"testAllButton"_s);
-        QTRY_VERIFY(fixture.statusText().endsWith("Password missing: MySQL."_L1));
+        QTRY_VERIFY(fixture.statusText().startsWith("Tested at"_L1));
+        QVERIFY(fixture.statusText().endsWith("without the password: MySQL."_L1));
         QVERIFY(fixture.cardLabel(kDatabaseCardId).contains("Not tested"_L1));
         QVERIFY(fixture.cardLabel(kHdfsCardId).contains("Warning"_L1));
     }
@@ -272,7 +275,22 @@ private slots:
     {
         ReviewPageFixture fixture({});
         QVERIFY(!fixture.driver.find(u"testAllButton"_s)->isEnabled());
-        QCOMPARE(fixture.driver.reason(), QString());
+    }
+
+    void entering_the_page_runs_only_the_tests_that_have_not_passed()
+    {
+        test::WizardDriver driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
+        ConnectionTests &tests = ConnectionTests::of(driver.session());
+        tests.setTaskFactory([](const ProbeInput &) { return sampleConnectionTests(); });
+        QVERIFY(driver.wizard().goToStep(u"review"_s));
+        QCOMPARE(tests.counts({u"hbase"_s}).runningCount, 1);
+        QCOMPARE(tests.counts({u"databases"_s}).runningCount, 0); // Its password is missing.
+        QTRY_COMPARE(tests.counts().runningCount, 0);
+
+        QVERIFY(driver.wizard().goToStep(u"nodes"_s));
+        QVERIFY(driver.wizard().goToStep(u"review"_s));
+        QCOMPARE(tests.counts({u"hbase"_s}).runningCount, 0);
+        QCOMPARE(tests.counts({u"zookeeper"_s}).runningCount, 3);
     }
 };
 

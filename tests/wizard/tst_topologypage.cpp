@@ -10,6 +10,7 @@
 #include <QAccessible>
 #include <QApplication>
 #include <QImage>
+#include <QLabel>
 #include <QMenu>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -295,7 +296,7 @@ private slots:
         const QString path = fixture.driver.files().path(u"drawing."_s + suffix);
         fixture.driver.dialogs().path = path;
         fixture.exportAs(suffix);
-        QTRY_COMPARE(fixture.labelText(u"topologyExportLabel"_s),
+        QTRY_COMPARE(fixture.driver.find<QLabel>(u"topologyExportLabel"_s)->text(),
                      u"Exported as drawing."_s + suffix);
         QFile file(path);
         QVERIFY(file.open(QIODevice::ReadOnly));
@@ -313,7 +314,7 @@ private slots:
         QTRY_COMPARE(fixture.driver.dialogs().shownDialogTexts.size(), 2);
         QVERIFY2(fixture.driver.dialogs().shownDialogTexts.last().contains("drawing.svg"_L1),
                  qPrintable(fixture.driver.dialogs().shownDialogTexts.last()));
-        QVERIFY(fixture.labelText(u"topologyExportLabel"_s).isEmpty());
+        QVERIFY(fixture.driver.find<QLabel>(u"topologyExportLabel"_s)->text().isEmpty());
         QVERIFY(fixture.driver.find(u"topologyExportButton"_s)->isEnabled());
     }
 };

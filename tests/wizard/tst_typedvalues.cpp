@@ -51,7 +51,6 @@ private slots:
         keyboardUser.replaceFocusedText(u"secret"_s);
         // The wizard skips the pages for the event store and the Deployment Synchronizer.
         user.advanceToPage(u"review"_s);
-        user.advanceToPage(u"write"_s);
         QTRY_VERIFY2_WITH_TIMEOUT(user.driver().isNextEnabled(), qPrintable(user.driver().reason()),
                                   test::kBackgroundWorkTimeoutMs);
         QCOMPARE(keyboardUser.enteredValueCount(), 5);

@@ -147,18 +147,15 @@ void TestWalkthrough::going_back_and_forward_keeps_every_input()
     const Secrets secrets = session.secrets();
     const int undoStepCount = session.undoStack().count();
     const QStringList ids = m_user->driver().wizard().stepIds();
-    for (qsizetype i = ids.size() - 1; i > 0; --i) {
+    for (qsizetype i = ids.indexOf(u"cluster"_s); i > 0; --i) {
         QCOMPARE(m_user->driver().step(), ids[i]);
         m_user->press(Qt::Key_Left, Qt::AltModifier);
         QCOMPARE(m_user->plan(), m_samplePlan);
     }
     QCOMPARE(m_user->driver().step(), u"start"_s);
-    for (qsizetype i = 1; i < ids.size(); ++i) {
-        // Next skips the Security page, which has nothing left to ask.
-        if (ids[i] != "security"_L1)
-            advanceToPage(ids[i]);
-        if (QTest::currentTestFailed())
-            return;
+    for (qsizetype i = 1; i <= ids.indexOf(u"review"_s); ++i) {
+        m_user->press(Qt::Key_Right, Qt::AltModifier);
+        QCOMPARE(m_user->driver().step(), ids[i]);
         QCOMPARE(m_user->plan(), m_samplePlan);
     }
     QCOMPARE(session.secrets(), secrets);
@@ -273,7 +270,6 @@ void TestWalkthrough::reviewChanges()
                               kBackgroundWorkTimeoutMs);
     QVERIFY(changes.preview().passwords.missing.isEmpty());
     QCOMPARE(changes.preview().nodes.size(), m_samplePlan.nodes.size());
-    advanceToPage(u"write"_s);
 }
 
 void TestWalkthrough::createBundles()

@@ -348,7 +348,7 @@ void TestWindowLeaks::hidden_password_cannot_be_copied()
 
 void TestWindowLeaks::deployment_leaks_no_password(const QString &target)
 {
-    goTo(u"write"_s);
+    goTo(u"review"_s);
     m_user->click(target + u"TargetRadio"_s);
     const auto edits = m_user->driver().wizard().currentPage()->findChildren<QLineEdit *>();
     for (QLineEdit *edit : edits) {

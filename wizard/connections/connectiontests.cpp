@@ -222,6 +222,16 @@ void ConnectionTests::start(const QStringList &probeNames)
     emit changed();
 }
 
+void ConnectionTests::startMissing()
+{
+    invalidateTestCache();
+    QStringList probeNames = testKindsWithServersToTest({});
+    probeNames.removeIf(
+        [this](const QString &name) { return counts({name}).untestedOrFailedCount == 0; });
+    if (m_areTestsAutomatic && !probeNames.isEmpty())
+        start(probeNames);
+}
+
 void ConnectionTests::stop(const QStringList &probeNames)
 {
     for (const QString &probeName : testKindsWithServersToTest(probeNames)) {

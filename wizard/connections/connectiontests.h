@@ -91,6 +91,10 @@ public:
     /// Starts the connection tests named in `probeNames`. Skips a test that is already running with
     /// the current settings, or whose password is missing.
     void start(const QStringList &probeNames = {});
+    /// Starts the tests that have not passed with the current settings, as start() does.
+    void startMissing();
+    /// Makes startMissing() do nothing, so that no server is contacted without a request.
+    void disableAutomaticTests() { m_areTestsAutomatic = false; }
     /// Stops the tests immediately and keeps the results received so far.
     void stop(const QStringList &probeNames = {});
 
@@ -133,6 +137,7 @@ private:
 
     PlanSession &m_session;
     ProbeTaskFactory m_taskFactory;
+    bool m_areTestsAutomatic = true;
     /// A cache of the servers to test, keyed by the kind of test, such as "hbase".
     mutable QMap<QString, QList<ConnectionTest>> m_cachedTestsByKind;
     /// The kinds of connection test, such as "hbase", in display order.

@@ -9,13 +9,14 @@
 #include "widgets/fieldhelp.h"
 #include "widgets/plantable.h"
 #include "widgets/textviewer.h"
+#include "widgets/wrappingcheckbox.h"
 
+#include <QBoxLayout>
 #include <QCheckBox>
 #include <QDateTime>
 #include <QDir>
 #include <QDirIterator>
 #include <QFileInfo>
-#include <QGridLayout>
 #include <QLineEdit>
 #include <QLocale>
 #include <QPushButton>
@@ -76,6 +77,20 @@ BundlesTarget::BundlesTarget(PlanPage &page, PlanSession &session)
                                DeployModel::StateColumn))
 {
     addFields();
+    m_table->setVisibleRowRange(1);
+}
+
+QWidget *BundlesTarget::resultView()
+{
+    return m_table;
+}
+
+/// The table is shown if it has to say that a bundle will be replaced.
+bool BundlesTarget::showsViewBeforeDeployment() const
+{
+    return std::ranges::any_of(outputFileNames(), [this](const QString &name) {
+        return QFileInfo::exists(folder() + u'/' + name);
+    });
 }
 
 void BundlesTarget::refresh()
@@ -90,7 +105,7 @@ void BundlesTarget::refresh()
     const QFileInfo source(session().resolvePath(plan().source));
     const bool isZip = !plan().source.isEmpty() && source.isFile();
     m_includeProductCheckBox->setEnabled(isZip);
-    m_includeProductCheckBox->setText(
+    m_includeProductCheckBox->setLabel(
         isZip ? tr("Include the whole product (%1 each)").arg(sizeText(source.size()))
               : tr("Include the whole product (requires the pack's zip)"));
 }
@@ -110,10 +125,10 @@ DeployMessage BundlesTarget::readyMessage() const
 {
     if (isProductPackMissing())
         return {u"hint"_s, tr("Choose a product pack"),
-                tr("Bundles are created from the original files."), tr("&Show")};
+                tr("Bundles are created from the original files."), tr("Show")};
     if (changes().state() == PlannedChanges::State::NotPossible)
         return {u"error"_s, tr("The bundles cannot be created yet"), changes().error().text(),
-                tr("&Show")};
+                tr("Show")};
     return {{},
             tr("%n bundles and the cluster folder will be created", nullptr, count()),
             tr("Bundles contain passwords. Share them only over a secure channel.")};
@@ -138,11 +153,6 @@ void BundlesTarget::handleSecondaryButtonClick()
 QString BundlesTarget::nextButtonText() const
 {
     return tr("&Create %n bundles", nullptr, count());
-}
-
-QString BundlesTarget::formatItemCount(int n) const
-{
-    return tr("%n bundles", nullptr, n);
 }
 
 void BundlesTarget::confirm(const std::function<void(bool)> &answer)
@@ -183,7 +193,6 @@ void BundlesTarget::start()
         return writeBundles(work, path, progress, kind, foreignExportPolicy)
             .map([](const ExportResult &written) { return written.paths; });
     });
-    m_fields->setEnabled(false);
 }
 
 QString BundlesTarget::showProgress(int completedCount)
@@ -207,45 +216,44 @@ void BundlesTarget::addFields()
     m_folder->setObjectName(u"writeFolderEdit"_s);
     setHelp(*m_folder,
             tr("The files are created here, on this computer. They are not copied to the nodes."));
-    QPushButton *chooseButton = newButton(tr("Choos&e..."), u"chooseFolderButton"_s);
+    QPushButton *chooseButton = newButton(tr("Choose..."), u"chooseFolderButton"_s);
     connect(chooseButton, &QPushButton::clicked, this, [this] {
         page().dialogs().chooseFolder(tr("Folder for the bundles"), methodDescription().id,
                                       [this](const QString &path) { m_folder->setText(path); });
     });
     connect(m_folder, &QLineEdit::textChanged, this, &DeployTarget::deploymentResultOutdated);
-    m_includeProductCheckBox = new QCheckBox;
-    m_includeProductCheckBox->setObjectName(u"wholePacksCheck"_s);
-    setHelp(*m_includeProductCheckBox,
-            tr("Each bundle contains the complete server, for hosts without a product pack."));
+    m_includeProductCheckBox = new WrappingCheckBox(
+        {}, u"wholePacksCheck"_s,
+        tr("Each bundle contains the complete server, for hosts without a product pack."));
     connect(m_includeProductCheckBox, &QCheckBox::toggled, this,
             &DeployTarget::deploymentResultOutdated);
-    QGridLayout *grid = newFieldGrid(m_fields);
-    addField(grid, 0, tr("&Folder"), m_folder);
-    grid->addWidget(chooseButton, 0, 2);
-    grid->addWidget(m_includeProductCheckBox, 1, 1, 1, 2);
-    addReplacementCheckBoxes(*grid);
+    auto *folderRow = newLayout<QHBoxLayout>();
+    folderRow->addWidget(withLabelAbove(tr("&Folder"), m_folder), 1);
+    folderRow->addWidget(chooseButton, 0, Qt::AlignBottom);
+    auto *column = newLayout<QVBoxLayout>(m_fields, 1.0 / 3);
+    column->addLayout(folderRow);
+    column->addWidget(m_includeProductCheckBox);
+    addReplacementCheckBoxes();
 }
 
-void BundlesTarget::addReplacementCheckBoxes(QGridLayout &grid)
+void BundlesTarget::addReplacementCheckBoxes()
 {
-    m_replaceAdminPasswordCheckBox =
-        new QCheckBox(tr("Replace the administrator password of deployed nodes"));
-    m_replaceAdminPasswordCheckBox->setObjectName(u"replaceAdminPasswordCheck"_s);
-    setHelp(*m_replaceAdminPasswordCheckBox,
-            tr("Without this, a node that was deployed before keeps its administrator password."));
+    m_replaceAdminPasswordCheckBox = new WrappingCheckBox(
+        tr("Replace the administrator password of deployed nodes"), u"replaceAdminPasswordCheck"_s,
+        tr("Without this, a node that was deployed before keeps its administrator password."));
     connect(m_replaceAdminPasswordCheckBox, &QCheckBox::clicked, this, [this](bool isChecked) {
         session().setPasswordIsNew(kAdminPasswordName, isChecked);
         emit deploymentResultOutdated();
     });
-    m_replaceKeyCheckBox = new QCheckBox(tr("Replace the key of deployed nodes"));
-    m_replaceKeyCheckBox->setObjectName(u"replaceKeyCheck"_s);
-    setHelp(*m_replaceKeyCheckBox, riskTexts(Risk::KeyChange).explanation);
+    m_replaceKeyCheckBox =
+        new WrappingCheckBox(tr("Replace the key of deployed nodes"), u"replaceKeyCheck"_s,
+                             riskTexts(Risk::KeyChange).explanation);
     connect(m_replaceKeyCheckBox, &QCheckBox::clicked, this,
             &DeployTarget::deploymentResultOutdated);
     connect(&session(), &PlanSession::planReplaced, this,
             [this] { m_replaceKeyCheckBox->setChecked(false); });
-    grid.addWidget(m_replaceAdminPasswordCheckBox, 2, 1, 1, 2);
-    grid.addWidget(m_replaceKeyCheckBox, 3, 1, 1, 2);
+    m_fields->layout()->addWidget(m_replaceAdminPasswordCheckBox);
+    m_fields->layout()->addWidget(m_replaceKeyCheckBox);
 }
 
 /// Prefills the output folder with the one that was last used for this plan's bundles, or else with
@@ -286,7 +294,6 @@ bool BundlesTarget::isProductPackMissing() const
 
 void BundlesTarget::finishWriting(const Result<QStringList> &paths)
 {
-    m_fields->setEnabled(true);
     if (paths) {
         DeployMessage message = showCreatedBundles();
         if (std::ranges::any_of(
@@ -320,7 +327,10 @@ DeployMessage BundlesTarget::showCreatedBundles()
         u"ok"_s,
         tr("%n bundles created", nullptr, count()),
         tr("The bundles (%1) contain passwords. Share them only over a secure channel.")
-            .arg(sizeText(totalSize)),
+                .arg(sizeText(totalSize)) +
+            u'\n' +
+            tr("Next, give each zip to the administrator of its node. The runbook lists the steps "
+               "in order."),
         {},
         tr("Open &runbook")};
     if (const QStringList jars = missingJarNames(session()); !jars.isEmpty()) {

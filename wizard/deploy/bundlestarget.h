@@ -9,6 +9,8 @@ class QLineEdit;
 
 namespace das {
 
+class WrappingCheckBox;
+
 /// The deployment method that creates a zip file (bundle) for each node, and a "cluster" folder
 /// with the shared files, as `das-setup bundle` does.
 class BundlesTarget : public DeployTarget {
@@ -18,7 +20,8 @@ public:
     BundlesTarget(PlanPage &page, PlanSession &session);
 
     QWidget *fields() override { return m_fields; }
-    PlanTable *table() override { return m_table; }
+    QWidget *resultView() override;
+    bool showsViewBeforeDeployment() const override;
     void refresh() override;
     QString reasonNotReady() const override;
     DeployMessage readyMessage() const override;
@@ -29,12 +32,11 @@ public:
     void start() override;
     QString showProgress(int completedCount) override;
     int count() const override { return int(plan().nodes.size()); }
-    QString formatItemCount(int n) const override;
     QString folder() const override;
 
 private:
     void addFields();
-    void addReplacementCheckBoxes(QGridLayout &grid);
+    void addReplacementCheckBoxes();
     void prefillOutputFolder();
     QStringList outputFileNames() const;
     void showPlannedBundles();
@@ -45,7 +47,7 @@ private:
     DeployModel *m_model;
     QWidget *m_fields;
     QLineEdit *m_folder = nullptr;
-    QCheckBox *m_includeProductCheckBox = nullptr;
+    WrappingCheckBox *m_includeProductCheckBox = nullptr;
     QCheckBox *m_replaceAdminPasswordCheckBox = nullptr;
     QCheckBox *m_replaceKeyCheckBox = nullptr;
     /// The output folder that was last filled in automatically. If the folder field has a different

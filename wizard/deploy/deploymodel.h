@@ -6,7 +6,7 @@ namespace das {
 
 enum class DeployState : quint8 { Planned, Waiting, Writing, Done, Failed, Warned, LeftOut };
 
-/// A bundle or an installation folder in the table of the Deploy page.
+/// A bundle or an installation folder in the table of the Review page.
 struct DeployRow {
     QString name = {};       ///< The name of the bundle or node, such as "receiver1.zip".
     QString text = {};       ///< The text for the state. If it is empty, a general text is shown.
@@ -17,7 +17,7 @@ struct DeployRow {
     bool operator==(const DeployRow &) const = default;
 };
 
-/// The table of the Deploy page for bundles and installation folders.
+/// The table of the Review page for bundles and installation folders.
 class DeployModel : public RowsModel<DeployRow> {
     Q_OBJECT
 

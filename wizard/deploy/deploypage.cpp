@@ -1,5 +1,6 @@
 #include "deploy/deploypage.h"
 
+#include "bundle/ansible.h"
 #include "connections/connectionstatus.h"
 #include "deploy/bundlestarget.h"
 #include "deploy/deploypanel.h"
@@ -10,11 +11,16 @@
 #include "deploy/sshdeploytarget.h"
 #include "diagram/diagramview.h"
 #include "look/grid.h"
+#include "product/jarbutton.h"
+#include "review/changetexts.h"
+#include "review/nodecheck.h"
 #include "review/plannedchanges.h"
+#include "review/reviewview.h"
 #include "session/clusterkeys.h"
 #include "session/deploymentstate.h"
 #include "session/generatedpasswords.h"
 #include "session/sandboxrun.h"
+#include "widgets/controls.h"
 #include "widgets/plantable.h"
 
 #include <QAbstractButton>
@@ -23,7 +29,8 @@
 #include <QHBoxLayout>
 #include <QHideEvent>
 #include <QPointer>
-#include <QStackedWidget>
+#include <QResizeEvent>
+#include <QShowEvent>
 #include <QStandardPaths>
 
 using namespace std::chrono_literals;
@@ -31,32 +38,66 @@ using namespace std::chrono_literals;
 namespace das {
 
 DeployPage::DeployPage(PlanSession &session)
-    : PlanPage(session, u"write"_s,
-               tr("Deploy to the nodes, or create files for someone else to deploy.")),
-      m_fields(new QStackedWidget(this)),
-      m_tableStack(new QStackedWidget(this)),
+    : PlanPage(session, u"review"_s, {}),
+      m_nodeCheck(new NodeCheck(session, *this)),
+      m_sshMethod(new SshDeployTarget(*this, session, *m_nodeCheck)),
+      m_localFoldersMethod(new LocalDeployTarget(*this, session)),
+      m_bundlesMethod(new BundlesTarget(*this, session)),
+      m_target(m_bundlesMethod),
+      m_columns(newLayout<QVBoxLayout>(nullptr, 2.0 / 3)),
+      m_choices(new QWidget),
+      m_deployMethodChooser(new DeployTargets(deployMethods())),
       m_passwordFields(new DeployPasswords(session)),
-      m_risks(new DeployRisks(this)),
       m_panel(new DeployPanel),
+      m_reviewView(new ReviewView(session, *this, *m_nodeCheck)),
+      m_risks(new DeployRisks),
       m_openFolder([](const QUrl &url) { QDesktopServices::openUrl(url); })
 {
-    m_fields->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
-    // Set the parent before addDeployMethods() runs. Otherwise, the password fields would appear as
-    // a separate window.
-    m_passwordFields->setParent(this);
-    addDeployMethods();
-    body()->addSpacing(Grid(this).lines(1.0 / 3));
-    body()->addWidget(m_fields);
-    body()->addWidget(m_passwordFields);
-    body()->addWidget(m_risks);
-    QList<QWidget *> fieldWidgets{m_passwordFields, m_risks};
-    for (int i = 0; i < m_fields->count(); ++i)
-        fieldWidgets.append(m_fields->widget(i));
-    DeployTarget::alignLabels(fieldWidgets);
-    body()->addSpacing(Grid(this).lines(1.0 / 3));
-    body()->addWidget(m_panel);
-    body()->addSpacing(Grid(this).lines(1.0 / 3));
-    body()->addWidget(m_tableStack, 1);
+    arrangeWidgets();
+    connectWidgets();
+    connectSession();
+    m_doubleClickGuard.setSingleShot(true);
+    m_doubleClickGuard.setInterval(1s);
+    connect(&m_doubleClickGuard, &QTimer::timeout, this, &PlanPage::statusChanged);
+}
+
+QList<DeployTarget *> DeployPage::deployMethods() const
+{
+    return {m_sshMethod, m_localFoldersMethod, m_bundlesMethod};
+}
+
+void DeployPage::arrangeWidgets()
+{
+    auto *choices = newLayout<QVBoxLayout>(m_choices);
+    auto *content = newLayout<QVBoxLayout>();
+    choices->addWidget(m_deployMethodChooser);
+    content->addWidget(m_panel);
+    for (DeployTarget *target : deployMethods()) {
+        choices->addWidget(target->fields());
+        content->addWidget(target->resultView(), target == m_sshMethod ? 1 : 0);
+    }
+    choices->addWidget(m_passwordFields);
+    choices->addWidget(new JarButton(*this, session()));
+    choices->addStretch(1);
+    m_reviewView->addBelowSummary(m_risks);
+    content->addWidget(m_reviewView, 1);
+    content->addStretch();
+    m_columns->addWidget(m_choices);
+    m_columns->addLayout(content, 1);
+    body()->addLayout(m_columns, 1);
+}
+
+void DeployPage::connectWidgets()
+{
+    connect(m_deployMethodChooser, &DeployTargets::chosen, this, &DeployPage::chooseDeployMethod);
+    connect(m_localFoldersMethod, &LocalDeployTarget::bundlesRequested, this,
+            [this] { chooseDeployMethod(m_bundlesMethod); });
+    for (const DeployTarget *target : deployMethods()) {
+        connect(target, &DeployTarget::changed, this, &DeployPage::refresh);
+        connect(target, &DeployTarget::deploymentResultOutdated, this, &DeployPage::returnToReview);
+        connect(target, &DeployTarget::progressChanged, this, &DeployPage::showProgress);
+        connect(target, &DeployTarget::finished, this, &DeployPage::finish);
+    }
     connect(m_panel, &DeployPanel::stopRequested, this, [this] { m_target->stop(); });
     connect(m_panel, &DeployPanel::openFolderRequested, this,
             [this] { m_openFolder(QUrl::fromLocalFile(m_target->folder())); });
@@ -64,50 +105,49 @@ DeployPage::DeployPage(PlanSession &session)
     connect(m_panel, &DeployPanel::secondaryButtonClicked, this,
             [this] { m_target->handleSecondaryButtonClick(); });
     connect(m_risks, &DeployRisks::changed, this, &DeployPage::statusChanged);
-    const auto refreshAfterEdit = [this] {
-        discardDeploymentResult();
-        if (isVisible())
-            refresh();
-    };
-    connect(&session, &PlanSession::planChanged, this, refreshAfterEdit);
-    connect(&session, &PlanSession::secretsChanged, this, refreshAfterEdit);
-    connect(&session, &PlanSession::planReplaced, this, [this] {
+}
+
+void DeployPage::connectSession()
+{
+    connect(&session(), &PlanSession::planChanged, this, &DeployPage::returnToReview);
+    connect(&session(), &PlanSession::secretsChanged, this, &DeployPage::returnToReview);
+    connect(&session(), &PlanSession::planReplaced, this, [this] {
         m_hasUserChosenDeployMethod = false;
-        m_risks->setRisks({});
-        m_passwordFields->hideAll();
+        m_target =
+            m_bundlesMethod; // No host is contacted before the new plan has chosen its method.
+        m_risks->showRisksOf({});
     });
-    connect(&PlannedChanges::of(session), &PlannedChanges::changed, this,
-            &DeployPage::onPlannedChangesUpdated);
-    connect(&DeploymentState::of(session), &DeploymentState::nodesChanged, this,
-            &DeployPage::discardDeploymentResult);
-    connect(&ClusterKeys::of(session), &ClusterKeys::changed, this, &DeployPage::statusChanged);
-    // Progress is shown after a delay, so that a quick deployment shows only its result.
-    m_progressDelayTimer.setInterval(400ms);
-    m_progressDelayTimer.setSingleShot(true);
-    connect(&m_progressDelayTimer, &QTimer::timeout, this,
-            [this] { showProgress(m_deployedItemCount); });
+    // This connection is queued, because the session does not have the new plan yet.
+    connect(&session(), &PlanSession::planReplaced, this, &DeployPage::beginReview,
+            Qt::QueuedConnection);
+    connect(&DeploymentState::of(session()), &DeploymentState::nodesChanged, this,
+            &DeployPage::returnToReview);
+    connect(&PlannedChanges::of(session()), &PlannedChanges::changed, this, &DeployPage::refresh);
+    connect(&ClusterKeys::of(session()), &ClusterKeys::changed, this, &DeployPage::refresh);
 }
 
 StepStatus DeployPage::status() const
 {
     if (m_phase == DeployPhase::Writing)
-        return {.summary = tr("%1 of %2")
-                               .arg(m_deployedItemCount)
-                               .arg(m_target->formatItemCount(m_target->count())),
+        return {.summary = tr("%1 of %2").arg(m_deployedItemCount).arg(m_target->count()),
                 .state = StepState::Running};
-    if (m_lastSuccessfulDeployment && m_lastSuccessfulDeployment->message.icon == "error"_L1)
-        return {.summary = m_lastSuccessfulDeployment->summary, .state = StepState::Error};
-    if (m_lastSuccessfulDeployment)
-        return {.summary = m_lastSuccessfulDeployment->summary};
-    if (isDeployed())
-        return {.summary = tr("Up to date")};
-    if (m_phase == DeployPhase::Failed)
+    if (m_phase != DeployPhase::Ready && m_result.icon == "error"_L1)
         return {.summary = tr("Failed"), .state = StepState::Error};
-    if (const ClusterPreview &preview = PlannedChanges::of(session()).preview();
-        preview.nodes.size() == plan().nodes.size() && !preview.nodes.isEmpty() &&
-        !preview.hasChanges() && !DeploymentState::of(session()).isKnownAsDeployed())
-        return {.summary = tr("No pending changes")};
-    return {.state = StepState::NotVisited};
+    if (m_phase == DeployPhase::Written)
+        return {.summary = tr("Done")};
+    if (isVisible() && isComparing())
+        return {.summary = tr("Comparing"), .state = StepState::Running};
+    const ClusterPreview *preview = hasComparison() ? m_reviewView->preview() : nullptr;
+    if (preview == nullptr)
+        return {.state = StepState::NotVisited};
+    if (preview->fileCount() > 0)
+        return {.summary = tr("%n files will change", nullptr, preview->fileCount()),
+                .state = StepState::NotVisited};
+    if (preview->hasChanges() || m_target->review().hasChanges())
+        return {.summary = tr("Pending changes"), .state = StepState::NotVisited};
+    if (preview->nodes.size() < plan().nodes.size())
+        return {.state = StepState::NotVisited};
+    return {.summary = pendingChangesHeadline(*preview)};
 }
 
 QString DeployPage::reasonNotReady() const
@@ -116,40 +156,57 @@ QString DeployPage::reasonNotReady() const
         return tr("Deployment in progress");
     if (isDeployed())
         return {};
-    if (hasErrors())
-        return tr("Fix %n errors in the plan", nullptr,
-                  static_cast<int>(countIssues(session().issues()).errors));
+    if (errorCount() > 0)
+        return tr("Fix %n errors in the plan", nullptr, errorCount());
     if (const QString reason = ClusterKeys::of(session()).reasonNotReady(); !reason.isEmpty())
         return reason;
     if (const QString reason = m_target->reasonNotReady(); !reason.isEmpty())
         return reason;
-    if (const PlannedChanges::State state = PlannedChanges::of(session()).state();
-        m_target->requiresOfflineComparison() &&
-        (state == PlannedChanges::State::Outdated || state == PlannedChanges::State::Running))
+    if (isComparing())
         return tr("Comparing the files...");
-    const QStringList missing = m_target->missingPasswords();
-    if (missing.isEmpty())
-        return m_risks->reasonNotReady();
-    if (missing.first() == kAdminPasswordName)
+    const QString missing = m_target->missingPasswords().value(0);
+    if (missing == kAdminPasswordName)
         return tr("Enter or generate the administrator password");
-    if (missing.first() == kKeystorePasswordName)
+    if (missing == kKeystorePasswordName)
         return tr("Enter the keystore password");
-    return tr("Enter the %1 password").arg(serviceTitlesForPasswords(plan(), missing.first(1)));
+    if (!missing.isEmpty())
+        return tr("Enter the %1 password").arg(serviceTitlesForPasswords(plan(), {missing}));
+    if (ConnectionTests::of(session()).counts().runningCount > 0)
+        return tr("Testing the connections...");
+    return m_doubleClickGuard.isActive() ? tr("Check what the next deployment will change.")
+                                         : m_risks->reasonNotReady();
 }
 
 QString DeployPage::helpText() const
 {
-    return tr("Over SSH, DAS Setup configures all nodes or none, then starts them "
-              "in order. It signs in with your SSH key or password. Before it changes a running "
-              "cluster, it shows what it has found on the nodes, and asks. It also asks for any "
-              "password that it needs. You can stop and resume at any time.") +
-           u"\n\n"_s +
-           tr("Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a "
-              "row to choose its folder. DAS Setup keeps a "
-              "backup. Either all nodes change or none. A node bundle is a zip with the changed "
-              "files, a script that deploys them, and one that restores the previous files. The "
-              "cluster folder contains the runbook and the SQL. Bundles contain passwords, so only "
-              "you can read them.");
+    return QStringList{
+        tr("The drawing shows the plan, and its arrows show the flow of events. Select a card with "
+           "the mouse or the arrow keys to see its issues. To change its values, press Enter or "
+           "double-click. Test all tests the connections to all services and changes nothing. "
+           "Export creates an SVG or PNG picture, or an HTML report."),
+        tr("Show changes lists every line that will change, with the reason. Press F8 for the next "
+           "change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their "
+           "passwords unless you choose Change password."),
+        tr("Over SSH, the page first checks the hosts and compares them with the plan, which "
+           "changes nothing. DAS Setup then configures all nodes or none, and starts them in "
+           "order. You can stop and resume at any time."),
+        tr("Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a "
+           "row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A "
+           "node bundle is a zip with the changed files, a script that deploys them, and one that "
+           "restores the previous files. The cluster folder contains the runbook and the SQL. "
+           "Bundles contain passwords, so only you can read them.")}
+        .join(u"\n\n"_s);
+}
+
+bool DeployPage::goToNextItem(bool forward)
+{
+    return m_reviewView->goToNextChange(forward);
+}
+
+void DeployPage::testConnections()
+{
+    if (m_phase == DeployPhase::Ready)
+        m_reviewView->testConnections();
 }
 
 bool DeployPage::blocksNavigation() const
@@ -159,226 +216,182 @@ bool DeployPage::blocksNavigation() const
 
 QString DeployPage::nextButtonText() const
 {
-    const bool onlyContinues = isDeployed() || m_phase == DeployPhase::Writing;
-    return onlyContinues ? QString() : m_target->nextButtonText();
+    if (!isDeployed())
+        return m_target->nextButtonText();
+    return hasOnlySampleNodes(plan()) ? QString() : tr("Show &cluster");
 }
 
 bool DeployPage::validatePage()
 {
     if (isDeployed())
         return true;
-    if (m_phase != DeployPhase::Writing && reasonNotReady().isEmpty())
-        savePasswordsAndDeploy([this] { confirmAndStartDeployment(); });
+    if (reasonNotReady().isEmpty())
+        savePasswordsAndDeploy();
     return false;
 }
 
-void DeployPage::deployReviewed(const Review &review)
+void DeployPage::showEvent(QShowEvent *event)
 {
-    m_deployMethodChooser->choose(m_sshMethod);
-    savePasswordsAndDeploy([this, review] {
-        if (isVisible() && m_target == m_sshMethod)
-            m_sshMethod->deployReviewed(review);
-    });
+    PlanPage::showEvent(event);
+    if (!event->spontaneous())
+        beginReview();
 }
 
 void DeployPage::hideEvent(QHideEvent *event)
 {
     PlanPage::hideEvent(event);
-    if (!event->spontaneous() && m_phase != DeployPhase::Writing) {
-        setProgressDiagramVisible(false);
-        m_passwordFields->hideAll();
-    }
+    if (!event->spontaneous())
+        m_sshMethod->reset(); // The nodes may change before the user returns.
+}
+
+void DeployPage::resizeEvent(QResizeEvent *event)
+{
+    constexpr qreal kMinWidthForColumnsLines = 44;
+    constexpr qreal kChoicesWidthLines = 14;
+    PlanPage::resizeEvent(event);
+    const Grid grid(this);
+    const bool isWide = width() >= grid.lines(kMinWidthForColumnsLines);
+    m_columns->setDirection(isWide ? QBoxLayout::RightToLeft : QBoxLayout::TopToBottom);
+    m_deployMethodChooser->setOrientation(isWide ? Qt::Vertical : Qt::Horizontal);
+    m_choices->setMinimumWidth(isWide ? std::max(grid.lines(kChoicesWidthLines),
+                                                 m_deployMethodChooser->minimumSizeHint().width())
+                                      : 0);
+    m_choices->setMaximumWidth(isWide ? m_choices->minimumWidth() : QWIDGETSIZE_MAX);
 }
 
 void DeployPage::load(const ClusterPlan & /*plan*/)
 {
-    if (m_phase == DeployPhase::Ready && !m_hasUserChosenDeployMethod)
-        showDeployMethod(defaultDeployMethod());
     refresh();
 }
 
-/// Returns the deployment method to preselect. The method that writes into local folders is
-/// preselected in these cases:
-/// - The plan is the trial cluster.
-/// - The plan assigns a local folder to a node.
-/// - The plan has no product pack, and a node's folder exists on this computer.
-///
-/// Otherwise, the method that the user chose last is preselected, if there is one.
+/// Returns the deployment method to preselect. What the plan says about its nodes comes before the
+/// user's last choice. A plan without SSH settings contacts no host unless the user has chosen
+/// SSH before.
 DeployTarget *DeployPage::defaultDeployMethod() const
 {
-    const auto hasLocalFolder = [](const NodePlan &node) {
+    const bool hasSsh =
+        !QStandardPaths::findExecutable(u"ssh"_s).isEmpty() && checkSshDeploymentSupport(plan());
+    if (hasSsh && DeploymentState::of(session()).isKnownAsDeployed())
+        return m_sshMethod;
+    const bool hasAnyLocalFolder = std::ranges::any_of(plan().nodes, [](const NodePlan &node) {
         return node.snapshot.isEmpty() && QFileInfo(node.folderOnThisComputer()).isDir();
-    };
-    const bool hasAnyLocalFolder = std::ranges::any_of(plan().nodes, hasLocalFolder);
-    const bool isTrialCluster = SandboxRun::of(session()).state() == SandboxRun::State::Open;
-    if (isTrialCluster || (hasAnyLocalFolder && plan().source.isEmpty()) ||
+    });
+    if (SandboxRun::of(session()).state() == SandboxRun::State::Open ||
+        (hasAnyLocalFolder && plan().source.isEmpty()) ||
         !std::ranges::all_of(plan().nodes, &QString::isEmpty, &NodePlan::localFolder))
         return m_localFoldersMethod;
-    if (DeployTarget *lastUsedMethod = m_deployMethodChooser->lastUsedMethod();
-        lastUsedMethod != nullptr)
-        return lastUsedMethod;
-    if (hasAnyLocalFolder)
-        return m_localFoldersMethod;
-    return QStandardPaths::findExecutable(u"ssh"_s).isEmpty() ? m_bundlesMethod : m_sshMethod;
+    if (hasSsh && sshAccessFromPlan(plan()) != SshAccess())
+        return m_sshMethod;
+    if (DeployTarget *lastUsed = m_deployMethodChooser->lastUsedMethod();
+        lastUsed != nullptr && (hasSsh || lastUsed != m_sshMethod))
+        return lastUsed;
+    return hasAnyLocalFolder ? m_localFoldersMethod : m_bundlesMethod;
 }
 
-void DeployPage::addDeployMethods()
-{
-    auto *localFolders = new LocalDeployTarget(*this, session());
-    connect(localFolders, &LocalDeployTarget::bundlesRequested, this,
-            [this] { onDeployMethodChosen(m_bundlesMethod); });
-    m_localFoldersMethod = localFolders;
-    m_bundlesMethod = new BundlesTarget(*this, session());
-    m_sshMethod = new SshDeployTarget(*this, session());
-    m_deployMethodChooser = new DeployTargets({m_sshMethod, m_localFoldersMethod, m_bundlesMethod});
-    body()->addWidget(m_deployMethodChooser);
-    for (DeployTarget *target :
-         std::initializer_list<DeployTarget *>{m_sshMethod, m_localFoldersMethod, m_bundlesMethod})
-        addDeployMethod(target);
-    m_tableStack->addWidget(m_sshMethod->progressDiagram());
-    connect(m_deployMethodChooser, &DeployTargets::chosen, this, &DeployPage::onDeployMethodChosen);
-    // Show the fields for node bundles as a placeholder. load() selects the right deployment method
-    // once a plan exists.
-    showDeployMethod(m_bundlesMethod);
-}
-
-void DeployPage::addDeployMethod(DeployTarget *target)
-{
-    QWidget *fields = target->fields();
-    m_fields->addWidget(fields != nullptr ? fields : new QWidget);
-    m_tableStack->addWidget(target->table());
-    connect(target, &DeployTarget::changed, this, [this, target] {
-        if (target == m_target)
-            refresh();
-    });
-    connect(target, &DeployTarget::deploymentResultOutdated, this, [this, target] {
-        if (target == m_target)
-            discardDeploymentResult();
-        refresh();
-    });
-    connect(target, &DeployTarget::startRequested, this, &DeployPage::start);
-    connect(target, &DeployTarget::progressChanged, this, &DeployPage::showProgress);
-    connect(target, &DeployTarget::finished, this, &DeployPage::finish);
-}
-
-void DeployPage::showDeployMethod(DeployTarget *target)
-{
-    m_target = target;
-    const int index = m_tableStack->indexOf(target->table());
-    m_deployMethodChooser->setChosen(target);
-    m_fields->setCurrentIndex(index);
-    // Ignore the size hints of the hidden widgets, so that the stacked widget is only as tall as
-    // its current one.
-    for (int i = 0; i < m_fields->count(); ++i)
-        m_fields->widget(i)->setSizePolicy(
-            QSizePolicy::Preferred, i == index ? QSizePolicy::Preferred : QSizePolicy::Ignored);
-    setProgressDiagramVisible(false);
-}
-
-/// Shows the diagram with the progress of an SSH deployment if `isShown` is true. Otherwise, shows
-/// the page's input fields and table in its place.
-void DeployPage::setProgressDiagramVisible(bool isShown)
-{
-    QWidget *progressDiagram = m_sshMethod->progressDiagram();
-    m_tableStack->setCurrentWidget(isShown ? progressDiagram : m_target->table());
-    m_fields->setVisible(!isShown && m_target->fields() != nullptr);
-    m_passwordFields->setVisible(!isShown);
-    m_deployMethodChooser->setExplanationsVisible(!isShown);
-}
-
-void DeployPage::onDeployMethodChosen(DeployTarget *target)
+void DeployPage::chooseDeployMethod(DeployTarget *target)
 {
     m_hasUserChosenDeployMethod = true;
-    discardDeploymentResult();
-    showDeployMethod(target);
+    m_target = target;
+    if (target != m_sshMethod)
+        m_sshMethod->reset();
     m_passwordFields->hideAll();
-    refresh();
+    returnToReview();
 }
 
-/// Refreshes the page after the list of file changes to deploy has been recomputed. Does not
-/// refresh it while it shows a running deployment or its result.
-void DeployPage::onPlannedChangesUpdated()
+void DeployPage::beginReview()
 {
-    if (!isVisible() && m_target == m_localFoldersMethod &&
-        PlannedChanges::of(session()).preview().hasChanges())
-        // There are new changes to deploy, so the last result is outdated.
-        discardDeploymentResult();
-    if (isVisible() && m_phase == DeployPhase::Ready)
-        refresh();
-    else
-        emit statusChanged();
-}
-
-void DeployPage::refresh()
-{
-    const bool isDeploying = m_phase == DeployPhase::Writing;
-    m_deployMethodChooser->setEnabled(!isDeploying);
-    m_passwordFields->setEnabled(!isDeploying);
-    if (m_phase == DeployPhase::Ready) {
-        PlannedChanges::of(session()).request();
-        m_target->refresh();
-        m_passwordFields->showMissingPasswordFields(m_target->missingPasswords());
-        showPreDeploymentMessage();
-    }
-    const bool isAlreadyDeployed = isDeployed();
-    m_risks->setRisks(isAlreadyDeployed ? QList<Risk>() : m_target->risks());
-    m_risks->setEnabled(!isDeploying);
-    emit statusChanged();
-}
-
-void DeployPage::showPreDeploymentMessage()
-{
-    if (!hasErrors())
-        return m_panel->showMessage(m_target->readyMessage());
-    const auto errors = static_cast<int>(countIssues(session().issues()).errors);
-    m_panel->showMessage({u"error"_s, tr("Fix %n errors in the plan to deploy it", nullptr, errors),
-                          session().issues().first().message, tr("&Show")});
+    if (!isVisible() || m_phase == DeployPhase::Writing)
+        return;
+    if (!m_hasUserChosenDeployMethod)
+        m_target = defaultDeployMethod();
+    m_doubleClickGuard.start();
+    m_passwordFields->hideAll();
+    PlannedChanges::of(session()).invalidate(); // Files may have been edited since the last review.
+    returnToReview();
+    ConnectionTests::of(session()).startMissing();
 }
 
 /// Discards the result of the last deployment, which no longer matches the plan or the fields.
-void DeployPage::discardDeploymentResult()
+void DeployPage::returnToReview()
 {
     if (m_phase == DeployPhase::Writing)
         return;
     m_phase = DeployPhase::Ready;
-    m_lastSuccessfulDeployment.reset();
-    setProgressDiagramVisible(false);
+    refresh();
 }
 
-/// Saves the generated passwords, and then calls `deploy`. Saving first ensures that no node
-/// receives a password of which the user has no copy.
-void DeployPage::savePasswordsAndDeploy(const std::function<void()> &deploy)
+void DeployPage::refresh()
 {
-    GeneratedPasswords::of(session()).saveAsync(
-        [page = QPointer(this), deploy](const Result<> &saved) {
-            if (page.isNull() || page->m_phase == DeployPhase::Writing)
-                return;
-            if (saved)
-                return deploy();
-            page->m_panel->showMessage(
+    if (!isVisible())
+        return emit statusChanged();
+    const bool isReviewing = m_phase == DeployPhase::Ready;
+    if (isReviewing)
+        refreshReview();
+    refreshHeader();
+    m_deployMethodChooser->setChosen(m_target);
+    for (DeployTarget *target : deployMethods()) {
+        target->fields()->setVisible(target == m_target);
+        target->resultView()->setVisible(target == m_target &&
+                                         (!isReviewing || target->showsViewBeforeDeployment()));
+    }
+    m_choices->setVisible(m_phase != DeployPhase::Writing);
+    m_reviewView->setVisible(isReviewing);
+    emit statusChanged();
+}
+
+void DeployPage::refreshReview()
+{
+    PlannedChanges::of(session()).request();
+    m_target->refresh();
+    m_reviewView->refresh(hasComparison());
+    m_passwordFields->showMissingPasswordFields(m_target->missingPasswords());
+    m_risks->showRisksOf(isDeployed() ? Review() : m_target->review());
+    if (errorCount() == 0)
+        return m_panel->showMessage(m_target->readyMessage());
+    m_panel->showMessage({u"error"_s,
+                          tr("Fix %n errors in the plan to deploy it", nullptr, errorCount()),
+                          session().issues().first().message, tr("Show")});
+}
+
+void DeployPage::refreshHeader()
+{
+    if (m_phase != DeployPhase::Ready)
+        return setHeader(m_phase == DeployPhase::Writing ? tr("Deployment in progress")
+                                                         : tr("Result"),
+                         withoutMnemonic(m_target->methodDescription().title));
+    const auto count = int(m_target->review().settings.size());
+    setHeader(count == 0 ? heading() : tr("Deploy %n changes?", nullptr, count),
+              tr("Check what the next deployment will change."));
+}
+
+/// Saves the generated passwords, and then deploys. Saving first ensures that no node receives a
+/// password of which the user has no copy.
+void DeployPage::savePasswordsAndDeploy()
+{
+    GeneratedPasswords::of(session()).saveAsync([page = QPointer(this), target = m_target,
+                                                 confirmedPlan = plan()](const Result<> &saved) {
+        // The keyring may have kept the user waiting, who has meanwhile chosen something else.
+        if (page.isNull() || !page->isVisible() || page->blocksNavigation() ||
+            page->m_target != target || page->plan() != confirmedPlan)
+            return;
+        if (!saved)
+            return page->m_panel->showMessage(
                 {u"error"_s, tr("The generated passwords are not saved, so nothing was deployed"),
                  saved.error().text()});
+        target->confirm([page](bool isConfirmed) {
+            if (isConfirmed && page->reasonNotReady().isEmpty())
+                page->start();
         });
-}
-
-void DeployPage::confirmAndStartDeployment()
-{
-    m_target->confirm([this](bool isConfirmed) {
-        if (isConfirmed && m_phase != DeployPhase::Writing && reasonNotReady().isEmpty())
-            start();
     });
 }
 
 void DeployPage::start()
 {
     m_phase = DeployPhase::Writing;
-    m_deployedItemCount = 0;
-    m_progressDelayTimer.start();
-    setProgressDiagramVisible(m_target == m_sshMethod);
-    // Move the focus away from the Next button, which is about to be disabled.
-    m_tableStack->currentWidget()->setFocus();
     refresh();
+    m_target->resultView()->setFocus(); // The main button is disabled now.
     m_target->start();
+    showProgress(0);
 }
 
 void DeployPage::showProgress(int completedCount)
@@ -386,8 +399,6 @@ void DeployPage::showProgress(int completedCount)
     if (m_phase != DeployPhase::Writing)
         return;
     m_deployedItemCount = completedCount;
-    if (m_progressDelayTimer.isActive())
-        return;
     m_panel->showProgress(completedCount, m_target->count(), m_target->showProgress(completedCount),
                           m_target->progressDetail());
     m_panel->setStopToolTip(m_target->stopButtonToolTip());
@@ -396,19 +407,10 @@ void DeployPage::showProgress(int completedCount)
 
 void DeployPage::finish(DeployPhase finalPhase, const DeployMessage &message)
 {
-    m_progressDelayTimer.stop();
     m_phase = finalPhase;
-    if (finalPhase != DeployPhase::Written)
-        // After a stop or a failure, show the table, which lists the causes and the remaining
-        // steps.
-        setProgressDiagramVisible(false);
-    m_lastSuccessfulDeployment.reset();
-    if (finalPhase == DeployPhase::Written)
-        m_lastSuccessfulDeployment = {tr("%1, today %2")
-                                          .arg(m_target->formatItemCount(m_target->count()),
-                                               QTime::currentTime().toString(u"HH:mm"_s)),
-                                      message};
-    if (finalPhase == DeployPhase::Written && m_target != m_bundlesMethod) {
+    m_result = message;
+    const bool hasSucceeded = finalPhase == DeployPhase::Written;
+    if (hasSucceeded && m_target != m_bundlesMethod) {
         // Importing the cluster may have reported issues in the nodes' configuration files. The
         // deployment has just replaced those files, so clear the issues.
         session().setImportIssues({});
@@ -420,36 +422,44 @@ void DeployPage::finish(DeployPhase finalPhase, const DeployMessage &message)
     PlannedChanges::of(session()).invalidate();
     PlannedChanges::of(session()).request();
     refresh();
-    if (finalPhase != DeployPhase::Written)
-        return m_panel->showMessage(message);
-    showDeploymentResult();
-    if (m_tableStack->currentWidget()->hasFocus())
+    m_panel->showMessage(message, hasSucceeded && !m_target->folder().isEmpty());
+    if (hasSucceeded && m_target->resultView()->hasFocus())
         emit nextButtonFocusRequested();
-}
-
-void DeployPage::showDeploymentResult()
-{
-    m_panel->showMessage(m_lastSuccessfulDeployment->message, !m_target->folder().isEmpty());
 }
 
 void DeployPage::onFixButtonClicked()
 {
-    if (m_phase == DeployPhase::Ready && hasErrors())
+    if (m_phase == DeployPhase::Ready && errorCount() > 0)
         emit goToFieldRequested(session().issues().first().where);
     else
         m_target->handleFixButtonClick();
 }
 
+bool DeployPage::isComparing() const
+{
+    if (!m_target->requiresOfflineComparison())
+        return m_nodeCheck->state() == NodeCheck::State::Running;
+    const PlannedChanges::State state = PlannedChanges::of(session()).state();
+    return state == PlannedChanges::State::Outdated || state == PlannedChanges::State::Running;
+}
+
+bool DeployPage::hasComparison() const
+{
+    if (m_target ==
+        m_localFoldersMethod) // That method names the folder that prevents a comparison.
+        return PlannedChanges::of(session()).state() != PlannedChanges::State::NotPossible;
+    return m_target->requiresOfflineComparison() || m_nodeCheck->result().review;
+}
+
 bool DeployPage::isDeployed() const
 {
     return m_phase == DeployPhase::Written ||
-           (m_phase == DeployPhase::Ready && m_target->isAlreadyDeployed() && !hasErrors());
+           (m_phase == DeployPhase::Ready && m_target->isAlreadyDeployed() && errorCount() == 0);
 }
 
-bool DeployPage::hasErrors() const
+int DeployPage::errorCount() const
 {
-    const QList<Issue> &issues = session().issues();
-    return !issues.isEmpty() && issues.first().severity == Severity::Error;
+    return int(countIssues(session().issues()).errors);
 }
 
 } // namespace das

@@ -8,18 +8,25 @@
 
 #include <functional>
 
-class QStackedWidget;
+class QResizeEvent;
+class QShowEvent;
+
+class QBoxLayout;
 
 namespace das {
 
+class LocalDeployTarget;
+class NodeCheck;
+class ReviewView;
 class SshDeployTarget;
 class DeployPanel;
 class DeployPasswords;
 class DeployRisks;
 class DeployTargets;
-struct Review;
 
-/// The page on which the user deploys the cluster. Each deployment method is a DeployTarget.
+/// The page "Review and deploy". On entering, it runs the missing connection tests and compares the
+/// plan with what the chosen deployment method (a DeployTarget) would change. Its main button then
+/// deploys, and the progress and the result take the place of the review.
 class DeployPage : public PlanPage {
     Q_OBJECT
 
@@ -31,69 +38,68 @@ public:
     StepStatus status() const override;
     QString reasonNotReady() const override;
     QString helpText() const override;
+    bool goToNextItem(bool forward) override;
+    void testConnections() override;
     bool blocksNavigation() const override;
     QString nextButtonText() const override;
-    /// Handles the Next button. Returns true if nothing is left to deploy. Otherwise, starts the
-    /// deployment if it is ready, and returns false. If the Backups tab is open, the function only
-    /// switches to the Deploy tab.
+    /// Handles the main button. Returns true if nothing is left to deploy. Otherwise, starts the
+    /// deployment if it is ready, and returns false.
     bool validatePage() override;
-    /// Deploys over SSH what the user has confirmed on the Review page.
-    void deployReviewed(const Review &review);
 
     /// Sets the function that opens a folder, so that tests do not start a real file manager.
     void setFolderOpener(const FolderOpener &opener) { m_openFolder = opener; }
 
 protected:
+    void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
     void load(const ClusterPlan &plan) override;
 
 private:
-    void addDeployMethods();
-    void addDeployMethod(DeployTarget *target);
+    QList<DeployTarget *> deployMethods() const;
+    void arrangeWidgets();
+    void connectWidgets();
+    void connectSession();
     DeployTarget *defaultDeployMethod() const;
-    void showDeployMethod(DeployTarget *target);
-    void onDeployMethodChosen(DeployTarget *target);
-    void onPlannedChangesUpdated();
-    void setProgressDiagramVisible(bool isShown);
+    void chooseDeployMethod(DeployTarget *target);
+    void beginReview();
+    void returnToReview();
     void refresh();
-    void showPreDeploymentMessage();
-    void discardDeploymentResult();
-    void savePasswordsAndDeploy(const std::function<void()> &deploy);
-    void confirmAndStartDeployment();
+    void refreshReview();
+    void refreshHeader();
+    void savePasswordsAndDeploy();
     void start();
     void showProgress(int completedCount);
     void finish(DeployPhase finalPhase, const DeployMessage &message);
-    void showDeploymentResult();
     void onFixButtonClicked();
+    /// Returns true if the comparison that the chosen method needs is under way or due.
+    bool isComparing() const;
+    /// Returns false if the chosen method lacks the comparison that it needs, and says so itself.
+    bool hasComparison() const;
     /// Returns true if nothing is left to deploy.
     bool isDeployed() const;
-    bool hasErrors() const;
+    int errorCount() const;
 
-    /// The result of a successful deployment. It is kept until the plan changes.
-    struct SuccessfulDeployment {
-        QString summary;
-        DeployMessage message;
-    };
-
-    DeployTargets *m_deployMethodChooser = nullptr;
-    /// The deployment method whose fields and table are shown. While the Backups tab is open, this
-    /// is m_folderBackups or m_nodeHistory.
-    DeployTarget *m_target = nullptr;
-    QStackedWidget *m_fields;
-    QStackedWidget *m_tableStack;
-    DeployPasswords *m_passwordFields;
-    DeployRisks *m_risks;
-    DeployPanel *m_panel;
-    QTimer m_progressDelayTimer;
-    FolderOpener m_openFolder;
-    DeployPhase m_phase = DeployPhase::Ready;
-    int m_deployedItemCount = 0;
-    std::optional<SuccessfulDeployment> m_lastSuccessfulDeployment;
-    /// True once the user has chosen a deployment method for this plan.
+    NodeCheck *m_nodeCheck;
+    SshDeployTarget *m_sshMethod;
+    LocalDeployTarget *m_localFoldersMethod;
+    DeployTarget *m_bundlesMethod;
+    DeployTarget *m_target; ///< The chosen deployment method.
     bool m_hasUserChosenDeployMethod = false;
-    DeployTarget *m_localFoldersMethod = nullptr;
-    DeployTarget *m_bundlesMethod = nullptr;
-    SshDeployTarget *m_sshMethod = nullptr;
+
+    QBoxLayout *m_columns;
+    QWidget *m_choices;
+    DeployTargets *m_deployMethodChooser;
+    DeployPasswords *m_passwordFields;
+    DeployPanel *m_panel;
+    ReviewView *m_reviewView;
+    DeployRisks *m_risks;
+
+    DeployPhase m_phase = DeployPhase::Ready;
+    DeployMessage m_result;
+    int m_deployedItemCount = 0;
+    QTimer m_doubleClickGuard; ///< Keeps the click that has opened the page from also deploying.
+    FolderOpener m_openFolder;
 };
 
 } // namespace das

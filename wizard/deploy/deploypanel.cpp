@@ -9,7 +9,6 @@
 
 #include <QProgressBar>
 #include <QPushButton>
-#include <QStackedWidget>
 
 namespace das {
 
@@ -25,17 +24,13 @@ QLabel *newHeadlineLabel(const QString &objectName)
 
 } // namespace
 
-DeployPanel::DeployPanel(QWidget *parent) : Panel(parent), m_stack(new QStackedWidget)
+DeployPanel::DeployPanel(QWidget *parent) : Panel(parent)
 {
-    auto *layout = new QVBoxLayout(this);
-    const Grid grid(this);
-    layout->setContentsMargins(grid.lines(1.0 / 3), grid.lines(1.0 / 4), grid.lines(1.0 / 3),
-                               grid.lines(1.0 / 4));
-    m_stack->addWidget(createMessagePage());
-    m_stack->addWidget(createProgressPage());
-    layout->addWidget(m_stack);
-    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-    m_stack->setMinimumHeight(Grid(this).lines(4));
+    auto *column = newLayout<QVBoxLayout>(this);
+    m_messagePage = createMessagePage();
+    m_progressPage = createProgressPage();
+    column->addWidget(m_messagePage);
+    column->addWidget(m_progressPage);
     showMessage({});
 }
 
@@ -50,7 +45,9 @@ void DeployPanel::showMessage(const DeployMessage &message, bool showsOpenFolder
     m_icon->setVisible(!message.icon.isEmpty());
     m_headline->setText(message.headline);
     m_detail->setText(message.detail);
-    m_stack->setCurrentIndex(0);
+    m_detail->setVisible(!message.detail.isEmpty());
+    m_messagePage->show();
+    m_progressPage->hide();
     if (std::exchange(m_headlineText, message.headline) != message.headline)
         announce(*m_headline, message.headline);
 }
@@ -62,7 +59,8 @@ void DeployPanel::showProgress(int done, int total, const QString &headline, con
     m_progressDetail->setText(detail);
     m_progressBar->setRange(0, total);
     m_progressBar->setValue(done);
-    m_stack->setCurrentIndex(1);
+    m_progressPage->show();
+    m_messagePage->hide();
 }
 
 void DeployPanel::setStopToolTip(const QString &text)
@@ -75,25 +73,26 @@ QWidget *DeployPanel::createMessagePage()
 {
     const Grid grid(this);
     auto *page = new QWidget;
-    auto *row = newLayout<QHBoxLayout>(page);
+    auto *column = newLayout<QVBoxLayout>(page, 1.0 / 6);
+    auto *row = newLayout<QHBoxLayout>();
     m_icon = new StateIcon;
     m_icon->setAlignedToFirstLine(false);
     m_icon->setIconSize(grid.lines(1.2));
-    row->addWidget(m_icon, 0, Qt::AlignTop);
-    auto *texts = newLayout<QVBoxLayout>(nullptr, 1.0 / 3);
+    row->addWidget(m_icon);
     m_headline = newHeadlineLabel(u"writeHeadline"_s);
     m_detail = new SecondaryLabel;
     m_detail->setObjectName(u"writeDetail"_s);
     m_detail->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    texts->addWidget(m_headline);
-    texts->addWidget(m_detail);
-    texts->addStretch();
-    row->addLayout(texts, 1);
+    m_detail->setTextFormat(Qt::PlainText);
+    row->addWidget(m_headline, 1);
+    column->addLayout(row);
+    column->addWidget(m_detail);
+
     m_openFolderButton = newButton(tr("&Open folder"), u"openFolderButton"_s);
     m_fixButton = newButton({}, u"writeRemedyButton"_s);
     m_secondaryButton = newButton({}, u"writeAlternativeButton"_s);
     for (QPushButton *button : {m_openFolderButton, m_secondaryButton, m_fixButton})
-        row->addWidget(button, 0, Qt::AlignTop);
+        row->addWidget(button);
     connect(m_openFolderButton, &QPushButton::clicked, this, &DeployPanel::openFolderRequested);
     connect(m_fixButton, &QPushButton::clicked, this, &DeployPanel::fixButtonClicked);
     connect(m_secondaryButton, &QPushButton::clicked, this, &DeployPanel::secondaryButtonClicked);
@@ -120,7 +119,6 @@ QWidget *DeployPanel::createProgressPage()
     layout->addWidget(m_progressBar);
     m_progressDetail = new SecondaryLabel;
     layout->addWidget(m_progressDetail);
-    layout->addStretch();
     return page;
 }
 

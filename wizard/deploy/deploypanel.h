@@ -7,15 +7,13 @@
 class QLabel;
 class QProgressBar;
 class QPushButton;
-class QStackedWidget;
 
 namespace das {
 
 class StateIcon;
 struct DeployMessage;
 
-/// Shows what a deployment will do, its progress, or its result. The panel keeps its height, so
-/// that the table below it does not move.
+/// Shows what a deployment will do, its progress, or its result.
 class DeployPanel : public Panel {
     Q_OBJECT
 
@@ -37,7 +35,8 @@ private:
     QWidget *createMessagePage();
     QWidget *createProgressPage();
 
-    QStackedWidget *m_stack;
+    QWidget *m_messagePage = nullptr;
+    QWidget *m_progressPage = nullptr;
     StateIcon *m_icon = nullptr;
     QLabel *m_headline = nullptr;
     QLabel *m_detail = nullptr;

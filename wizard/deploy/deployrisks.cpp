@@ -1,48 +1,81 @@
 #include "deploy/deployrisks.h"
 
-#include "deploy/deploytarget.h"
-#include "widgets/fieldhelp.h"
+#include "deploy/review.h"
+#include "look/colours.h"
+#include "widgets/controls.h"
+#include "widgets/stateicon.h"
+#include "widgets/wrappingcheckbox.h"
 
-#include <QCheckBox>
-#include <QGridLayout>
+#include <QBoxLayout>
+#include <QLabel>
+#include <QPainter>
 
 namespace das {
 
-DeployRisks::DeployRisks(QWidget *parent) : QWidget(parent)
+DeployRisks::DeployRisks() : m_explanation(new QLabel)
 {
-    QGridLayout *grid = DeployTarget::newFieldGrid(this);
+    m_explanation->setObjectName(u"riskExplanation"_s);
+    m_explanation->setTextFormat(Qt::PlainText);
+    m_explanation->setWordWrap(true);
+    auto *heading = newLayout<QHBoxLayout>();
+    heading->addWidget(new StateIcon(u"warning"_s));
+    heading->addWidget(newHeading(tr("Before you deploy")), 1);
+    auto *column = newLayout<QVBoxLayout>(this, 1.0 / 3);
+    column->setContentsMargins(QMargins() + Grid(this).lines(2.0 / 3));
+    column->addLayout(heading);
+    column->addWidget(m_explanation);
     for (const Risk risk : kAllRisks) {
         const RiskTexts texts = riskTexts(risk);
-        auto *checkBox = new QCheckBox(texts.consent);
-        checkBox->setObjectName(u"acceptRiskCheck-"_s + texts.name);
-        setHelp(*checkBox, texts.explanation);
-        connect(checkBox, &QCheckBox::clicked, this, &DeployRisks::changed);
-        grid->addWidget(checkBox, int(m_checkBoxes.size()), 1, Qt::AlignLeft);
-        m_checkBoxes.insert(risk, checkBox);
+        m_riskCheckBoxes.insert(risk, addCheckBox(texts.consent, u"acceptRiskCheck-"_s + texts.name,
+                                                  texts.explanation));
     }
-    // An empty column has no spacing, which would move the check boxes out of line with the fields.
-    grid->addWidget(new QWidget, 0, 0);
-    setRisks({});
+    m_consentCheckBox =
+        addCheckBox({}, u"consentCheck"_s, tr("The summary above names the nodes and files."));
+    showRisksOf({});
 }
 
-void DeployRisks::setRisks(const QList<Risk> &risks)
+WrappingCheckBox *DeployRisks::addCheckBox(const QString &label, const QString &objectName,
+                                           const QString &help)
 {
-    m_risks = risks;
-    for (const auto &[risk, checkBox] : m_checkBoxes.asKeyValueRange()) {
-        checkBox->setVisible(risks.contains(risk));
-        if (!risks.contains(risk))
-            checkBox->setChecked(false);
-    }
-    setVisible(!risks.isEmpty());
+    auto *checkBox = new WrappingCheckBox(label, objectName, help);
+    connect(checkBox, &QCheckBox::clicked, this, &DeployRisks::changed);
+    layout()->addWidget(checkBox);
+    return checkBox;
+}
+
+void DeployRisks::showRisksOf(const Review &review)
+{
+    const auto setRequired = [](QCheckBox *checkBox, bool isRequired) {
+        checkBox->setVisible(isRequired);
+        checkBox->setChecked(isRequired && checkBox->isChecked());
+    };
+    for (const auto &[risk, checkBox] : m_riskCheckBoxes.asKeyValueRange())
+        setRequired(checkBox, review.risks.contains(risk));
+    m_consentCheckBox->setLabel(review.consent());
+    setRequired(m_consentCheckBox, !review.consent().isEmpty());
+
+    QStringList lines{review.eventLossWarning};
+    for (const Risk risk : review.risks)
+        lines.append(riskTexts(risk).explanation);
+    lines.removeAll(QString());
+    m_explanation->setText(lines.join(u'\n'));
+    m_explanation->setVisible(!lines.isEmpty());
+    setVisible(!lines.isEmpty() || !m_consentCheckBox->isHidden());
 }
 
 QString DeployRisks::reasonNotReady() const
 {
-    for (const Risk risk : m_risks) {
-        if (!m_checkBoxes.value(risk)->isChecked())
-            return tr("Select \"%1\" to continue").arg(riskTexts(risk).consent);
+    for (const QCheckBox *checkBox : findChildren<QCheckBox *>()) {
+        if (!checkBox->isHidden() && !checkBox->isChecked())
+            return tr("Select \"%1\" to continue").arg(checkBox->accessibleName());
     }
     return {};
+}
+
+void DeployRisks::paintEvent(QPaintEvent * /*event*/)
+{
+    QPainter painter(this);
+    paintCard(painter, *this, rect(), severityBackgroundColour(Severity::Warning, palette()));
 }
 
 } // namespace das

@@ -5,20 +5,23 @@
 #include <QMap>
 #include <QWidget>
 
-class QCheckBox;
+class QLabel;
 
 namespace das {
 
-/// The check boxes with which the user accepts the risks of a deployment, one for each risk.
+class WrappingCheckBox;
+struct Review;
+
+/// Says what a deployment may lose, and has a check box for each confirmation that it needs.
 class DeployRisks : public QWidget {
     Q_OBJECT
 
 public:
-    explicit DeployRisks(QWidget *parent);
+    DeployRisks();
 
-    /// Shows the check boxes of `risks`. The others are hidden and cleared, so that a risk that
-    /// returns must be accepted again.
-    void setRisks(const QList<Risk> &risks);
+    /// Shows the risks, the consent and the warning about lost events of `review`. The other check
+    /// boxes are hidden and cleared, so that a risk that returns must be accepted again.
+    void showRisksOf(const Review &review);
     /// Returns which check box the user must still select, or an empty string if there is none.
     QString reasonNotReady() const;
 
@@ -26,9 +29,16 @@ signals:
     /// Emitted when the user selects or clears a check box.
     void changed();
 
+protected:
+    void paintEvent(QPaintEvent *event) override;
+
 private:
-    QList<Risk> m_risks;
-    QMap<Risk, QCheckBox *> m_checkBoxes;
+    WrappingCheckBox *addCheckBox(const QString &label, const QString &objectName,
+                                  const QString &help);
+
+    QLabel *m_explanation;
+    QMap<Risk, WrappingCheckBox *> m_riskCheckBoxes;
+    WrappingCheckBox *m_consentCheckBox = nullptr;
 };
 
 } // namespace das

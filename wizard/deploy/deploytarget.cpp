@@ -1,19 +1,15 @@
 #include "deploy/deploytarget.h"
 
 #include "deploy/outcome.h"
-#include "look/grid.h"
 #include "review/interactiverun.h"
 #include "review/plannedchanges.h"
 
 #include <QGridLayout>
-#include <QLabel>
 #include <QtConcurrentRun>
 
 namespace das {
 
 namespace {
-
-constexpr qreal kLabelColumnWidthChars = 17;
 
 QString iconNameForOutcome(Outcome::Severity severity)
 {
@@ -86,51 +82,9 @@ QStringList DeployTarget::missingPasswords() const
                : changes().preview().passwordsForNodeBundles.missing;
 }
 
-QString DeployTarget::formatItemCount(int itemCount) const
-{
-    return tr("%n nodes", nullptr, itemCount);
-}
-
 QString DeployTarget::stopButtonToolTip() const
 {
     return tr("If you stop, no incomplete files remain.");
-}
-
-QGridLayout *DeployTarget::newFieldGrid(QWidget *parent)
-{
-    const Grid grid(parent);
-    auto *fields = new QGridLayout(parent);
-    fields->setContentsMargins({});
-    fields->setHorizontalSpacing(grid.lines(2.0 / 3));
-    fields->setVerticalSpacing(grid.lines(2.0 / 5));
-    fields->setColumnMinimumWidth(0, grid.chars(kLabelColumnWidthChars));
-    fields->setColumnStretch(1, 1);
-    return fields;
-}
-
-QLabel *DeployTarget::addField(QGridLayout *grid, int row, const QString &label, QWidget *field)
-{
-    auto *text = new QLabel(label);
-    text->setBuddy(field);
-    grid->addWidget(text, row, 0);
-    grid->addWidget(field, row, 1);
-    return text;
-}
-
-void DeployTarget::alignLabels(const QList<QWidget *> &widgets)
-{
-    QList<QGridLayout *> grids;
-    for (const QWidget *widget : widgets)
-        grids.append(qobject_cast<QGridLayout *>(widget->layout()));
-    grids.removeAll(nullptr);
-    int width = 0;
-    for (const QGridLayout *grid : std::as_const(grids)) {
-        width = qMax(width, grid->columnMinimumWidth(0));
-        for (const QLabel *label : grid->parentWidget()->findChildren<QLabel *>())
-            width = qMax(width, label->sizeHint().width());
-    }
-    for (QGridLayout *grid : std::as_const(grids))
-        grid->setColumnMinimumWidth(0, width);
 }
 
 } // namespace das

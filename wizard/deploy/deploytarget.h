@@ -1,5 +1,6 @@
 #pragma once
 
+#include "deploy/review.h"
 #include "deploy/risk.h"
 #include "page/planpage.h"
 #include "session/plansession.h"
@@ -12,16 +13,12 @@
 #include <atomic>
 #include <memory>
 
-class QGridLayout;
-class QLabel;
-
 namespace das {
 
 class PlannedChanges;
-class PlanTable;
 struct Outcome;
 
-/// A message in the panel of the Deploy page.
+/// A message in the panel of the Review page.
 struct DeployMessage {
     QString icon; ///< The name of an icon, such as "error", or an empty string.
     QString headline;
@@ -49,10 +46,10 @@ struct DeployMethodDescription {
 enum class DeployPhase : quint8 { Ready, Writing, Written, Stopped, Failed };
 
 /// The base class of a deployment method, such as SSH or node bundles. Each method has its own
-/// fields and table. The Deploy page provides the shared parts: the cards, the password fields, the
+/// fields and table. The Review page provides the shared parts: the cards, the password fields, the
 /// message panel and the Next button.
 ///
-/// To add a method, derive from this class and add it in DeployPage::addDeployMethods().
+/// To add a method, derive from this class and add it in DeployPage::deployMethods().
 class DeployTarget : public QObject {
     Q_OBJECT
 
@@ -62,17 +59,16 @@ public:
 
     const DeployMethodDescription &methodDescription() const { return m_methodDescription; }
 
-    /// Returns the widget with this deployment method's input fields, or nullptr if it has none.
-    /// The Deploy page owns the widget.
-    virtual QWidget *fields() { return nullptr; }
-    /// Returns the table that lists the nodes or bundles to deploy. The Deploy page owns the
-    /// widget.
-    virtual PlanTable *table() = 0;
-
+    /// Returns the widget with this deployment method's input fields. The page owns it.
+    virtual QWidget *fields() = 0;
+    /// Returns the table or drawing that shows the progress and the result. The page owns it.
+    virtual QWidget *resultView() = 0;
+    /// Returns true if the page should show resultView() before the deployment too.
+    virtual bool showsViewBeforeDeployment() const { return false; }
     /// Updates the fields and the table from the plan. Called while the page shows this target.
     virtual void refresh() {}
     /// Returns the reason why this deployment method cannot start, or an empty string if it can.
-    /// Errors in the plan and missing passwords are not included; the Deploy page checks those.
+    /// Errors in the plan and missing passwords are not included; the Review page checks those.
     virtual QString reasonNotReady() const = 0;
     /// Returns the message that the panel shows before the deployment.
     virtual DeployMessage readyMessage() const = 0;
@@ -84,8 +80,8 @@ public:
     virtual void handleSecondaryButtonClick() {}
     /// Returns the names of the passwords that the user must enter first.
     virtual QStringList missingPasswords() const;
-    /// Returns the risks that the user must accept. The Deploy page does not deploy before that.
-    virtual QList<Risk> risks() const { return risksOfPlan(plan()); }
+    /// Returns the review whose risks the user must accept. The page does not deploy before that.
+    virtual Review review() const { return {.risks = risksOfPlan(plan())}; }
     /// Returns whether start() depends on the offline comparison in PlannedChanges.
     virtual bool requiresOfflineComparison() const { return true; }
 
@@ -108,17 +104,8 @@ public:
     virtual QString progressDetail() const { return {}; }
     /// Returns the number of nodes or bundles to deploy, which is the maximum of the progress bar.
     virtual int count() const = 0;
-    /// Formats `itemCount` with the unit that this deployment method counts, such as "7 bundles".
-    virtual QString formatItemCount(int itemCount) const;
     /// Returns the folder that contains everything that was written, if there is one.
     virtual QString folder() const { return {}; }
-
-    /// Creates a layout for labels, fields and buttons in `parent`.
-    static QGridLayout *newFieldGrid(QWidget *parent);
-    /// Adds `field` to a layout from newFieldGrid(), and returns the field's label.
-    static QLabel *addField(QGridLayout *grid, int row, const QString &label, QWidget *field);
-    /// Gives the label columns of `widgets` the same width.
-    static void alignLabels(const QList<QWidget *> &widgets);
 
 signals:
     /// Emitted when the result of readyMessage() or reasonNotReady() changes.
@@ -126,8 +113,6 @@ signals:
     /// Emitted when the user's input has changed, so that the page should stop showing the result
     /// of the last deployment.
     void deploymentResultOutdated();
-    /// Asks the page to call start() although the user has not clicked Next.
-    void startRequested();
     void progressChanged(int completedCount);
     void finished(das::DeployPhase end, const das::DeployMessage &message);
 

@@ -4,6 +4,8 @@
 #include "widgets/choicecard.h"
 #include "widgets/controls.h"
 
+#include <QButtonGroup>
+#include <QRadioButton>
 #include <QSettings>
 #include <QVBoxLayout>
 
@@ -26,7 +28,12 @@ DeployTargets::DeployTargets(const QList<DeployTarget *> &methods) : m_deployMet
         connect(m_methodCards.last(), &ChoiceCard::chosen, this,
                 [this, method] { choose(method); });
     }
-    newLayout<QVBoxLayout>(this)->addLayout(ChoiceCard::createRow(m_methodCards));
+    auto *cards = newLayout<QVBoxLayout>(this, 1.0 / 3);
+    auto *group = new QButtonGroup(this);
+    for (ChoiceCard *card : std::as_const(m_methodCards)) {
+        group->addButton(card->button());
+        cards->addWidget(card, 1);
+    }
 }
 
 DeployTarget *DeployTargets::lastUsedMethod() const
@@ -42,10 +49,10 @@ void DeployTargets::setChosen(DeployTarget *method)
     m_methodCards[m_deployMethods.indexOf(method)]->setChosen(true);
 }
 
-void DeployTargets::setExplanationsVisible(bool areVisible)
+void DeployTargets::setOrientation(Qt::Orientation orientation)
 {
-    for (ChoiceCard *card : std::as_const(m_methodCards))
-        card->setExplanationVisible(areVisible);
+    static_cast<QBoxLayout *>(layout())->setDirection(
+        orientation == Qt::Vertical ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
 }
 
 void DeployTargets::choose(DeployTarget *method)

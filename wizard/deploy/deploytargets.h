@@ -7,7 +7,7 @@ namespace das {
 class ChoiceCard;
 class DeployTarget;
 
-/// Shows the deployment methods as a row of cards, of which the user chooses one.
+/// Shows the deployment methods as cards, of which the user chooses one.
 class DeployTargets : public QWidget {
     Q_OBJECT
 
@@ -21,7 +21,7 @@ public:
     void setChosen(DeployTarget *method);
     /// Chooses `method` as if the user had clicked its card.
     void choose(DeployTarget *method);
-    void setExplanationsVisible(bool areVisible);
+    void setOrientation(Qt::Orientation orientation);
 
 signals:
     void chosen(das::DeployTarget *method);

@@ -8,7 +8,9 @@
 #include "widgets/controls.h"
 #include "widgets/plantable.h"
 #include "widgets/secondarylabel.h"
+#include "widgets/wrappingcheckbox.h"
 
+#include <QCheckBox>
 #include <QDir>
 #include <QFileInfo>
 #include <QHBoxLayout>
@@ -79,7 +81,7 @@ bool matchesPreview(const Review &review, const ClusterPreview &preview)
 
 LocalDeployTarget::LocalDeployTarget(PlanPage &page, PlanSession &session)
     : DeployTarget(page, session,
-                   {u"homes"_s, tr("In&to DAS_HOME folders"),
+                   {u"homes"_s, tr("&Into DAS_HOME folders"),
                     tr("Changes installation folders on this computer.")}),
       m_run(new FolderRun(session, page, this)),
       m_model(new DeployModel(tr("Node"), folderColumns(), this)),
@@ -87,14 +89,24 @@ LocalDeployTarget::LocalDeployTarget(PlanPage &page, PlanSession &session)
       m_table(newReadOnlyTable(m_model, u"homesTable"_s, tr("Nodes"), {14, 22, 7, 0, 13}, 3))
 {
     addFields();
+    m_table->setVisibleRowRange(1);
     connect(m_table, &PlanTable::activated, this,
             [this](const QModelIndex &index) { chooseFolder(index.row()); });
     connect(m_run, &FolderRun::finished, this, &LocalDeployTarget::finish);
 }
 
+QWidget *LocalDeployTarget::resultView()
+{
+    return m_table;
+}
+
+bool LocalDeployTarget::showsViewBeforeDeployment() const
+{
+    return m_showFoldersCheckBox->isChecked();
+}
+
 void LocalDeployTarget::refresh()
 {
-    m_isSuccessMessageShown = false;
     if (changes().state() != PlannedChanges::State::Ready &&
         changes().state() != PlannedChanges::State::NotPossible)
         return;
@@ -104,7 +116,12 @@ void LocalDeployTarget::refresh()
     QList<DeployRow> rows;
     for (const NodePlan &node : deploymentInputFromSession(session()).plan.nodes)
         addRowForNode(node, rows);
+    const bool needsChoice = !m_nodesWithoutFolder.isEmpty() ||
+                             std::ranges::count(rows, DeployState::Failed, &DeployRow::state) > 0;
+    if (needsChoice && rows != m_model->rows())
+        m_showFoldersCheckBox->setChecked(true);
     m_model->setRows(rows);
+    m_table->fitColumnsToWidth();
     addChooseFolderButtons();
 }
 
@@ -189,18 +206,12 @@ DeployMessage LocalDeployTarget::plannedChangesMessage() const
                             int(m_nodesWithoutFolder.size())));
     if (m_nodesToChange.isEmpty())
         return {u"ok"_s, tr("No pending changes"), sentences.join(u' '), tr("Chec&k again")};
-    return {{},
-            tr("%n nodes will be changed", nullptr, count()),
-            sentences.join(u' '),
-            {},
-            tr("&Review changes")};
+    return {{}, tr("%n nodes will be changed", nullptr, count()), sentences.join(u' ')};
 }
 
 void LocalDeployTarget::handleSecondaryButtonClick()
 {
-    if (m_isSuccessMessageShown)
-        return emit bundlesRequested();
-    emit page().stepRequested(u"review"_s);
+    emit bundlesRequested();
 }
 
 QStringList LocalDeployTarget::missingPasswords() const
@@ -210,8 +221,6 @@ QStringList LocalDeployTarget::missingPasswords() const
 
 void LocalDeployTarget::handleFixButtonClick()
 {
-    if (m_isSuccessMessageShown)
-        return emit page().stepRequested(u"history"_s);
     changes().invalidate();
     emit deploymentResultOutdated();
 }
@@ -231,7 +240,6 @@ QString LocalDeployTarget::nextButtonText() const
 
 void LocalDeployTarget::start()
 {
-    m_fields->setEnabled(false);
     m_deploymentInProgressMarker.begin(session().filePath());
     DeploymentInput work = deploymentInputFromSession(session());
     work.secrets = changes().preview().passwords.secrets;
@@ -255,13 +263,18 @@ QString LocalDeployTarget::showProgress(int /*completedCount*/)
 void LocalDeployTarget::addFields()
 {
     QPushButton *chooseButton =
-        newButton(tr("Choose &parent folder..."), u"chooseParentFolderButton"_s);
+        newButton(tr("Choose parent &folder..."), u"chooseParentFolderButton"_s);
     connect(chooseButton, &QPushButton::clicked, this, &LocalDeployTarget::chooseParentFolder);
-    auto *row = newLayout<QHBoxLayout>(m_fields);
-    row->addWidget(chooseButton);
-    row->addWidget(new SecondaryLabel(tr("Each node uses the folder with its name in it. Missing "
-                                         "folders are unpacked from the product pack.")),
-                   1);
+    m_showFoldersCheckBox =
+        new WrappingCheckBox(tr("Show the folder of each node"), u"showFoldersCheck"_s,
+                             tr("Press Enter in a row to choose its folder."));
+    connect(m_showFoldersCheckBox, &QCheckBox::clicked, this, &DeployTarget::changed);
+    auto *column = newLayout<QVBoxLayout>(m_fields, 1.0 / 3);
+    column->addWidget(chooseButton, 0, Qt::AlignLeading);
+    column->addWidget(
+        new SecondaryLabel(tr("Each node uses the folder with its name in it. Missing folders are "
+                              "unpacked from the product pack.")));
+    column->addWidget(m_showFoldersCheckBox);
 }
 
 /// Adds a "Choose..." button to each row. The buttons take no focus, because Enter in the table has
@@ -315,7 +328,6 @@ QString LocalDeployTarget::folder() const
 void LocalDeployTarget::finish(const DeploymentResult &result)
 {
     m_deploymentInProgressMarker.end();
-    m_fields->setEnabled(true);
     DeployMessage message = messageForOutcome(result.outcome);
     if (!result.outcome.isComplete()) {
         const bool hasFailed = result.outcome.severity == Outcome::Severity::Error;
@@ -323,16 +335,18 @@ void LocalDeployTarget::finish(const DeploymentResult &result)
         message.fixButtonText = tr("Chec&k again");
         return emit finished(hasFailed ? DeployPhase::Failed : DeployPhase::Stopped, message);
     }
-    m_isSuccessMessageShown = true;
     m_model->setStateOfAllRows(DeployState::Done);
     for (const NodeProgress &node : result.nodes) {
         for (const QString &warning : node.warnings)
             message.detail += u'\n' + tr("%1: %2").arg(node.node, warning);
     }
-    if (hasOnlySampleNodes(plan()))
+    if (hasOnlySampleNodes(plan())) {
         message.secondaryButtonText = tr("Create bundles");
-    else
-        message.fixButtonText = tr("Show &history");
+    } else {
+        message.detail +=
+            u'\n' + tr("Next, start each node on its host with \"sh das-setup/node.sh start\". "
+                       "Nodes on this computer can also be started on the Cluster page.");
+    }
     emit finished(DeployPhase::Written, message);
 }
 

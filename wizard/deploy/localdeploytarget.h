@@ -4,6 +4,8 @@
 #include "deploy/deploytarget.h"
 #include "deploy/interruptionmarker.h"
 
+class QCheckBox;
+
 namespace das {
 
 class FolderRun;
@@ -19,7 +21,8 @@ public:
     LocalDeployTarget(PlanPage &page, PlanSession &session);
 
     QWidget *fields() override { return m_fields; }
-    PlanTable *table() override { return m_table; }
+    QWidget *resultView() override;
+    bool showsViewBeforeDeployment() const override;
     void refresh() override;
     QString reasonNotReady() const override;
     DeployMessage readyMessage() const override;
@@ -49,11 +52,11 @@ private:
     DeployModel *m_model;
     QWidget *m_fields;
     PlanTable *m_table;
+    QCheckBox *m_showFoldersCheckBox = nullptr;
     QStringList m_nodesToChange;
     QStringList m_nodesWithoutFolder;
     int m_countOfFoldersToUnpack = 0;
     InterruptionMarker m_deploymentInProgressMarker;
-    bool m_isSuccessMessageShown = false; ///< True while the page shows a successful deployment.
 };
 
 } // namespace das

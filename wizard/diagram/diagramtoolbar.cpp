@@ -2,8 +2,8 @@
 
 #include "look/icons.h"
 #include "widgets/controls.h"
-#include "widgets/elidedlabel.h"
 #include "widgets/screenreader.h"
+#include "widgets/secondarylabel.h"
 
 #include <QHBoxLayout>
 #include <QMenu>
@@ -11,13 +11,11 @@
 
 namespace das {
 
-DiagramToolBar::DiagramToolBar()
-    : m_progressLabel(new ElidedLabel(1, ElidedLabel::TextColour::Secondary))
+DiagramToolBar::DiagramToolBar() : m_progressLabel(new SecondaryLabel)
 {
     auto *row = newLayout<QHBoxLayout>(this);
     addTestAllButton();
     m_progressLabel->setObjectName(u"topologyExportLabel"_s);
-    m_progressLabel->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     row->addWidget(m_progressLabel, 1);
     addExportButton();
     setCollapsibleButtons({m_exportButton, m_testAllButton});
@@ -68,7 +66,7 @@ void DiagramToolBar::addTestAllButton()
 
 void DiagramToolBar::addExportButton()
 {
-    m_exportButton = addButton(u"export"_s, tr("&Export..."), u"topologyExportButton"_s);
+    m_exportButton = addButton(u"export"_s, tr("E&xport..."), u"topologyExportButton"_s);
     auto *menu = new QMenu(this);
     menu->setObjectName(u"topologyExportMenu"_s);
     const auto addFormatAction = [this, menu](const QString &text, const QString &name,

@@ -3,11 +3,10 @@
 #include "diagram/diagramexport.h"
 #include "widgets/toolrow.h"
 
+class QLabel;
 class QToolButton;
 
 namespace das {
-
-class ElidedLabel;
 
 /// The tool bar above the cluster diagram. It has the buttons "Test all" and "Export", and a label
 /// that shows the progress of a test or an export.
@@ -34,7 +33,7 @@ private:
 
     QToolButton *m_testAllButton = nullptr;
     QToolButton *m_exportButton = nullptr;
-    ElidedLabel *m_progressLabel;
+    QLabel *m_progressLabel;
     bool m_isTesting = false;
 };
 

@@ -93,14 +93,15 @@ QString PlanDrawing::testStatusText(const ConnectionTestCounts &counts) const
                                             counts.targetCount, tr("Nothing was changed."));
     if (const auto services = static_cast<int>(m_topologyServices.size());
         text.isEmpty() && counts.untestedOrFailedCount > services)
-        return tr("%1 to %2")
-            .arg(tr("%n connections", nullptr, counts.untestedOrFailedCount),
-                 tr("%n services", nullptr, services));
+        text = tr("%1 to %2")
+                   .arg(tr("%n connections", nullptr, counts.untestedOrFailedCount),
+                        tr("%n services", nullptr, services));
     const QString servicesWithoutPassword =
         serviceTitlesForPasswords(m_session.plan(), m_connectionTests.missingPasswordNames());
-    if (counts.runningCount == 0 && counts.lastTestEndedAt.isValid() &&
-        !servicesWithoutPassword.isEmpty())
-        text = tr("%1 Password missing: %2.").arg(text, servicesWithoutPassword);
+    if (counts.runningCount == 0 && !servicesWithoutPassword.isEmpty())
+        text = QString(withFullStop(text) + u' ' +
+                       tr("Not tested without the password: %1.").arg(servicesWithoutPassword))
+                   .trimmed();
     return text;
 }
 

@@ -4,7 +4,7 @@
 #include "page/planpage.h"
 #include "review/changetexts.h"
 #include "review/interactiverun.h"
-#include "review/nodecomparison.h"
+#include "review/nodecheck.h"
 #include "review/passwordchange.h"
 #include "review/plannedchanges.h"
 #include "review/reviewsummaryview.h"
@@ -12,30 +12,25 @@
 #include "widgets/screenreader.h"
 #include "widgets/secondarylabel.h"
 #include "widgets/stateicon.h"
+#include "widgets/wrappingrow.h"
 
 #include <QPushButton>
 
 namespace das {
 
-namespace {
-
-constexpr int kSummaryLinesOnReviewPage = 6;
-
-} // namespace
-
-ChangeSummary::ChangeSummary(PlanPage &page, PlanSession &session, NodeComparison &comparison)
+ChangeSummary::ChangeSummary(PlanPage &page, PlanSession &session, const NodeCheck &nodeCheck)
     : Panel(nullptr),
       m_page(page),
       m_session(session),
       m_changes(PlannedChanges::of(session)),
-      m_comparison(comparison),
+      m_nodeCheck(nodeCheck),
       m_icon(new StateIcon),
       m_headline(newHeading({}, 1.2)),
-      m_summaryView(new ReviewSummaryView(kSummaryLinesOnReviewPage)),
+      m_summaryView(new ReviewSummaryView),
       m_deploymentNotesLabel(new SecondaryLabel),
       m_buttonLayout(newLayout<QHBoxLayout>()),
       m_goToErrorButton(newButton({}, u"goToCauseButton"_s)),
-      m_compareButton(newButton({}, u"compareNodesButton"_s)),
+
       m_changePasswordButton(newButton({}, u"changePasswordButton"_s))
 {
     m_headline->setObjectName(u"reviewHeadline"_s);
@@ -47,21 +42,21 @@ ChangeSummary::ChangeSummary(PlanPage &page, PlanSession &session, NodeCompariso
     m_icon->setAlignedToFirstLine(false);
     m_icon->setIconSize(Grid(this).lines(1.2));
     m_buttonLayout->addWidget(m_goToErrorButton);
-    m_buttonLayout->addWidget(m_compareButton);
     m_buttonLayout->addWidget(m_changePasswordButton);
     auto *headlineRow = newLayout<QHBoxLayout>();
     headlineRow->addWidget(m_icon);
     headlineRow->addWidget(m_headline, 1);
-    headlineRow->addLayout(m_buttonLayout);
     auto *layout = newLayout<QVBoxLayout>(this, 1.0 / 6);
-    layout->addLayout(headlineRow);
+    auto *topRow = new WrappingRow(1.0 / 2);
+    topRow->addLayout(headlineRow, 1);
+    topRow->addLayout(m_buttonLayout);
+    layout->addLayout(topRow);
     layout->addWidget(m_summaryView);
     layout->addWidget(m_deploymentNotesLabel);
     connect(m_goToErrorButton, &QPushButton::clicked, this,
             [this] { emit m_page.stepRequested(m_changes.stepIdForFixingError()); });
     connect(m_changePasswordButton, &QPushButton::clicked, this,
             &ChangeSummary::onChangePasswordClicked);
-    connect(m_compareButton, &QPushButton::clicked, &m_comparison, &NodeComparison::request);
     m_changePasswordButton->hide();
 }
 
@@ -73,33 +68,26 @@ void ChangeSummary::addButton(QPushButton *button)
 void ChangeSummary::refresh()
 {
     updateButtons();
-    if (m_comparison.state() == NodeComparison::State::Ready)
+    if (m_nodeCheck.result().review)
         showObservedChanges();
-    else if (m_comparison.state() == NodeComparison::State::Running)
-        showText(u"running"_s, tr("Comparing with the nodes..."), {}, {});
     else
         showOfflineChanges();
 }
 
 void ChangeSummary::updateButtons()
 {
-    using enum NodeComparison::State;
-    const NodeComparison::State state = m_comparison.state();
-    const bool isOffline = state == NotAsked || state == Failed;
+    const bool isOffline = !m_nodeCheck.result().review;
     m_goToErrorButton->setVisible(isOffline &&
                                   m_changes.state() == PlannedChanges::State::NotPossible);
     m_goToErrorButton->setText(tr("Go to %1").arg(stepTitle(m_changes.stepIdForFixingError())));
-    m_compareButton->setVisible(m_comparison.isPossible());
-    m_compareButton->setText(state == NotAsked ? tr("Compare with n&odes") : tr("Compare &again"));
-    const bool isComputing = isOffline ? m_changes.state() == PlannedChanges::State::Outdated ||
-                                             m_changes.state() == PlannedChanges::State::Running
-                                       : state == Running;
+    const bool isComputing = isOffline && (m_changes.state() == PlannedChanges::State::Outdated ||
+                                           m_changes.state() == PlannedChanges::State::Running);
     if (isComputing) // The button stays as it is, because it may have the focus.
         return;
     const bool isReplacingPasswords = !m_session.newPasswordNames().isEmpty();
     const bool haveNodesPasswords =
         isOffline ? !m_changes.preview().passwords.unchangedPasswordNames.isEmpty()
-                  : hasDeployedNodes(m_comparison.review());
+                  : hasDeployedNodes(*m_nodeCheck.result().review);
     m_changePasswordButton->setText(isReplacingPasswords ? tr("Keep old &password")
                                                          : tr("Change &password..."));
     m_changePasswordButton->setVisible(isReplacingPasswords || haveNodesPasswords);
@@ -107,23 +95,22 @@ void ChangeSummary::updateButtons()
 
 void ChangeSummary::showObservedChanges()
 {
-    const Review &review = m_comparison.review();
-    const ClusterPreview &preview = m_comparison.preview();
+    const Review &review = *m_nodeCheck.result().review;
+    const ClusterPreview &preview = m_nodeCheck.preview();
     QStringList lines = review.summary();
-    // The warning about lost events is shown below the summary, where it cannot scroll away.
-    lines.removeOne(review.eventLossWarning);
-    for (const Risk risk : review.risks)
-        lines.append(riskTexts(risk).explanation);
-    QString icon = review.hasChanges() ? QString() : u"ok"_s;
+    lines.removeOne(review.eventLossWarning); // The page shows it with the risks.
+    const bool isUpToDate = !review.hasChanges() && !review.stopsServers;
+    QString icon = isUpToDate ? u"ok"_s : QString();
     if (review.revertsSettings || !review.risks.isEmpty())
         icon = u"warning"_s;
     showText(icon,
-             review.hasChanges() && !preview.hasChanges() ? tr("The plan differs from the nodes")
-                                                          : pendingChangesHeadline(preview),
+             !isUpToDate && !preview.hasChanges() ? tr("The plan differs from the nodes")
+                                                  : pendingChangesHeadline(preview),
              lines,
              {tr("Compared with the nodes at %1.")
-                  .arg(review.observedAt.toLocalTime().toString(u"HH:mm"_s)),
-              review.eventLossWarning, review.question()});
+                  .arg(review.observedAt.toLocalTime().toString(u"HH:mm"_s))});
+    for (const SettingChange &setting : review.settings)
+        m_summaryView->emphasize(setting.text());
 }
 
 void ChangeSummary::showOfflineChanges()
@@ -141,18 +128,16 @@ void ChangeSummary::showOfflineChanges()
         values.prepend(tr("%n nodes were not compared, because the product pack is missing.",
                           nullptr, uncomparedNodeCount));
     QString icon = preview.hasChanges() ? QString() : u"ok"_s;
-    if (uncomparedNodeCount > 0 || m_comparison.state() == NodeComparison::State::Failed)
+    if (uncomparedNodeCount > 0)
         icon = u"warning"_s;
     showText(icon, pendingChangesHeadline(preview), values,
              QStringList(restartRequirementText(preview)) + describePasswordChanges() +
                  describeDiffBaselines(preview));
 }
 
-void ChangeSummary::showText(const QString &iconName, const QString &headline, QStringList values,
-                             const QStringList &notes)
+void ChangeSummary::showText(const QString &iconName, const QString &headline,
+                             const QStringList &values, const QStringList &notes)
 {
-    if (m_comparison.state() == NodeComparison::State::Failed)
-        values.prepend(tr("The nodes could not be compared. %1").arg(m_comparison.failureText()));
     m_icon->setIcon(iconName);
     m_icon->setVisible(!iconName.isEmpty());
     m_headline->setText(headline);

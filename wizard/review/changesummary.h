@@ -8,7 +8,7 @@ class QPushButton;
 
 namespace das {
 
-class NodeComparison;
+class NodeCheck;
 class PasswordChange;
 class PlanPage;
 class PlannedChanges;
@@ -22,7 +22,7 @@ class ChangeSummary : public Panel {
     Q_OBJECT
 
 public:
-    ChangeSummary(PlanPage &page, PlanSession &session, NodeComparison &comparison);
+    ChangeSummary(PlanPage &page, PlanSession &session, const NodeCheck &nodeCheck);
 
     /// Adds `button` next to the summary's headline, such as "28 files on 7 nodes will change".
     void addButton(QPushButton *button);
@@ -32,7 +32,7 @@ private:
     void updateButtons();
     void showObservedChanges();
     void showOfflineChanges();
-    void showText(const QString &iconName, const QString &headline, QStringList values,
+    void showText(const QString &iconName, const QString &headline, const QStringList &values,
                   const QStringList &notes);
     QStringList describePasswordChanges() const;
     void onChangePasswordClicked();
@@ -40,14 +40,13 @@ private:
     PlanPage &m_page;
     PlanSession &m_session;
     PlannedChanges &m_changes;
-    NodeComparison &m_comparison;
+    const NodeCheck &m_nodeCheck;
     StateIcon *m_icon;
     QLabel *m_headline;
     ReviewSummaryView *m_summaryView;
     QLabel *m_deploymentNotesLabel;
     QHBoxLayout *m_buttonLayout;
     QPushButton *m_goToErrorButton;
-    QPushButton *m_compareButton;
     QPushButton *m_changePasswordButton;
     /// The popover that asks for a new password. It is null until first used.
     PasswordChange *m_passwordChangePopover = nullptr;

@@ -55,8 +55,8 @@ DeploymentResult InteractiveRun::deploy(const DeploymentInput &work, DeploymentO
     options.acceptRisks = [this](const QList<Risk> &risks) { return acceptRisks(risks); };
     if (!options.confirmChanges)
         options.confirmChanges = [this](const Review &review) {
-            const bool mustAsk = m_confirmedReview ? !review.isCoveredBy(*m_confirmedReview)
-                                                   : needsConfirmation(review);
+            const bool mustAsk = needsConfirmation(review) &&
+                                 !(m_confirmedReview && review.isCoveredBy(*m_confirmedReview));
             return m_isReviewConfirmed || !mustAsk || showReview({});
         };
     if (!options.stopRequest)

@@ -10,10 +10,12 @@ class ReviewSummaryView : public QTextEdit {
     Q_OBJECT
 
 public:
-    explicit ReviewSummaryView(int maxVisibleLineCount);
+    explicit ReviewSummaryView(int maxVisibleLineCount = std::numeric_limits<int>::max());
 
     /// Shows `lines`, and hides the view if there are none.
     void setLines(const QStringList &lines);
+    /// Shows the first occurrence of `text` in bold.
+    void emphasize(const QString &text);
     void setMaxVisibleLineCount(int count);
 
 protected:

@@ -483,11 +483,11 @@ Result<> PlanSession::save(const QString &path)
 /// Returns whether renaming the cluster should also change its Hazelcast clustering domain.
 ///
 /// Returns false if the user has edited the domain by hand. Also returns false if the nodes may
-/// already use the domain: the user has visited the Deploy page, or the plan was opened, imported
+/// already use the domain: the user has visited the Review page, or the plan was opened, imported
 /// or recovered.
 bool PlanSession::shouldDomainFollowClusterName() const
 {
-    return !isStepVisited(u"write"_s) &&
+    return !isStepVisited(u"review"_s) &&
            m_plan.cluster.domain == clusteringDomainForName(m_plan.name);
 }
 

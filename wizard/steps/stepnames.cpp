@@ -31,8 +31,7 @@ constexpr std::array kStepInfos{
              "deploymentSync svn"_L1},
     StepInfo{"security"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Security"),
              "security admin keystore"_L1},
-    StepInfo{"review"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Review")},
-    StepInfo{"write"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Deploy")},
+    StepInfo{"review"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Review and deploy")},
     StepInfo{"cluster"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Cluster")},
     StepInfo{"history"_L1, QT_TRANSLATE_NOOP("das::StepNames", "History")},
 };
@@ -77,7 +76,7 @@ QString replaceCommandsWithPageNames(QString text, QString *step)
 {
     static const QList<std::pair<QString, QString>> commandsAndEquivalentStepIds{
         {u"das-setup diff"_s, u"review"_s},
-        {u"das-setup deploy --local"_s, u"write"_s},
+        {u"das-setup deploy --local"_s, u"review"_s},
         {u"das-setup databases"_s, u"databases"_s}};
     for (const auto &[verb, id] : commandsAndEquivalentStepIds) {
         if (!text.contains(verb))

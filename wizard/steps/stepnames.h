@@ -4,9 +4,9 @@
 
 namespace das {
 
-/// The group to which a wizard page belongs: pages for entering the plan, for reviewing it, or for
-/// deploying and running the cluster.
-enum class StepSection : quint8 { Plan, Review, Deliver };
+/// The group to which a wizard page belongs: pages for entering the plan, for reviewing and
+/// deploying it, or for operating the cluster.
+enum class StepSection : quint8 { Plan, Review, Operate };
 
 /// Returns the IDs of all steps, in their order.
 QStringList stepIds();

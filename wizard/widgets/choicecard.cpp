@@ -64,11 +64,6 @@ void ChoiceCard::setChosen(bool checked)
     m_radioButton->setChecked(checked);
 }
 
-void ChoiceCard::setExplanationVisible(bool isVisible)
-{
-    m_explanation->setVisible(isVisible);
-}
-
 void ChoiceCard::mousePressEvent(QMouseEvent *event)
 {
     if (event->button() != Qt::LeftButton) {

@@ -22,7 +22,6 @@ public:
 
     bool isChosen() const;
     void setChosen(bool checked);
-    void setExplanationVisible(bool isVisible);
     QRadioButton *button() const { return m_radioButton; }
 
 signals:

@@ -7,7 +7,6 @@
 #include "deploymentsync/deploymentsyncpage.h"
 #include "eventstore/eventstorepage.h"
 #include "nodes/nodespage.h"
-#include "review/reviewpage.h"
 #include "security/securitypage.h"
 #include "start/productpage.h"
 
@@ -33,10 +32,9 @@ const QList<PageEntry> &pageTable()
         makePageEntry<EventStorePage>(u"event-store"_s, StepSection::Plan),
         makePageEntry<DeploymentSyncPage>(u"deployment-synchronizer"_s, StepSection::Plan),
         makePageEntry<SecurityPage>(u"security"_s, StepSection::Plan),
-        makePageEntry<ReviewPage>(u"review"_s, StepSection::Review),
-        makePageEntry<DeployPage>(u"write"_s, StepSection::Deliver),
-        makePageEntry<ClusterPage>(u"cluster"_s, StepSection::Deliver),
-        makePageEntry<HistoryPage>(u"history"_s, StepSection::Deliver),
+        makePageEntry<DeployPage>(u"review"_s, StepSection::Review),
+        makePageEntry<ClusterPage>(u"cluster"_s, StepSection::Operate),
+        makePageEntry<HistoryPage>(u"history"_s, StepSection::Operate),
     };
     return pages;
 }

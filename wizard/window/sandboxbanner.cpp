@@ -93,7 +93,7 @@ void SandboxBanner::refresh()
         setMessageAndButtonText(
             m_sandbox.packContainsServer()
                 ? tr("This sandbox runs on this computer. Deploy the plan, then start the "
-                     "nodes on the last page.")
+                     "nodes on the Cluster page.")
                 : tr("This sandbox runs MariaDB and Subversion on this computer. Its sample "
                      "pack contains no server, so the nodes need no jars and cannot start."),
             tr("Set up my own cluster"));

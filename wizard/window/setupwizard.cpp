@@ -4,7 +4,6 @@
 #include "deploy/deploypage.h"
 #include "deploy/interruptionmarker.h"
 #include "product/folderscanner.h"
-#include "review/reviewpage.h"
 #include "session/deploymentstate.h"
 #include "session/generatedpasswords.h"
 #include "session/startplan.h"
@@ -210,9 +209,9 @@ void SetupWizard::offerRecovery()
         if (m_session.filePath() != planFile)
             m_planFiles->open(planFile);
         // If the previous plan has unsaved changes, open() asks about them and returns before it
-        // has opened `planFile`. Go to the Deploy page only if `planFile` is open.
+        // has opened `planFile`. Go to the Review page only if `planFile` is open.
         if (m_session.filePath() == planFile)
-            goToStep(u"write"_s);
+            goToStep(u"review"_s);
     });
     m_planFiles->offerRecovery();
 }
@@ -305,15 +304,6 @@ void SetupWizard::connectPage(PlanPage &page)
             [this] { m_footer->buttonToFocus()->setFocus(); });
     connect(&page, &PlanPage::goToFieldRequested, this, &SetupWizard::goToField);
     connect(&page, &PlanPage::stepRequested, this, &SetupWizard::goToStep);
-    if (const auto *review = qobject_cast<ReviewPage *>(&page))
-        connect(review, &ReviewPage::deploymentConfirmed, this, &SetupWizard::deployReviewed);
-}
-
-void SetupWizard::deployReviewed(const Review &review)
-{
-    goToStep(u"write"_s);
-    if (auto *page = qobject_cast<DeployPage *>(currentPage()))
-        page->deployReviewed(review);
 }
 
 void SetupWizard::addSidePanel()
@@ -398,7 +388,8 @@ void SetupWizard::refreshFooter()
         return;
     const int id = m_pages->currentId();
     QString nextText = page->nextButtonText();
-    if (nextText.isEmpty() && m_pages->hasNextPage(id))
+    if (nextText.isEmpty() && m_pages->entries()[id].section == StepSection::Plan &&
+        id + 1 < m_pages->entries().size())
         nextText = m_pages->reviewPageIdIfSkipAllowed(id) >= 0 ? WizardFooter::tr("Review pla&n")
                                                                : WizardFooter::tr("&Next");
     const DeploymentState &deployment = DeploymentState::of(m_session);
@@ -439,6 +430,8 @@ void SetupWizard::updateTabOrder()
 
 void SetupWizard::goToAdjacentStep(bool forward)
 {
+    if (DeploymentState::of(m_session).isKnownAsDeployed())
+        return goToListedStep(m_stepModel->indexOfStep(currentStepId()).row() + (forward ? 1 : -1));
     if (forward && !currentPage()->isComplete())
         return;
     const int id = m_pages->adjacentPageId(m_pages->currentId(), forward);
@@ -449,7 +442,7 @@ void SetupWizard::goToAdjacentStep(bool forward)
 void SetupWizard::next()
 {
     // Save the plan on every click of Next, even if the wizard stays on the same page. On the
-    // Deploy page, Next can start a deployment, and the plan should be saved before that.
+    // Review page, Next can start a deployment, and the plan should be saved before that.
     m_planFiles->saveAutomatically();
     if (!currentPage()->validatePage())
         return;

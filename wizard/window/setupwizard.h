@@ -19,7 +19,6 @@ struct ImportedCluster;
 class PendingBar;
 class PlanFiles;
 class PlanPage;
-struct Review;
 class SidePanel;
 class StartPage;
 class StepModel;
@@ -70,7 +69,7 @@ public:
     void offerRecovery();
 
     /// Goes to the next or previous page, skipping pages that do not apply to the plan. Does not go
-    /// forward from an incomplete page.
+    /// forward from an incomplete page. A deployed plan follows the side list instead.
     void goToAdjacentStep(bool forward);
     /// Goes to the next or previous validation issue. On a page with its own list, such as the list
     /// of changed files, goes to the next or previous item of that list instead.
@@ -106,7 +105,6 @@ protected:
 private:
     void connectPages();
     void connectPage(PlanPage &page);
-    void deployReviewed(const Review &review);
     void addSidePanel();
     void connectStartPage();
     void setStartPageShown(bool isShown);

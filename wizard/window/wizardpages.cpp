@@ -62,13 +62,14 @@ QList<Step> WizardPages::steps()
     const DeploymentState &deployment = DeploymentState::of(m_session);
     const bool isDeployed = deployment.isKnownAsDeployed();
     QList<Step> steps;
+    qsizetype leadingStepCount = 0;
     for (int id = 0; id < m_pageEntries.size(); ++id) {
         const PageEntry &entry = m_pageEntries[id];
         Step step{.id = entry.id,
                   .title = entry.title(),
                   .status = {.state = StepState::NotVisited},
                   .isCurrent = id == m_currentId,
-                  .isNumbered = !isDeployed};
+                  .isNumbered = !isDeployed && entry.section != StepSection::Operate};
         if (const PlanPage *page = m_pages[id]) {
             const StepStatus status = page->status();
             step.status = combineStatusWithIssues(
@@ -85,7 +86,9 @@ QList<Step> WizardPages::steps()
                         return matchesAnySettingPrefix(change.key, page->settingPathPrefixes());
                     });
         }
-        steps.insert(isDeployed && entry.id == "cluster"_L1 ? 0 : steps.size(), step);
+        steps.insert(isDeployed && entry.section == StepSection::Operate ? leadingStepCount++
+                                                                         : steps.size(),
+                     step);
     }
     return steps;
 }
@@ -117,13 +120,6 @@ int WizardPages::adjacentPageId(int id, bool forward)
     while (id >= 0 && id < m_pages.size() && !isPageNeeded(id))
         id += step;
     return id < m_pages.size() ? id : -1;
-}
-
-bool WizardPages::hasNextPage(int id) const
-{
-    return std::ranges::any_of(m_pages.sliced(id + 1), [](const PlanPage *page) {
-        return page == nullptr || page->status().state != StepState::NotNeeded;
-    });
 }
 
 int WizardPages::reviewPageIdIfSkipAllowed(int id) const

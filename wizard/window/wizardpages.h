@@ -34,7 +34,7 @@ public:
     /// that do not apply.
     bool isPageNeeded(int id) { return ensurePage(id)->status().state != StepState::NotNeeded; }
     /// Returns the title and status of every step, for the step list in the side panel. The list of
-    /// a deployed plan begins with Cluster.
+    /// a deployed plan begins with Cluster and History.
     QList<Step> steps();
     /// Returns the issues that the side panel counts for page `id`. The Review page counts all
     /// issues of the plan. Any other page counts only the issues in the settings that it edits.
@@ -48,8 +48,6 @@ public:
     /// Returns the ID of the next or previous page, skipping pages that do not apply to the plan.
     /// Returns -1 if there is no such page.
     int adjacentPageId(int id, bool forward);
-    /// Returns true if a page after `id` applies to the plan, or has not been created yet.
-    bool hasNextPage(int id) const;
     /// Returns the ID of the Review page if the Next button on page `id` may jump straight there.
     /// Returns -1 if a page in between has errors or warnings or is not created yet, or if the jump
     /// would skip pages while a required password is missing.
