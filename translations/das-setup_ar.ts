@@ -12897,7 +12897,7 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::JarButton</name>
+    <name>das::JarDownloadBox</name>
     <message>
         <source>Save these jars in your Downloads folder</source>
         <translation>احفظ ملفات jar هذه في مجلد التنزيلات لديك</translation>

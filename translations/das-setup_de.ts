@@ -12637,7 +12637,7 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::JarButton</name>
+    <name>das::JarDownloadBox</name>
     <message>
         <source>Save these jars in your Downloads folder</source>
         <translation>Speichern Sie diese JAR-Dateien in Ihrem Download-Ordner</translation>

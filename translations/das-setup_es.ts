@@ -12637,7 +12637,7 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::JarButton</name>
+    <name>das::JarDownloadBox</name>
     <message>
         <source>Save these jars in your Downloads folder</source>
         <translation>Guarde estos jars en su carpeta Descargas</translation>

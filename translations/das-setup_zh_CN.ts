@@ -12572,7 +12572,7 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::JarButton</name>
+    <name>das::JarDownloadBox</name>
     <message>
         <source>Save these jars in your Downloads folder</source>
         <translation>请将这些 jar 保存到您的“下载”目录</translation>

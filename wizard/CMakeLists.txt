@@ -62,7 +62,7 @@ add_library(das_wizard STATIC
     page/dialogs.cpp
     page/planpage.cpp
     product/folderscanner.cpp
-    product/jarbutton.cpp
+    product/jardownloadbox.cpp
     product/packchoice.cpp
     product/packinspection.cpp
     product/packview.cpp

@@ -42,6 +42,8 @@ struct DeploymentOptions {
     bool isLocal = false;
     /// True to deploy even to hosts that fail their check. The hosts then ask no service either.
     bool skipsHostChecks = false;
+    /// True for a check that comes before the JDBC driver is chosen or downloaded.
+    bool allowsMissingDriver = false;
     /// True to let an undo also replace files that were edited since. Their backup keeps a copy.
     bool restoresEditedFiles = false;
     /// The IDs of the nodes that the user has excluded from this deployment.

@@ -46,7 +46,7 @@ void checkPrerequisites(DeploymentRun &run, const NodePlan &node,
     if (state.needsProductUnpacked && !QFileInfo(run.work.source).isFile())
         return run.fail(node.id, {Text::tr("%1 does not contain the product").arg(node.home),
                                   Text::tr("Unpack the product pack there, or choose its zip")});
-    if (state.isRunning() || !node.templateNodeId.isEmpty())
+    if (state.isRunning() || !node.templateNodeId.isEmpty() || run.options.allowsMissingDriver)
         return;
     QStringList jarNames = state.isInstalled ? state.jarNames : productPackJarNames;
     for (const FileChange &file : run.pending.value(node.id).bundle.files)

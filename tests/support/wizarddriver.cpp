@@ -85,6 +85,7 @@ TemporarySettings::TemporarySettings()
     // Preselect node bundles as the deployment method. Otherwise, the wizard would preselect SSH on
     // computers that have ssh installed.
     QSettings().setValue(u"write/target"_s, u"bundles"_s);
+    QSettings().setValue(u"write/downloadsJars"_s, false); // Tests have no network.
 }
 
 WizardDriver::WizardDriver(const ClusterPlan &plan, const QList<PageEntry> &pages)

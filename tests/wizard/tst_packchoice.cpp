@@ -2,6 +2,7 @@
 #include "pack/packsource.h"
 #include "page/planpage.h"
 #include "plan/sampleplan.h"
+#include "product/jardownloadbox.h"
 #include "product/packinspection.h"
 #include "profile/profilecatalog.h"
 #include "session/startplan.h"
@@ -95,7 +96,7 @@ private slots:
     void mismatching_product_pack_offers_to_change_the_version_in_the_plan();
     void traces_of_an_earlier_server_run_are_reported_data();
     void traces_of_an_earlier_server_run_are_reported();
-    void missing_jars_are_reported_at_their_fields();
+    void jars_that_the_deployment_downloads_are_no_issue();
     void local_installation_folders_are_checked();
     void only_the_last_chosen_product_pack_is_used();
 };
@@ -306,22 +307,17 @@ void TestPackChoice::traces_of_an_earlier_server_run_are_reported()
     QCOMPARE(driver.wizard().currentStepId(), u"start"_s);
 }
 
-void TestPackChoice::missing_jars_are_reported_at_their_fields()
+void TestPackChoice::jars_that_the_deployment_downloads_are_no_issue()
 {
     test::WizardDriver driver(planForProduct(u"wso2das-3.0.0"_s));
     driver.fill(u"sourceEdit"_s, unpackSamplePack(driver.files(), {}));
-    // A missing jar is reported immediately, without waiting for the user to fill in the other
-    // fields.
-    QTRY_VERIFY(!driver.session().issuesForSettings({u"connections/main/driverJar"_s}).isEmpty());
-    QVERIFY(!driver.session().issuesForSettings({u"deploymentSync/clientJars"_s}).isEmpty());
-    const auto issueRuleIdForSetting = [&driver](const QString &where) {
-        return driver.session().issuesForSettings({where}).first().id;
-    };
-    QTRY_COMPARE(issueRuleIdForSetting(u"connections/main/driverJar"_s), u"pack.driver"_s);
-    driver.session().update(u"x"_s, [](ClusterPlan &plan) {
-        plan.connection().driverJar = u"/srv/mysql-connector-java-5.1.49-bin.jar"_s;
-    });
-    QVERIFY(driver.session().issuesForSettings({u"connections/main/driverJar"_s}).isEmpty());
+    QTRY_VERIFY(driver.session().packs().source);
+    QVERIFY(!missingJarNames(driver.session()).isEmpty());
+    QCOMPARE(
+        driver.session()
+            .issuesForSettings({u"connections/main/driverJar"_s, u"deploymentSync/clientJars"_s})
+            .size(),
+        0);
 }
 
 void TestPackChoice::local_installation_folders_are_checked()

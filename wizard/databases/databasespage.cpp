@@ -75,7 +75,6 @@ DatabasesPage::DatabasesPage(PlanSession &session)
     addHeaderButtons();
     body()->addWidget(m_connectionTabs);
     m_form = addForm();
-    m_form->setIssueExclusionFilter(&ServerRows::isIssueShownInRows);
     m_connectionFormRows = new ServerRows(*this, *m_form);
     connect(m_connectionTabs, &QTabBar::currentChanged, this, &DatabasesPage::reload);
     addConnectionTestPanel();

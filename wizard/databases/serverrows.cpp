@@ -60,11 +60,6 @@ void ServerRows::setConnection(const QString &name)
     m_rememberPasswordCheckBox->setPasswordName(password);
 }
 
-bool ServerRows::isIssueShownInRows(const Issue &issue)
-{
-    return issue.id == "mysql.driver-jar.missing"_L1 && !issue.fix.apply;
-}
-
 void ServerRows::load(const ClusterPlan &plan)
 {
     const DatabaseConnection &connection = connectionNamed(plan, m_connectionName);
@@ -264,7 +259,7 @@ QString ServerRows::driverText(const DatabaseConnection &connection) const
     const std::optional<PackInspectionResult> &pack = m_session.packs().source;
     if (pack && pack->driverJarByDatabaseType.contains(connection.type->name))
         return tr("JDBC driver included in the pack");
-    return tr("No JDBC driver yet");
+    return tr("The deployment can download the JDBC driver");
 }
 
 } // namespace das

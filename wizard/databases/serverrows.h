@@ -10,7 +10,6 @@ namespace das {
 class ElidedLabel;
 class Form;
 class FormRow;
-struct Issue;
 class PasswordField;
 class PlanPage;
 class PlanSession;
@@ -26,8 +25,6 @@ public:
 
     /// Makes the rows show and edit the connection called `name`.
     void setConnection(const QString &name);
-    /// Returns whether the rows already display `issue`, so that the form need not repeat it.
-    static bool isIssueShownInRows(const Issue &issue);
     /// Shows the rows that apply to the connection in `plan`, and updates the driver text and the
     /// URL preview. Call this function after Form::load(), which fills in the fields.
     void load(const ClusterPlan &plan);

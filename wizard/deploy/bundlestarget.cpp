@@ -1,7 +1,7 @@
 #include "deploy/bundlestarget.h"
 
 #include "bundle/bundle.h"
-#include "product/jarbutton.h"
+#include "product/jardownloadbox.h"
 #include "review/plannedchanges.h"
 #include "session/sessioninput.h"
 #include "support/fileio.h"

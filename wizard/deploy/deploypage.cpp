@@ -11,8 +11,9 @@
 #include "deploy/sshdeploytarget.h"
 #include "diagram/diagramview.h"
 #include "look/grid.h"
-#include "product/jarbutton.h"
+#include "product/jardownloadbox.h"
 #include "review/changetexts.h"
+#include "review/interactiverun.h"
 #include "review/nodecheck.h"
 #include "review/plannedchanges.h"
 #include "review/reviewview.h"
@@ -40,7 +41,8 @@ namespace das {
 DeployPage::DeployPage(PlanSession &session)
     : PlanPage(session, u"review"_s, {}),
       m_nodeCheck(new NodeCheck(session, *this)),
-      m_sshMethod(new SshDeployTarget(*this, session, *m_nodeCheck)),
+      m_jarDownload(new JarDownloadBox(*this, session)),
+      m_sshMethod(new SshDeployTarget(*this, session, *m_nodeCheck, *m_jarDownload)),
       m_localFoldersMethod(new LocalDeployTarget(*this, session)),
       m_bundlesMethod(new BundlesTarget(*this, session)),
       m_target(m_bundlesMethod),
@@ -77,7 +79,7 @@ void DeployPage::arrangeWidgets()
         content->addWidget(target->resultView(), target == m_sshMethod ? 1 : 0);
     }
     choices->addWidget(m_passwordFields);
-    choices->addWidget(new JarButton(*this, session()));
+    choices->addWidget(m_jarDownload);
     choices->addStretch(1);
     m_reviewView->addBelowSummary(m_risks);
     content->addWidget(m_reviewView, 1);
@@ -104,6 +106,12 @@ void DeployPage::connectWidgets()
     connect(m_panel, &DeployPanel::fixButtonClicked, this, &DeployPage::onFixButtonClicked);
     connect(m_panel, &DeployPanel::secondaryButtonClicked, this,
             [this] { m_target->handleSecondaryButtonClick(); });
+    connect(m_jarDownload, &JarDownloadBox::finished, this, [this](bool hasAllJars) {
+        m_deploysAfterDownload = m_deploysAfterDownload && hasAllJars;
+        refresh();
+    });
+    connect(this, &PlanPage::statusChanged, this, &DeployPage::continueAfterDownload,
+            Qt::QueuedConnection);
     connect(m_risks, &DeployRisks::changed, this, &DeployPage::statusChanged);
 }
 
@@ -156,6 +164,8 @@ QString DeployPage::reasonNotReady() const
         return tr("Deployment in progress");
     if (isDeployed())
         return {};
+    if (m_jarDownload->isDownloading())
+        return tr("Downloading the jars...");
     if (errorCount() > 0)
         return tr("Fix %n errors in the plan", nullptr, errorCount());
     if (const QString reason = ClusterKeys::of(session()).reasonNotReady(); !reason.isEmpty())
@@ -211,7 +221,7 @@ void DeployPage::testConnections()
 
 bool DeployPage::blocksNavigation() const
 {
-    return m_phase == DeployPhase::Writing;
+    return m_phase == DeployPhase::Writing || m_deploysAfterDownload;
 }
 
 QString DeployPage::nextButtonText() const
@@ -225,8 +235,16 @@ bool DeployPage::validatePage()
 {
     if (isDeployed())
         return true;
-    if (reasonNotReady().isEmpty())
+    if (!reasonNotReady().isEmpty())
+        return false;
+    if (m_phase == DeployPhase::Ready && m_jarDownload->isDownloadDue()) {
+        // New jars restart running servers, which the user has not seen in the review yet.
+        m_deploysAfterDownload = !hasDeployedNodes(m_target->review());
+        m_jarDownload->download();
+        refresh();
+    } else {
         savePasswordsAndDeploy();
+    }
     return false;
 }
 
@@ -336,6 +354,10 @@ void DeployPage::refresh()
     }
     m_choices->setVisible(m_phase != DeployPhase::Writing);
     m_reviewView->setVisible(isReviewing);
+    // The inputs are disabled while jars are downloaded, so that the confirmed plan cannot change.
+    for (QWidget *input : std::initializer_list<QWidget *>{
+             m_deployMethodChooser, m_target->fields(), m_passwordFields, m_panel, m_reviewView})
+        input->setEnabled(!m_deploysAfterDownload);
     emit statusChanged();
 }
 
@@ -345,7 +367,9 @@ void DeployPage::refreshReview()
     m_target->refresh();
     m_reviewView->refresh(hasComparison());
     m_passwordFields->showMissingPasswordFields(m_target->missingPasswords());
-    m_risks->showRisksOf(isDeployed() ? Review() : m_target->review());
+    // The comparison after a download must not clear what the user has accepted.
+    if (!m_deploysAfterDownload || hasComparison())
+        m_risks->showRisksOf(isDeployed() ? Review() : m_target->review());
     if (errorCount() == 0)
         return m_panel->showMessage(m_target->readyMessage());
     m_panel->showMessage({u"error"_s,
@@ -362,6 +386,16 @@ void DeployPage::refreshHeader()
     const auto count = int(m_target->review().settings.size());
     setHeader(count == 0 ? heading() : tr("Deploy %n changes?", nullptr, count),
               tr("Check what the next deployment will change."));
+}
+
+void DeployPage::continueAfterDownload()
+{
+    if (m_jarDownload->isDownloading() || isComparing() ||
+        !std::exchange(m_deploysAfterDownload, false))
+        return;
+    refresh();
+    if (reasonNotReady().isEmpty() && !hasDeployedNodes(m_target->review()))
+        savePasswordsAndDeploy();
 }
 
 /// Saves the generated passwords, and then deploys. Saving first ensures that no node receives a

@@ -15,6 +15,7 @@ class QBoxLayout;
 
 namespace das {
 
+class JarDownloadBox;
 class LocalDeployTarget;
 class NodeCheck;
 class ReviewView;
@@ -67,6 +68,7 @@ private:
     void refresh();
     void refreshReview();
     void refreshHeader();
+    void continueAfterDownload();
     void savePasswordsAndDeploy();
     void start();
     void showProgress(int completedCount);
@@ -81,6 +83,7 @@ private:
     int errorCount() const;
 
     NodeCheck *m_nodeCheck;
+    JarDownloadBox *m_jarDownload;
     SshDeployTarget *m_sshMethod;
     LocalDeployTarget *m_localFoldersMethod;
     DeployTarget *m_bundlesMethod;
@@ -98,6 +101,9 @@ private:
     DeployPhase m_phase = DeployPhase::Ready;
     DeployMessage m_result;
     int m_deployedItemCount = 0;
+    /// True from a click on the main button until the comparison with the downloaded jars has
+    /// ended.
+    bool m_deploysAfterDownload = false;
     QTimer m_doubleClickGuard; ///< Keeps the click that has opened the page from also deploying.
     FolderOpener m_openFolder;
 };

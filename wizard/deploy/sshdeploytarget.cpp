@@ -8,6 +8,7 @@
 #include "diagram/diagramview.h"
 #include "drawing/topologylayout.h"
 #include "pack/jardownloads.h"
+#include "product/jardownloadbox.h"
 #include "review/nodecheck.h"
 #include "services/preparedatabases.h"
 #include "session/clusterkeys.h"
@@ -25,11 +26,13 @@
 
 namespace das {
 
-SshDeployTarget::SshDeployTarget(PlanPage &page, PlanSession &session, NodeCheck &nodeCheck)
+SshDeployTarget::SshDeployTarget(PlanPage &page, PlanSession &session, NodeCheck &nodeCheck,
+                                 const JarDownloadBox &jarDownload)
     : DeployTarget(
           page, session,
           {u"rollout"_s, tr("Over SSH"), tr("Configures the nodes and starts their servers.")}),
       m_nodeCheck(nodeCheck),
+      m_jarDownload(jarDownload),
       m_run(new ClusterRun(session, page)),
       m_fields(new QWidget),
       m_progressDiagram(new DiagramView)
@@ -37,7 +40,18 @@ SshDeployTarget::SshDeployTarget(PlanPage &page, PlanSession &session, NodeCheck
     m_progressDiagram->setObjectName(u"sshDeployView"_s);
     addFields();
     connect(&nodeCheck, &NodeCheck::changed, this, &DeployTarget::changed);
-    connect(&session, &PlanSession::planChanged, this, &SshDeployTarget::reset);
+    connect(&session, &PlanSession::planChanged, this, [this] {
+        if (!m_jarDownload.isDownloading()) // New jars do not revoke what the user has confirmed.
+            reset();
+    });
+    // This connection is queued, because the result of the dry run can itself clear the box.
+    connect(
+        &jarDownload, &QCheckBox::toggled, this,
+        [this] {
+            if (m_jarDownload.isVisible())
+                m_nodeCheck.invalidate();
+        },
+        Qt::QueuedConnection);
     connect(m_run, &ClusterRun::progressChanged, this, &SshDeployTarget::showNodeProgress);
     connect(m_run, &ClusterRun::finished, this, &SshDeployTarget::finish);
 }
@@ -165,6 +179,7 @@ DeploymentOptions SshDeployTarget::createOptions(DeploymentKind kind) const
         .kind = kind, .skipsHostChecks = m_skipsHostChecks, .skippedNodes = m_skippedNodeIds};
     if (m_createDatabasesCheckBox->isChecked())
         options.prepareDatabases = createDatabasesForDeployment;
+    options.allowsMissingDriver = kind == DeploymentKind::DryRun && m_jarDownload.isDownloadDue();
     options.testDatabasePasswords = testDatabasePasswords;
     options.confirmClosingEventPorts = [isAllowed = m_closeEventPortsCheckBox->isChecked()] {
         return isAllowed;

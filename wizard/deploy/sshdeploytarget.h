@@ -9,6 +9,7 @@ namespace das {
 
 class ClusterRun;
 class DiagramView;
+class JarDownloadBox;
 class NodeCheck;
 
 /// Deploys to the nodes over SSH, as the command line does. As soon as the page shows this method,
@@ -18,7 +19,8 @@ class SshDeployTarget : public DeployTarget {
     Q_OBJECT
 
 public:
-    SshDeployTarget(PlanPage &page, PlanSession &session, NodeCheck &nodeCheck);
+    SshDeployTarget(PlanPage &page, PlanSession &session, NodeCheck &nodeCheck,
+                    const JarDownloadBox &jarDownload);
 
     /// Discards the dry run, and the user's decisions to skip nodes or checks.
     void reset();
@@ -48,6 +50,7 @@ private:
     void finish(const DeploymentResult &result);
 
     NodeCheck &m_nodeCheck;
+    const JarDownloadBox &m_jarDownload;
     ClusterRun *m_run;
     QWidget *m_fields;
     QCheckBox *m_createDatabasesCheckBox = nullptr;

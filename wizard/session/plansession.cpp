@@ -85,12 +85,17 @@ qsizetype indexOfNodeOwningFile(const ClusterPlan &plan, const QString &file)
     return node == plan.nodes.end() ? -1 : node - plan.nodes.begin();
 }
 
+/// Returns true for a missing keystore or jar that the Review page creates or downloads by itself.
+bool isResolvedByDeployment(const Issue &issue)
+{
+    return issue.id == "keystore.pending"_L1 ||
+           (issue.severity != Severity::Error && issue.fix.label.contains("--fetch-jars"_L1));
+}
+
 /// Adapts the advice for correcting an issue to the graphical wizard. Advice to run a command, such
 /// as "das-setup keys --renew", is replaced with advice on which button to click.
 Fix adaptFixAdviceToGui(const Fix &fix)
 {
-    if (fix.label.contains("--fetch-jars"_L1))
-        return {PlanSession::tr("Click Download on the Review page"), fix.apply};
     if (fix.label.contains("das-setup keys --renew"_L1))
         return {PlanSession::tr("With the keystore in the plan, click Renew certificate on the "
                                 "Security page")};
@@ -186,10 +191,7 @@ const QList<Issue> &PlanSession::issues() const
 {
     if (!m_isIssueCacheValid && !m_isValidationDeferred) {
         m_issues = validate(m_plan, profile(), m_packInspectionResults);
-        // Hide the issue that reports that the keystore file has not been created yet. The user
-        // does not need to act, because the wizard creates the keystore automatically (see
-        // ClusterKeys).
-        m_issues.removeIf([](const Issue &issue) { return issue.id == "keystore.pending"_L1; });
+        m_issues.removeIf(isResolvedByDeployment);
         for (Issue &issue : m_issues) {
             issue.fix = adaptFixAdviceToGui(issue.fix);
             if (issue.id == "keystore.unusable"_L1 &&

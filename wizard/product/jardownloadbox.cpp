@@ -1,48 +1,73 @@
-#include "product/jarbutton.h"
+#include "product/jardownloadbox.h"
 
 #include "page/planpage.h"
+#include "session/deploymentstate.h"
 
+#include <QCheckBox>
 #include <QDesktopServices>
 #include <QFileInfo>
+#include <QSettings>
 #include <QUrl>
 #include <QtConcurrentRun>
 
 namespace das {
 
-JarButton::JarButton(PlanPage &page, PlanSession &session)
-    : QPushButton(&page),
+namespace {
+
+/// The choice is remembered, because it depends on the network of this computer.
+const QString kDownloadsJarsSettingsKey = u"write/downloadsJars"_s;
+
+/// Returns false for deployed nodes whose services stay of the same kind. They have got their jars
+/// in another way.
+bool mayNodesLackJars(const DeploymentState &state)
+{
+    return !state.isKnownAsDeployed() ||
+           std::ranges::any_of(state.pendingSettings(), [](const SettingChange &change) {
+               return matchesAnySettingPrefix(change.key,
+                                              {u"deploymentSync/kind"_s, u"connections/*/type"_s});
+           });
+}
+
+} // namespace
+
+JarDownloadBox::JarDownloadBox(PlanPage &page, PlanSession &session)
+    : WrappingCheckBox({}, u"downloadJarsCheck"_s,
+                       tr("Downloads the missing JDBC drivers and SVN client libraries.")),
       m_page(page),
       m_session(session)
 {
-    setObjectName(u"downloadJarsButton"_s);
-    setAutoDefault(false);
-    setAccessibleDescription(tr("Downloads the missing JDBC drivers and SVN client libraries."));
-    connect(this, &QPushButton::clicked, this, &JarButton::startOrCancelDownloads);
+    setParent(&page);
+    connect(this, &QCheckBox::clicked, this, [this](bool isChecked) {
+        m_hasUserChosen = true;
+        QSettings().setValue(kDownloadsJarsSettingsKey, isChecked);
+        m_downloadWatcher.cancel();
+    });
+    connect(&DeploymentState::of(session), &DeploymentState::changed, this,
+            &JarDownloadBox::refresh);
     connect(&m_downloadWatcher, &QFutureWatcherBase::progressValueChanged, this,
-            &JarButton::refresh);
+            &JarDownloadBox::refresh);
     connect(&m_downloadWatcher, &QFutureWatcherBase::finished, this,
-            &JarButton::onDownloadsFinished);
+            &JarDownloadBox::onDownloadsFinished);
     connect(&session, &PlanSession::planReplaced, this, [this] {
         m_downloadWatcher.cancel();
         m_manualDownloadFileNames.clear();
+        m_hasUserChosen = false;
     });
     for (const auto changed : {&PlanSession::planChanged, &PlanSession::issuesChanged}) {
-        connect(&session, changed, this, &JarButton::refresh);
-        connect(&session, changed, this, &JarButton::addManuallyDownloadedJars,
+        connect(&session, changed, this, &JarDownloadBox::refresh);
+        connect(&session, changed, this, &JarDownloadBox::addManuallyDownloadedJars,
                 Qt::QueuedConnection);
     }
     refresh();
 }
 
-JarButton::~JarButton()
+JarDownloadBox::~JarDownloadBox()
 {
     m_downloadWatcher.cancel();
 }
 
-void JarButton::startOrCancelDownloads()
+void JarDownloadBox::download()
 {
-    if (m_downloadWatcher.isRunning())
-        return m_downloadWatcher.cancel();
     m_jarsBeingDownloaded = missingJars(m_session.plan(), m_session.packs());
     m_downloadWatcher.setFuture(
         QtConcurrent::run([jars = m_jarsBeingDownloaded](QPromise<Result<QString>> &promise) {
@@ -57,18 +82,16 @@ void JarButton::startOrCancelDownloads()
     refresh();
 }
 
-void JarButton::onDownloadsFinished()
+void JarDownloadBox::onDownloadsFinished()
 {
-    refresh();
-    if (m_downloadWatcher.isCanceled())
-        return;
+    const QList<JarDownloadInfo> jars =
+        m_downloadWatcher.isCanceled() ? QList<JarDownloadInfo>() : m_jarsBeingDownloaded;
     QStringList paths;
     QStringList failureMessages;
     QStringList downloadPageUrls;
-    for (int i = 0; i < m_jarsBeingDownloaded.size(); ++i) {
+    for (int i = 0; i < jars.size(); ++i) {
         const Result<QString> path = m_downloadWatcher.resultAt(i);
-        const JarDownloadInfo jarToDownloadManually =
-            jarForManualDownload(m_jarsBeingDownloaded[i]);
+        const JarDownloadInfo jarToDownloadManually = jarForManualDownload(jars[i]);
         if (path) {
             paths.append(*path);
         } else if (!downloadPageUrls.contains(jarToDownloadManually.page)) {
@@ -79,6 +102,9 @@ void JarButton::onDownloadsFinished()
         }
     }
     addJarsToPlan(paths);
+    m_jarsBeingDownloaded.clear();
+    refresh();
+    emit finished(!paths.isEmpty() && downloadPageUrls.isEmpty());
     if (downloadPageUrls.isEmpty())
         return;
     m_page.dialogs().ask(
@@ -91,7 +117,7 @@ void JarButton::onDownloadsFinished()
 
 /// Adds the downloaded jars to the plan. A jar is skipped if it is no longer missing, for example
 /// because the user added it by hand during the download.
-void JarButton::addJarsToPlan(const QStringList &paths)
+void JarDownloadBox::addJarsToPlan(const QStringList &paths)
 {
     QStringList missingFileNames;
     for (const JarDownloadInfo &jar : missingJars(m_session.plan(), m_session.packs()))
@@ -104,7 +130,7 @@ void JarButton::addJarsToPlan(const QStringList &paths)
     });
 }
 
-void JarButton::addManuallyDownloadedJars()
+void JarDownloadBox::addManuallyDownloadedJars()
 {
     QStringList paths;
     for (const JarInfo &jar : m_session.packs().jars.discoveredJars) {
@@ -115,16 +141,20 @@ void JarButton::addManuallyDownloadedJars()
         addJarsToPlan(paths);
 }
 
-void JarButton::refresh()
+void JarDownloadBox::refresh()
 {
-    const bool isRunning = m_downloadWatcher.isRunning();
+    const bool isRunning = isDownloading();
     const QStringList missingFileNames = missingJarNames(m_session);
     setVisible(isRunning || !missingFileNames.isEmpty());
     setToolTip(missingFileNames.join(u'\n'));
-    setText(isRunning ? tr("Cancel (%1 of %2 done)")
-                            .arg(m_downloadWatcher.progressValue())
-                            .arg(m_jarsBeingDownloaded.size())
-                      : tr("Download"));
+    if (!m_hasUserChosen)
+        setChecked(QSettings().value(kDownloadsJarsSettingsKey, true).toBool() &&
+                   mayNodesLackJars(DeploymentState::of(m_session)));
+    setLabel(isRunning
+                 ? tr("Downloading jars: %1 of %2")
+                       .arg(m_downloadWatcher.progressValue())
+                       .arg(m_jarsBeingDownloaded.size())
+                 : tr("Download %n missing jars first", nullptr, int(missingFileNames.size())));
 }
 
 QStringList missingJarNames(const PlanSession &session)

@@ -1,3 +1,4 @@
+#include "bundle/samplepackzip.h"
 #include "bundle/zipwriter.h"
 #include "plan/sampleplan.h"
 #include "support/fileio.h"
@@ -6,18 +7,23 @@
 #include "support/wizarddriver.h"
 
 #include <QApplication>
+#include <QFileInfo>
+#include <QLineEdit>
 #include <QTest>
 
-namespace das::tst_jarbutton {
+namespace das::tst_jardownloadbox {
 
-class TestJarButton : public QObject {
+class TestJarDownloadBox : public QObject {
     Q_OBJECT
 
 private slots:
     void manually_downloaded_jar_is_used_without_maven()
     {
         qputenv("PATH", "/nowhere");
-        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, kSamplePackProductId);
+        const QTemporaryDir folder;
+        plan.source = writeSamplePack(folder.path()).value();
+        plan.security = {};
         plan.deploymentSync = {};
         changeDatabaseType(plan.connection(), *databaseTypeOfUrl(u"jdbc:postgresql:"_s));
         test::WizardDriver driver(plan);
@@ -32,7 +38,12 @@ private slots:
         QTRY_VERIFY(!driver.session().packs().jars.jarInfoByPathInPlan.isEmpty());
 
         driver.dialogs().shouldAcceptQuestions = false;
-        driver.click(u"downloadJarsButton"_s);
+        QCOMPARE(driver.session().issuesForSettings({u"connections/*/driverJar"_s}).size(), 0);
+        driver.session().setSecret(kDatabasePasswordName, u"secret"_s);
+        driver.click(u"downloadJarsCheck"_s);
+        QTRY_VERIFY2_WITH_TIMEOUT(driver.isNextEnabled(), qPrintable(driver.reason()),
+                                  test::kBackgroundWorkTimeoutMs);
+        driver.next();
         QTRY_VERIFY(driver.dialogs().shownDialogTexts.join(u' ').contains("Downloads folder"_L1));
         const QString jar = QDir::home().filePath(u"Downloads/postgresql-42.2.29.jar"_s);
         const auto zip = createZipInMemory(
@@ -40,12 +51,13 @@ private slots:
         QVERIFY_OK(zip);
         QVERIFY_OK(writeFile(jar, zip->bytes, kPublicFileMode));
         QTRY_COMPARE(driver.session().plan().connection().driverJar, jar);
-        QVERIFY(!driver.find(u"downloadJarsButton"_s)->isVisible());
+        QVERIFY(!driver.find(u"downloadJarsCheck"_s)->isVisible());
+        QVERIFY(!QFileInfo::exists(driver.find<QLineEdit>(u"writeFolderEdit"_s)->text()));
     }
 };
 
-const test::Registration<TestJarButton, QApplication> registration;
+const test::Registration<TestJarDownloadBox, QApplication> registration;
 
-} // namespace das::tst_jarbutton
+} // namespace das::tst_jardownloadbox
 
-#include "tst_jarbutton.moc"
+#include "tst_jardownloadbox.moc"

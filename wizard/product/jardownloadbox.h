@@ -1,6 +1,7 @@
 #pragma once
 
 #include "pack/jardownloads.h"
+#include "widgets/wrappingcheckbox.h"
 
 #include <QFutureWatcher>
 #include <QPushButton>
@@ -10,19 +11,28 @@ namespace das {
 class PlanPage;
 class PlanSession;
 
-/// A button that downloads missing jars, such as a JDBC driver. It is hidden if none is missing.
+/// The check box that makes a deployment download the missing jars first, such as a JDBC driver.
+/// Clearing it cancels a download. It is hidden if none is missing.
 ///
-/// If the download from the Maven repository fails, the button offers to open the vendor's download
+/// If the download from the Maven repository fails, a dialog offers to open the vendor's download
 /// page, and adds the jar to the plan when it appears in the Downloads folder.
-class JarButton : public QPushButton {
+class JarDownloadBox : public WrappingCheckBox {
     Q_OBJECT
 
 public:
-    JarButton(PlanPage &page, PlanSession &session);
-    ~JarButton() override;
+    JarDownloadBox(PlanPage &page, PlanSession &session);
+    ~JarDownloadBox() override;
+
+    /// Returns true if jars are missing, and the user wants them downloaded.
+    bool isDownloadDue() const { return !isHidden() && isChecked(); }
+    bool isDownloading() const { return !m_jarsBeingDownloaded.isEmpty(); }
+    void download();
+
+signals:
+    /// Emitted when a download has ended. `hasAllJars` is true if the plan now has all of them.
+    void finished(bool hasAllJars);
 
 private:
-    void startOrCancelDownloads();
     void onDownloadsFinished();
     void addJarsToPlan(const QStringList &paths);
     void addManuallyDownloadedJars();
@@ -30,6 +40,7 @@ private:
 
     PlanPage &m_page;
     PlanSession &m_session;
+    bool m_hasUserChosen = false;
     /// The jars being downloaded from Maven, in the same order as the results of m_downloadWatcher.
     QList<JarDownloadInfo> m_jarsBeingDownloaded;
     /// The file names of the jars that the user was asked to download in a web browser. Each jar is
