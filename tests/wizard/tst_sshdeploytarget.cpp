@@ -558,6 +558,24 @@ private slots:
         fixture.deployAndExpectHeadline(kDeployedHeadline);
     }
 
+    void nodes_page_proposes_a_jdk_before_the_plan_is_complete()
+    {
+        WizardWithFakeNodes fixture(false);
+        QVERIFY(fixture.driver.wizard().goToStep(u"nodes"_s));
+        fixture.driver.session().update({},
+                                        [](ClusterPlan &plan) { plan.connection().host.clear(); });
+        for (const NodePlan &node : fixture.plan().nodes)
+            fixture.nodes.setCommandFailure(node.ip, u"check"_s,
+                                            "failed=Java 17\nsuitable_java=/opt/jdk8");
+        fixture.checkAgain();
+        fixture.driver.saveScreenshot(u"nodes-java"_s);
+        for (const NodePlan &node : fixture.plan().nodes)
+            fixture.nodes.setCommandFailure(node.ip, u"check"_s, {});
+        fixture.checkAgain();
+        QCOMPARE(fixture.driver.find<QLineEdit>(u"javaHomeEdit"_s)->text(), u"/opt/jdk8"_s);
+        QCOMPARE(fixture.headline(), u"7 nodes are ready"_s);
+    }
+
     void ssh_settings_are_stored_in_the_plan()
     {
         WizardWithFakeNodes fixture(false);

@@ -1,10 +1,13 @@
 #include "nodes/nodespage.h"
 
+#include "deploy/deploypanel.h"
+#include "deploy/nodecheckmessage.h"
 #include "look/colours.h"
 #include "nodes/nodeactions.h"
 #include "nodes/nodetable.h"
 #include "nodes/nodetablemodel.h"
 #include "nodes/pastepopover.h"
+#include "review/nodecheck.h"
 #include "widgets/controls.h"
 #include "widgets/emptystate.h"
 #include "widgets/form.h"
@@ -42,6 +45,7 @@ NodesPage::NodesPage(PlanSession &session)
 
     m_form = addForm();
     addAccessFields();
+    addHostCheck();
     addAdvancedFields();
 }
 
@@ -88,6 +92,7 @@ void NodesPage::load(const ClusterPlan &plan)
     m_emptyTablePlaceholder->setVisible(plan.nodes.isEmpty());
     m_nodeActions->updateActionsEnabled();
     m_form->load(plan);
+    showHostCheck();
     // Hide the option to persist the event processor's state if this DAS version does not support
     // persistence in a high-availability cluster (facts: event processing, state).
     const ProductProfile *profile = session().profile();
@@ -174,6 +179,30 @@ void NodesPage::addAccessFields()
     row->addLineEdit({u"ssh/owner"_s, u"sshOwnerEdit"_s, kNoWidthLimit, tr("owner of the folder")});
     row->addLineEdit(
         {u"cluster/javaHome"_s, u"javaHomeEdit"_s, kNoWidthLimit, tr("the Java of that user")});
+}
+
+void NodesPage::addHostCheck()
+{
+    m_hostCheck = new NodeCheck(session(), *this);
+    m_hostCheckPanel = new DeployPanel;
+    m_form->addWidget(m_hostCheckPanel);
+    connect(m_hostCheck, &NodeCheck::changed, this, &NodesPage::showHostCheck);
+    connect(m_hostCheckPanel, &DeployPanel::fixButtonClicked, this, [this] {
+        m_hostCheck->applyRemedy();
+        testConnections();
+    });
+}
+
+void NodesPage::showHostCheck()
+{
+    m_hostCheckPanel->showMessage(messageForNodeCheck(*m_hostCheck));
+    m_hostCheckPanel->setEnabled(m_hostCheck->canConnect());
+}
+
+void NodesPage::testConnections()
+{
+    if (m_hostCheck->canConnect())
+        m_hostCheck->start({.kind = DeploymentKind::Check, .allowsMissingDriver = true});
 }
 
 /// Adds the settings that few users change.

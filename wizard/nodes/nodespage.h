@@ -9,9 +9,11 @@ class QLabel;
 
 namespace das {
 
+class DeployPanel;
 class EmptyState;
 class FormRow;
 class NodeActions;
+class NodeCheck;
 class NodeTable;
 class NodeTableModel;
 class PastePopover;
@@ -25,6 +27,7 @@ public:
 
     StepStatus status() const override;
     QString helpText() const override;
+    void testConnections() override;
     bool focusField(const QString &planKey) override;
 
 protected:
@@ -35,12 +38,16 @@ private:
     QWidget *buildToolbar();
     void buildEmptyTablePlaceholder();
     void addAccessFields();
+    void addHostCheck();
+    void showHostCheck();
     void addAdvancedFields();
     void openPastePopover(const QList<QStringList> &cells);
 
     NodeTableModel *m_model;
     NodeTable *m_table;
     NodeActions *m_nodeActions;
+    NodeCheck *m_hostCheck = nullptr;
+    DeployPanel *m_hostCheckPanel = nullptr;
     /// The popover that previews pasted spreadsheet rows. It is null until the first paste.
     PastePopover *m_pastePopover = nullptr;
     EmptyState *m_emptyTablePlaceholder = nullptr;
