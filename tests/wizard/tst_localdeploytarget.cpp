@@ -327,9 +327,11 @@ private slots:
                              "WSO2 Data Analytics Server v3.1.0", kPublicFileMode));
         fixture.driver.fill(u"writeDatabasePasswordEdit"_s, u"mysql-pass"_s);
         fixture.driver.fill(u"writeSvnPasswordEdit"_s, u"svn-pass"_s);
-        QTRY_VERIFY2(fixture.headline().contains(u"cannot be changed"_s) ||
-                         fixture.headline().contains(u"in the plan"_s),
-                     qPrintable(fixture.headline()));
+        QTRY_VERIFY2_WITH_TIMEOUT(fixture.nodeStateText(4).contains(u"3.1.0"_s),
+                                  qPrintable(fixture.nodeStateText(4)),
+                                  test::kBackgroundWorkTimeoutMs);
+        QCOMPARE(fixture.nodeStateText(0), u"not compared"_s);
+        fixture.driver.saveScreenshot(u"folders-wrong"_s);
         QVERIFY(!fixture.page()->isComplete());
     }
 

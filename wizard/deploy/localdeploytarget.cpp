@@ -148,9 +148,15 @@ void LocalDeployTarget::addRowForNode(const NodePlan &node, QList<DeployRow> &ro
     if (needsPack && !QFileInfo(session().resolvePath(plan().source)).isFile())
         return addRow(DeployState::Failed,
                       tr("Choose the zip of the product pack, which is unpacked into this folder"));
-    if (preview == nullptr || !preview->refusalReason.isEmpty())
-        return addRow(DeployState::Failed,
-                      preview == nullptr ? changes().error().text() : preview->refusalReason);
+    if (preview == nullptr) {
+        const Error &error = changes().error();
+        const bool isCause =
+            QString(QDir::cleanPath(error.file) + u'/').startsWith(QDir::cleanPath(folder) + u'/');
+        return isCause ? addRow(DeployState::Failed, error.text())
+                       : addRow(DeployState::Waiting, tr("not compared"));
+    }
+    if (!preview->refusalReason.isEmpty())
+        return addRow(DeployState::Failed, preview->refusalReason);
     m_countOfFoldersToUnpack += isMissingOrEmpty(folder) ? 1 : 0;
     if (preview->move)
         return addRow(DeployState::Planned, tr("moves from %1").arg(preview->move->from));
@@ -169,7 +175,7 @@ QString LocalDeployTarget::reasonNotReady() const
     if (const auto count =
             int(std::ranges::count(m_model->rows(), DeployState::Failed, &DeployRow::state)))
         return tr("%n nodes cannot be changed", nullptr, count);
-    return m_nodesToChange.isEmpty() ? tr("Choose the folders") : QString();
+    return m_nodesToChange.isEmpty() ? readyMessage().headline : QString();
 }
 
 DeployMessage LocalDeployTarget::readyMessage() const
@@ -186,6 +192,9 @@ DeployMessage LocalDeployTarget::readyMessage() const
         return {u"hint"_s, tr("Choose the folders"),
                 tr("Choose a parent folder for all nodes, or a folder in each row. The paths on "
                    "the hosts stay as they are in the plan.")};
+    if (changes().state() == PlannedChanges::State::NotPossible)
+        return {u"error"_s, tr("The changes cannot be computed yet"), changes().error().text(),
+                tr("Chec&k again")};
     return plannedChangesMessage();
 }
 
