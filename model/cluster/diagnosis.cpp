@@ -161,6 +161,8 @@ NodeDiagnosis diagnoseNode(const ProductProfile &profile, const ClusterPlan &pla
                        .members = assessment.members,
                        .issues = assessment.issues};
     const LogFacts facts = log.value_or(LogFacts());
+    node.lacksFirstStart = node.state == ServerState::Stopped && state.isInstalled &&
+                           state.indexId.isEmpty() && !facts.first.isKnown();
     if (state.failure) {
         node.issues.removeIf([](const Issue &issue) { return issue.id == "log.missing"_L1; });
         node.issues.prepend({{.id = u"node.unreachable"_s,
@@ -267,17 +269,26 @@ bool ClusterDiagnosis::isObserved() const
     return std::ranges::any_of(nodes, &NodeDiagnosis::isObserved);
 }
 
+bool ClusterDiagnosis::lacksFirstStart() const
+{
+    return !nodes.isEmpty() && std::ranges::all_of(nodes, &NodeDiagnosis::lacksFirstStart);
+}
+
 QString ClusterDiagnosis::headline() const
 {
     static const QRegularExpression fullStop(u"[.\u3002]$"_s);
     if (!isObserved())
         return Text::tr("The cluster is not observed");
+    if (lacksFirstStart())
+        return Text::tr("The cluster was not started yet");
     if (QString failure = worstFailureSentence(verdicts); !failure.isEmpty())
         return failure.remove(fullStop);
     if (const int errors = count(Severity::Error); errors > 0)
         return Text::tr("The cluster has %n errors", nullptr, errors);
     if (std::ranges::count(nodes, ServerState::Starting, &NodeDiagnosis::state) > 0)
         return Text::tr("Servers are starting");
+    if (const auto count = int(std::ranges::count_if(nodes, &NodeDiagnosis::lacksFirstStart)))
+        return Text::tr("%n nodes were not started yet", nullptr, count);
     return std::ranges::count(verdicts, Verdict::Unknown, &FunctionVerdict::verdict) > 0
                ? Text::tr("Not everything could be checked")
                : Text::tr("The cluster works");
@@ -351,6 +362,23 @@ ClusterDiagnosis diagnose(const ProductProfile &profile, const ClusterPlan &plan
     diagnosis.issues = findServiceIssues(diagnosis.services);
     groupIssuesByCause(diagnosis, plan);
     diagnosis.verdicts = judgeFunctions(diagnosis, plan, state);
+    return diagnosis;
+}
+
+ClusterDiagnosis withFirstStartAsHint(ClusterDiagnosis diagnosis)
+{
+    for (NodeDiagnosis &node : diagnosis.nodes) {
+        for (ClusterIssue &issue : node.issues) {
+            // While other servers run, a job that fails for lack of this one remains an error.
+            const bool isHarmless = diagnosis.lacksFirstStart() || !issue.failingFunctions;
+            if (node.lacksFirstStart && isHarmless && issue.matches("start.stopped log.missing"_L1))
+                issue.severity = Severity::Hint;
+        }
+    }
+    for (FunctionVerdict &job : diagnosis.verdicts) {
+        if (diagnosis.lacksFirstStart())
+            job = {job.function, Verdict::Unknown, diagnosis.headline()};
+    }
     return diagnosis;
 }
 

@@ -47,6 +47,8 @@ struct NodeDiagnosis {
     /// The issues of this node that no other issue explains, the most harmful first.
     QList<ClusterIssue> issues = {};
     ClusterFunctions functions = {}; ///< The jobs that the running server was observed to do.
+    /// True if the server is stopped and has neither a log nor an index node ID.
+    bool lacksFirstStart = false;
 
     /// Returns true if it is known whether the server runs.
     bool isObserved() const
@@ -103,6 +105,8 @@ struct ClusterDiagnosis {
     QString summary() const;
     /// Returns true if the state of at least one server is known.
     bool isObserved() const;
+    /// Returns true if no server of the cluster has ever been started.
+    bool lacksFirstStart() const;
     /// Returns the worst verdict as a translated title, such as "Events are not being stored".
     QString headline() const;
     /// Returns a translated sentence such as "6 of 7 nodes are running."
@@ -112,5 +116,9 @@ struct ClusterDiagnosis {
 /// Diagnoses each node of `plan`. A node that `state` does not contain is ServerState::Unknown.
 ClusterDiagnosis diagnose(const ProductProfile &profile, const ClusterPlan &plan,
                           const ClusterState &state);
+
+/// Returns `diagnosis` for a user who is still setting the cluster up: a server that was never
+/// started is only a hint. Monitoring must use the original, in which it is an error.
+ClusterDiagnosis withFirstStartAsHint(ClusterDiagnosis diagnosis);
 
 } // namespace das

@@ -129,6 +129,8 @@ DiagramElementState diagramStateForDiagnosis(const NodeDiagnosis &node)
         break;
     case ServerState::Stopped:
         state = {StatusMark::Error, Text::tr("Stopped")};
+        if (node.lacksFirstStart && !node.hasError())
+            state = {StatusMark::Unknown, Text::tr("Not started")};
         break;
     case ServerState::Failed:
         state = {StatusMark::Error, Text::tr("Start failed")};

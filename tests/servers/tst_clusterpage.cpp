@@ -165,7 +165,10 @@ private slots:
         QVERIFY(!nodes.wasContactedSinceLastCall());
         page.driver.saveScreenshot(u"cluster-not-checked"_s);
         page.driver.click(u"checkClusterButton"_s);
-        QVERIFY(page.waitForNodeState(u"node1"_s, u"Stopped"_s));
+        QVERIFY(page.waitForNodeState(u"node1"_s, u"Not started"_s));
+        QCOMPARE(page.headline(), u"The cluster was not started yet"_s);
+        QCOMPARE(page.status().state, StepState::NotVisited);
+        page.driver.saveScreenshot(u"cluster-not-started"_s);
         QVERIFY(nodes.wasContactedSinceLastCall());
     }
 
@@ -214,7 +217,7 @@ private slots:
 
         page.driver.dialogs().shouldAcceptQuestions = true;
         page.driver.click(u"checkClusterButton"_s);
-        QVERIFY(page.waitForNodeState(u"node2"_s, u"Stopped"_s));
+        QVERIFY(page.waitForNodeState(u"node2"_s, u"Not started"_s));
     }
 
     void mistyped_password_is_asked_again_and_the_right_one_is_kept_data()
@@ -246,11 +249,11 @@ private slots:
 
         page.driver.click(u"checkClusterButton"_s);
         QCOMPARE(ClusterPageFixture::enterPassword(u"right"_s), question);
-        QVERIFY(page.waitForNodeState(u"node2"_s, u"Stopped"_s));
+        QVERIFY(page.waitForNodeState(u"node2"_s, u"Not started"_s));
 
         page.driver.click(u"checkClusterButton"_s);
         QCOMPARE(page.label(u"node2"_s), u"node2, Unknown"_s);
-        QVERIFY(page.waitForNodeState(u"node2"_s, u"Stopped"_s));
+        QVERIFY(page.waitForNodeState(u"node2"_s, u"Not started"_s));
     }
 
     void opening_a_deployed_plan_shows_and_checks_the_cluster()

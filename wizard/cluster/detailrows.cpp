@@ -76,6 +76,10 @@ QList<IssueRow> rowsForCluster(const ClusterDiagnosis &cluster)
         if (cause.severity != Severity::Hint)
             rows += rowsForCause(cause, cluster, {});
     }
+    if (cluster.lacksFirstStart())
+        return rows << createIssueRow(
+                   u"hint"_s, cluster.headline(),
+                   Text::tr("Click \"Start and stop\", and choose \"Start all\"."));
     for (const FunctionVerdict &job : cluster.verdicts) {
         if (job.verdict == Verdict::Unknown)
             rows.append(

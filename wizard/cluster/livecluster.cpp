@@ -211,8 +211,9 @@ void LiveCluster::restartPolling()
             [this](ClusterTask &task, const DeploymentInput &work, const NodeAccess &options) {
                 ClusterMonitor monitor(work, options);
                 while (!task.isCancelled()) {
-                    task.postToGuiThread(
-                        [this, diagnosis = monitor.poll()] { storeDiagnosis(diagnosis); });
+                    task.postToGuiThread([this, diagnosis = withFirstStartAsHint(monitor.poll())] {
+                        storeDiagnosis(diagnosis);
+                    });
                     if (!options.isLocal) {
                         task.postToGuiThread([this, plans = monitor.storedPlans()] {
                             DeploymentState::of(m_session).setStoredPlans(plans);
