@@ -190,29 +190,27 @@ void checkUnlistedHadoopHostNames(const RuleInput &input, Issues &issues)
     QSet<QString> listedOrReportedHosts;
     for (const HostEntry &host : input.plan.hosts)
         listedOrReportedHosts.insert(host.name);
-    const auto reportMissingHostsEntry = [&](const QString &planKey, const QString &name,
-                                             const QString &instruction) {
+    const auto reportMissingHostsEntry = [&](const QString &name, const QString &instruction) {
         if (name.isEmpty() || name.contains(u'.') || !isHostName(name) ||
             listedOrReportedHosts.contains(name))
             return;
         listedOrReportedHosts.insert(name); // Report each host name only once.
         issues.add(
-            planKey, Text::tr("Enter the IP address of %1").arg(name),
+            u"hosts/"_s + name, Text::tr("Enter the IP address of %1").arg(name),
             Text::tr("Every node must resolve every Hadoop host, through DNS or its hosts file."),
             manualFix(instruction));
     };
     const QString missingHostAdvice = Text::tr("Add it under Host names, or to DNS");
-    reportMissingHostsEntry(u"eventStore/hbaseMaster"_s,
-                            hostFromEndpoint(store.hbaseMaster.trimmed()), missingHostAdvice);
+    reportMissingHostsEntry(hostFromEndpoint(store.hbaseMaster.trimmed()), missingHostAdvice);
     for (const QString &name : store.zookeeperQuorum)
-        reportMissingHostsEntry(u"eventStore/zookeeperQuorum"_s, name.trimmed(), missingHostAdvice);
+        reportMissingHostsEntry(name.trimmed(), missingHostAdvice);
     const QUrl hdfs(store.hdfs.trimmed());
     if (usesHdfs(input))
         reportMissingHostsEntry(
-            u"eventStore/hdfs"_s, hdfs.host(),
-            hdfs.port() > 0 ? missingHostAdvice
-                            : Text::tr("Add it under Host names. For an HA nameservice, enter "
-                                       "the active NameNode as hdfs://host:port"));
+            hdfs.host(), hdfs.port() > 0
+                             ? missingHostAdvice
+                             : Text::tr("Add it under Host names. For an HA nameservice, enter "
+                                        "the active NameNode as hdfs://host:port"));
 }
 
 void checkInvalidHostEntryNames(const RuleInput &input, Issues &issues)

@@ -533,7 +533,7 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.product = u"wso2das-3.1.0"_s; });
     addRow("error hdfs.data-dir.not-absolute eventStore/dfsDataDir",
            [](ClusterPlan &plan) { plan.eventStore.dfsDataDir = u"dfs/data"_s; });
-    addRow("warning hosts.unlisted eventStore/zookeeperQuorum",
+    addRow("warning hosts.unlisted hosts/hbase3",
            [](ClusterPlan &plan) { plan.eventStore.zookeeperQuorum.last() = u"hbase3"_s; });
     addRow("error hosts.name.invalid hosts/a b", [](ClusterPlan &plan) {
         plan.hosts.append({u"a b"_s, u"10.0.0.1"_s});

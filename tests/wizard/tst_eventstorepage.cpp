@@ -11,6 +11,7 @@
 #include <QClipboard>
 #include <QRadioButton>
 #include <QSpinBox>
+#include <QTableView>
 
 using namespace Qt::StringLiterals;
 
@@ -35,7 +36,7 @@ private slots:
     void hosts_are_edited_in_place();
     void add_host_opens_an_empty_row();
     void remove_deletes_the_selected_hosts();
-    void button_adds_the_missing_host_names();
+    void table_lists_the_quorum_and_takes_its_addresses();
     void missing_host_names_exclude_ip_addresses();
     void paste_adds_and_updates_hosts();
     void text_is_parsed_into_host_names_and_addresses_data();
@@ -214,21 +215,21 @@ void TestEventStorePage::remove_deletes_the_selected_hosts()
     QCOMPARE(fixture.session.plan().hosts.size(), 2);
 }
 
-void TestEventStorePage::button_adds_the_missing_host_names()
+void TestEventStorePage::table_lists_the_quorum_and_takes_its_addresses()
 {
     PageFixture fixture;
-    auto *button = fixture.find<QAbstractButton>("addMissingHostsButton");
-    QVERIFY(!button->isVisible());
-    fixture.session.update(u"x"_s, [](ClusterPlan &plan) {
-        plan.hosts.removeFirst();
-        plan.eventStore.zookeeperQuorum.append(u"zk9"_s);
+    QAbstractItemModel *hosts = fixture.find<QTableView>("hostsTable")->model();
+    fixture.session.update({}, [](ClusterPlan &plan) {
+        plan.hosts.clear();
+        plan.eventStore.zookeeperQuorum = {u"zk9"_s};
+        plan.eventStore.hbaseMaster = u"zk9:60000"_s;
     });
-    QVERIFY(button->isVisible());
-    fixture.click("addMissingHostsButton");
-    QCOMPARE(fixture.session.plan().hosts.size(), 4);
-    QCOMPARE(fixture.session.plan().hosts[2].name, u"hbase1.example.com"_s);
-    QCOMPARE(fixture.session.plan().hosts[3].name, u"zk9"_s);
-    QVERIFY(!button->isVisible());
+    QCOMPARE(hosts->index(0, HostsModel::NameColumn).data().toString(), u"zk9"_s);
+    QVERIFY(!fixture.find<QAbstractButton>("advancedButton")->isChecked());
+    QCOMPARE(fixture.session.issuesForSettings({u"hosts/zk9"_s}).size(), 1);
+    QVERIFY(hosts->setData(hosts->index(0, HostsModel::AddressColumn), u"192.0.2.9"_s));
+    QCOMPARE(fixture.session.plan().hosts, QList<HostEntry>({{u"zk9"_s, u"192.0.2.9"_s}}));
+    QCOMPARE(fixture.session.issuesForSettings({u"hosts/zk9"_s}).size(), 0);
 }
 
 void TestEventStorePage::missing_host_names_exclude_ip_addresses()
@@ -290,7 +291,7 @@ void TestEventStorePage::hosts_model_stays_consistent()
     const QAbstractItemModelTester tester(&model,
                                           QAbstractItemModelTester::FailureReportingMode::QtTest);
     session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-    model.addHosts({u"a"_s, u"b"_s});
+    model.addOrUpdateHosts({{u"a"_s, {}}, {u"b"_s, {}}});
     QCOMPARE(model.rowCount(), 5);
     model.removeHosts({0, 3});
     QCOMPARE(model.rowCount(), 3);
@@ -305,9 +306,9 @@ void TestEventStorePage::tab_visits_the_fields_from_top_to_bottom()
         if (tabStop->isVisible() && tabStop->isEnabled() && tabStop->focusProxy() == nullptr)
             names.append(tabStop->objectName());
     names.removeAll(QString());
-    QCOMPARE(names.join(u' '),
-             u"hbaseRadio databaseRadio zookeeperQuorumEdit zookeeperPortEdit "
-             "hdfsEdit keepDaysEdit advancedButton hostsTable addHostButton pasteHostsButton"_s);
+    QCOMPARE(
+        names.join(u' '),
+        u"hbaseRadio databaseRadio zookeeperQuorumEdit hdfsEdit hostsTable addHostButton pasteHostsButton keepDaysEdit advancedButton"_s);
 }
 
 void TestEventStorePage::navigating_to_a_host_setting_selects_its_row()

@@ -1,4 +1,5 @@
 #include "databases/databasemodel.h"
+#include "eventstore/hostsmodel.h"
 #include "nodes/nodecolumns.h"
 #include "plan/planjson.h"
 #include "review/plannedchanges.h"
@@ -202,16 +203,14 @@ void TestWalkthrough::fillEventStorePage()
 {
     const EventStorePlan &store = m_samplePlan.eventStore;
     m_user->fill(u"zookeeperQuorumEdit"_s, store.zookeeperQuorum.join(u", "_s));
-    m_user->fill(u"zookeeperPortEdit"_s, QString::number(store.zookeeperPort));
     if (!m_user->driver().find(u"hbaseMasterEdit"_s)->isVisible())
         m_user->click(u"advancedButton"_s);
     m_user->fill(u"hbaseMasterEdit"_s, store.hbaseMaster);
     m_user->fill(u"hdfsEdit"_s, store.hdfs);
     m_user->fill(u"dfsDataDirEdit"_s, store.dfsDataDir);
+    m_user->clickCell(m_user->driver().find<QAbstractItemView>(u"hostsTable"_s), 0,
+                      HostsModel::AddressColumn);
     for (const HostEntry &host : m_samplePlan.hosts) {
-        m_user->click(u"addHostButton"_s);
-        m_user->type(host.name);
-        m_user->press(Qt::Key_Tab);
         m_user->type(host.address);
         m_user->press(Qt::Key_Return);
     }

@@ -37,26 +37,23 @@ EventStorePage::EventStorePage(PlanSession &session)
       m_issueStrip(newIssueStrip({u"hosts"_s}, u"hostsFindings"_s))
 {
     addStoreKindCards();
-    m_form->addGap();
     addZooKeeperQuorumRow();
-    m_hdfsUrlRow = m_form->addRow();
-    m_hdfsUrlRow->addLineEdit({u"eventStore/hdfs"_s, u"hdfsEdit"_s, kHostFieldWidthChars});
+    m_zooKeeperQuorumRow->addLineEdit({u"eventStore/hdfs"_s, u"hdfsEdit"_s, kHostFieldWidthChars});
     addDatabaseRow();
     m_useInnoDbRow = m_form->addRow();
     m_useInnoDbRow->addCheckBox(u"eventStore/innoDb"_s, u"innoDbCheck"_s);
-    FormRow *retentionDaysRow = m_form->addRow();
-    retentionDaysRow->addSpinBox(u"eventStore/keepDays"_s, u"keepDaysEdit"_s)
-        ->setSpecialValueText(tr("Not set"));
-    retentionDaysRow->setExplanation(
-        tr("If you enter a number, the servers permanently delete older events every night."));
-    addAdvancedRows();
-    m_form->addGap();
     m_form->addWidget(m_hostsPanel);
-    m_form->addWidget(m_issueStrip);
     m_connectionTestPanel =
         addConnectionPanel({.probes = {u"zookeeper"_s, u"hbase"_s, u"hdfs"_s},
                             .groupsResultsByServer = true,
                             .nothingChangedMessage = tr("Nothing was changed.")});
+    m_form->addWidget(m_issueStrip);
+    FormRow *retentionDaysRow = m_form->addRow();
+    retentionDaysRow->addSpinBox(u"eventStore/keepDays"_s, u"keepDaysEdit"_s)
+        ->setSpecialValueText(tr("Not set"));
+    retentionDaysRow->setExplanation(tr("If you enter a number, the servers permanently delete "
+                                        "older events and Spark results every night."));
+    addAdvancedRows();
     m_form->addWidget(new QWidget, 1); // This spacer keeps the choice cards from stretching.
 }
 
@@ -93,7 +90,7 @@ void EventStorePage::load(const ClusterPlan &plan)
     m_zooKeeperQuorumRow->setVisible(isHBase);
     m_advancedSection->setVisible(isHBase);
     m_dataFolderRow->setVisible(hasHdfs);
-    m_hdfsUrlRow->setVisible(isHBase && hasHdfs);
+    m_zooKeeperQuorumRow->setFieldVisible(u"eventStore/hdfs"_s, hasHdfs);
     m_databaseRow->setVisible(!isHBase);
     m_useInnoDbRow->setVisible(
         plan.eventStore.innoDb ||
@@ -164,12 +161,12 @@ void EventStorePage::addZooKeeperQuorumRow()
         session().endUndoMerging();
         quorumEdit->setText(plan().eventStore.zookeeperQuorum.join(u", "_s));
     });
-    m_zooKeeperQuorumRow->addSpinBox(u"eventStore/zookeeperPort"_s, u"zookeeperPortEdit"_s);
 }
 
 void EventStorePage::addAdvancedRows()
 {
     m_advancedSection = m_form->addAdvancedSection();
+    m_form->addAdvancedRow()->addSpinBox(u"eventStore/zookeeperPort"_s, u"zookeeperPortEdit"_s);
     m_form->addAdvancedRow()->addLineEdit({.fieldKey = u"eventStore/hbaseMaster"_s,
                                            .objectName = u"hbaseMasterEdit"_s,
                                            .width = kHostFieldWidthChars,

@@ -40,7 +40,6 @@ private:
     ChoiceCard *m_hbaseCard = nullptr;
     ChoiceCard *m_databaseCard = nullptr;
     FormRow *m_zooKeeperQuorumRow = nullptr;
-    FormRow *m_hdfsUrlRow = nullptr;
     FormRow *m_databaseRow = nullptr;
     FormRow *m_useInnoDbRow = nullptr;
     QWidget *m_advancedSection = nullptr;

@@ -31,24 +31,23 @@ bool HostsModel::setData(const QModelIndex &index, const QVariant &value, int ro
         return false;
     const auto editedHostField =
         index.column() == NameColumn ? &HostEntry::name : &HostEntry::address;
+    const HostEntry shown{rows()[index.row()].name, rows()[index.row()].address};
+    HostEntry edited = shown;
+    edited.*editedHostField = value.toString().trimmed();
     m_session.update(tr("change of a host"), [&](ClusterPlan &plan) {
-        plan.hosts[index.row()].*editedHostField = value.toString().trimmed();
+        if (const qsizetype i = m_hostIndexByRow[index.row()]; i < plan.hosts.size())
+            plan.hosts[i] = edited;
+        else if (edited != shown)
+            plan.hosts.append(edited);
     });
     return true;
 }
 
-QStringList HostsModel::missingHostNames() const
+int HostsModel::addEmptyHost()
 {
-    return namesMissingFromHostsTable(m_session.plan(), usesHdfs(m_session.profile()));
-}
-
-void HostsModel::addHosts(const QStringList &names)
-{
-    m_session.update(tr("%n new hosts", nullptr, static_cast<int>(names.size())),
-                     [&names](ClusterPlan &plan) {
-                         for (const QString &name : names)
-                             plan.hosts.append({name, QString()});
-                     });
+    m_session.update(tr("%n new hosts", nullptr, 1),
+                     [](ClusterPlan &plan) { plan.hosts.emplaceBack(); });
+    return rowCount() - 1;
 }
 
 void HostsModel::addOrUpdateHosts(const QList<HostEntry> &hosts)
@@ -68,10 +67,10 @@ void HostsModel::removeHosts(const QList<int> &rowNumbers)
 {
     const bool removesSingleHost = rowNumbers.size() == 1;
     m_session.update(removesSingleHost ? tr("removal of a host") : tr("removal of hosts"),
-                     [&rowNumbers](ClusterPlan &plan) {
+                     [&](ClusterPlan &plan) {
                          QList<HostEntry> remainingHosts;
                          for (int i = 0; i < plan.hosts.size(); ++i) {
-                             if (!rowNumbers.contains(i))
+                             if (!rowNumbers.contains(m_hostIndexByRow.indexOf(i)))
                                  remainingHosts.append(plan.hosts[i]);
                          }
                          plan.hosts = remainingHosts;
@@ -83,7 +82,18 @@ void HostsModel::reload()
     const QList<HadoopHost> hadoopServiceHosts =
         hadoopHosts(m_session.plan(), usesHdfs(m_session.profile()));
     QList<HadoopHost> rows;
-    for (const HostEntry &entry : m_session.plan().hosts) {
+    QList<HostEntry> entries = m_session.plan().hosts;
+    for (const QString &name :
+         namesMissingFromHostsTable(m_session.plan(), usesHdfs(m_session.profile())))
+        entries.append({name, {}});
+    m_hostIndexByRow.resize(entries.size());
+    std::iota(m_hostIndexByRow.begin(), m_hostIndexByRow.end(), 0);
+    std::ranges::stable_sort(m_hostIndexByRow, {}, [&](qsizetype i) {
+        return std::ranges::find(hadoopServiceHosts, entries[i].name, &HadoopHost::name) -
+               hadoopServiceHosts.begin();
+    });
+    for (const qsizetype i : std::as_const(m_hostIndexByRow)) {
+        const HostEntry &entry = entries[i];
         QStringList serviceNames;
         for (const HadoopHost &host : hadoopServiceHosts) {
             if (host.name == entry.name || host.name == entry.address)

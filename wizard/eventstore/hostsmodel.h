@@ -7,7 +7,8 @@ namespace das {
 
 class PlanSession;
 
-/// An editable table model of the plan's host names and their IP addresses.
+/// An editable table model of the plan's host names and their IP addresses. The Hadoop hosts come
+/// first and always have a row, which joins the plan when it is edited.
 class HostsModel : public RowsModel<HadoopHost> {
     Q_OBJECT
 
@@ -18,9 +19,8 @@ public:
 
     bool setData(const QModelIndex &index, const QVariant &value, int role) override;
 
-    /// Returns the names of the ZooKeeper, HBase master and NameNode hosts that have no row.
-    QStringList missingHostNames() const;
-    void addHosts(const QStringList &names);
+    /// Adds a host without a name, and returns its row.
+    int addEmptyHost();
     /// Adds `hosts` to the plan. A host that is already listed gets the new address.
     void addOrUpdateHosts(const QList<HostEntry> &hosts);
     void removeHosts(const QList<int> &rowNumbers);
@@ -29,6 +29,8 @@ private:
     void reload();
 
     PlanSession &m_session;
+    /// The index of each row in the hosts of the plan. It is beyond their end for an unlisted host.
+    QList<qsizetype> m_hostIndexByRow;
 };
 
 } // namespace das

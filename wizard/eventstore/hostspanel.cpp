@@ -4,7 +4,6 @@
 #include "eventstore/hostsmodel.h"
 #include "session/plansession.h"
 #include "widgets/controls.h"
-#include "widgets/emptystate.h"
 #include "widgets/plantable.h"
 #include "widgets/secondarylabel.h"
 
@@ -23,8 +22,6 @@ namespace das {
 namespace {
 
 constexpr int kMinHostRows = 3;
-/// The height, in table rows, that the empty table needs to show its "No host names" message.
-constexpr int kEmptyTableHeightInRows = 4;
 
 } // namespace
 
@@ -39,10 +36,7 @@ HostsPanel::HostsPanel(PlanSession &session)
     m_table->setModel(m_model);
     layout->addWidget(m_table);
     layout->addWidget(createButtonRow());
-    m_emptyState = new EmptyState(
-        u"server"_s, tr("No host names"),
-        tr("Every node must resolve every Hadoop host, through DNS or its hosts file."),
-        m_table->viewport());
+    m_table->setVisibleRowRange(kMinHostRows);
     connect(m_table, &PlanTable::removeRequested, this, &HostsPanel::removeSelectedHosts);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &HostsPanel::updateControls);
@@ -69,7 +63,7 @@ QWidget *HostsPanel::createHeadingRow()
     layout->addWidget(newHeading(tr("Host names")), 0, Qt::AlignTop);
     layout->addWidget(
         new SecondaryLabel(
-            tr("Every node must resolve these names. The runbook lists them for its hosts file.")),
+            tr("Enter an address for each name that the nodes cannot resolve through DNS.")),
         1, Qt::AlignTop);
     return heading;
 }
@@ -78,18 +72,15 @@ QWidget *HostsPanel::createButtonRow()
 {
     auto *buttons = new QWidget;
     auto *layout = newLayout<QHBoxLayout>(buttons);
-    QPushButton *addHostButton = newButton(tr("&Add host"), u"addHostButton"_s);
-    m_addMissingHostsButton = newButton({}, u"addMissingHostsButton"_s);
-    QPushButton *pasteButton = newButton(tr("Pas&te"), u"pasteHostsButton"_s);
+    QPushButton *addHostButton = newLinkButton(tr("&Add host"), u"addHostButton"_s);
+    QPushButton *pasteButton = newLinkButton(tr("Pas&te"), u"pasteHostsButton"_s);
     pasteButton->setToolTip(
         tr("Paste lines of a hosts file, or names and addresses from a spreadsheet"));
-    m_removeButton = newButton(tr("&Remove"), u"removeHostButton"_s);
+    m_removeButton = newLinkButton(tr("&Remove"), u"removeHostButton"_s);
     connect(addHostButton, &QPushButton::clicked, this, &HostsPanel::addHost);
-    connect(m_addMissingHostsButton, &QPushButton::clicked, this, &HostsPanel::addMissingHosts);
     connect(pasteButton, &QPushButton::clicked, this, &HostsPanel::paste);
     connect(m_removeButton, &QPushButton::clicked, this, &HostsPanel::removeSelectedHosts);
-    for (QPushButton *button :
-         {addHostButton, m_addMissingHostsButton, pasteButton, m_removeButton})
+    for (QPushButton *button : {addHostButton, pasteButton, m_removeButton})
         layout->addWidget(button);
     layout->addStretch(1);
     return buttons;
@@ -97,21 +88,10 @@ QWidget *HostsPanel::createButtonRow()
 
 void HostsPanel::addHost()
 {
-    const int row = m_model->rowCount();
-    m_model->addHosts({QString()});
+    const int row = m_model->addEmptyHost();
     const QModelIndex name = m_model->index(row, HostsModel::NameColumn);
     m_table->setCurrentIndex(name);
     m_table->edit(name);
-}
-
-void HostsPanel::addMissingHosts()
-{
-    const int row = m_model->rowCount();
-    m_model->addHosts(m_model->missingHostNames());
-    const QModelIndex address = m_model->index(row, HostsModel::AddressColumn);
-    m_table->setCurrentIndex(address);
-    m_table->setFocus(Qt::OtherFocusReason);
-    m_table->edit(address);
 }
 
 void HostsPanel::paste()
@@ -148,13 +128,7 @@ void HostsPanel::removeSelectedHosts()
 
 void HostsPanel::updateControls()
 {
-    const auto missingHostCount = static_cast<int>(m_model->missingHostNames().size());
-    m_addMissingHostsButton->setText(tr("Add %n &missing names", nullptr, missingHostCount));
-    m_addMissingHostsButton->setVisible(missingHostCount > 0);
     m_removeButton->setEnabled(m_table->selectionModel()->hasSelection());
-    const bool isEmpty = m_model->rowCount() == 0;
-    m_emptyState->setVisible(isEmpty);
-    m_table->setVisibleRowRange(isEmpty ? kEmptyTableHeightInRows : kMinHostRows);
 }
 
 } // namespace das

@@ -6,7 +6,6 @@ class QPushButton;
 
 namespace das {
 
-class EmptyState;
 class HostsModel;
 class PlanSession;
 class PlanTable;
@@ -30,14 +29,11 @@ private:
     QWidget *createHeadingRow();
     QWidget *createButtonRow();
     void addHost();
-    void addMissingHosts();
     void removeSelectedHosts();
     void updateControls();
 
     HostsModel *m_model;
     PlanTable *m_table;
-    EmptyState *m_emptyState;
-    QPushButton *m_addMissingHostsButton = nullptr;
     QPushButton *m_removeButton = nullptr;
 };
 

@@ -296,6 +296,9 @@ void FormRow::addField(const QString &label, QWidget *field, const QString &fiel
     m_fieldLayout->addWidget(field, kFieldGridRow, m_columnCount++);
     if (qobject_cast<QLineEdit *>(field) != nullptr || qobject_cast<QSpinBox *>(field) != nullptr)
         field->installEventFilter(this);
+    // Tab reaches all fields of the row before the buttons of their issues.
+    if (!m_fieldBindings.isEmpty())
+        setTabOrder(m_fieldBindings.last().field, field);
     addBinding(fieldKey, field, width, load);
 }
 
