@@ -193,7 +193,8 @@ void checkOneRolePerNode(const RuleInput &input, Issues &issues)
 /// Reports roles that only one node has, because high availability needs two nodes per role
 /// (facts: clustering, patterns).
 ///
-/// The receiver role has a separate rule, checkSingleReceiver().
+/// The receiver role has a separate rule, checkSingleReceiver(). WSO2's own pattern has only one
+/// dashboard node.
 void checkTwoNodesPerRole(const RuleInput &input, Issues &issues)
 {
     if (input.plan.pattern != Pattern::FullyDistributed)
@@ -207,8 +208,6 @@ void checkTwoNodesPerRole(const RuleInput &input, Issues &issues)
                        Text::tr("Add a second indexer node"));
     reportIfSingleNode(Role::Analyzer, Text::tr("Only one analyzer node"),
                        Text::tr("Add a second analyzer node"));
-    reportIfSingleNode(Role::Dashboard, Text::tr("Only one dashboard node"),
-                       Text::tr("Add a second dashboard node"));
 }
 
 /// Reports a cluster with only one receiver. High-availability event processing needs one active

@@ -122,8 +122,7 @@ void TestCheckCommand::sample_plan_has_no_errors()
     const Run result =
         run({u"check"_s, savePlan(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s))});
     QCOMPARE(result.exitCode, int(ExitDone));
-    QVERIFY(result.out.contains("hint  pattern.fully-distributed.two-each  nodes  Only one "
-                                "dashboard node. Add a second dashboard node\n"));
+    QVERIFY(!result.out.contains("pattern.fully-distributed.two-each"));
     QVERIFY(result.err.contains("errors: 0"));
 }
 

@@ -309,8 +309,7 @@ private slots:
         }
         const QStringList expected{
             u"bEdit"_s,      u"bList"_s,    u"backButton"_s,        u"nextButton"_s,
-            u"planButton"_s, u"stepList"_s, u"allFindingsButton"_s, u"allClustersButton"_s,
-            u"helpButton"_s};
+            u"planButton"_s, u"stepList"_s, u"allClustersButton"_s, u"helpButton"_s};
         QCOMPARE(focusedWidgetNames, expected);
     }
 

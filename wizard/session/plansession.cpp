@@ -92,6 +92,15 @@ bool isResolvedByDeployment(const Issue &issue)
            (issue.severity != Severity::Error && issue.fix.label.contains("--fetch-jars"_L1));
 }
 
+/// Returns true for a hint that follows from a choice alone, and that the page of that choice
+/// states.
+bool isExplainedBesideItsField(const Issue &issue)
+{
+    static const QStringList ids{u"pattern.minimum-ha.split-brain"_s, u"pack.purging"_s,
+                                 u"purging.all-tables"_s};
+    return ids.contains(issue.id);
+}
+
 /// Adapts the advice for correcting an issue to the graphical wizard. Advice to run a command, such
 /// as "das-setup keys --renew", is replaced with advice on which button to click.
 Fix adaptFixAdviceToGui(const Fix &fix)
@@ -192,6 +201,7 @@ const QList<Issue> &PlanSession::issues() const
     if (!m_isIssueCacheValid && !m_isValidationDeferred) {
         m_issues = validate(m_plan, profile(), m_packInspectionResults);
         m_issues.removeIf(isResolvedByDeployment);
+        m_issues.removeIf(isExplainedBesideItsField);
         for (Issue &issue : m_issues) {
             issue.fix = adaptFixAdviceToGui(issue.fix);
             if (issue.id == "keystore.unusable"_L1 &&

@@ -203,7 +203,8 @@ void ProductPage::addDeploymentPatternCards()
     addCard(Pattern::FullyDistributed, tr("&Fully distributed"),
             tr("Separate nodes for receiving, analysis, indexing and dashboards."));
     addCard(Pattern::MinimumHa, tr("&Minimum high availability"),
-            tr("Two identical nodes. If one fails, the other takes over."));
+            tr("Two identical nodes. If one fails, the other takes over.") + u' ' +
+                tr("If the network between them fails, both become active."));
     addCard(Pattern::Custom, tr("&Custom"), tr("Any number of nodes with any mix of roles."));
     body()->addLayout(ChoiceCard::createRow(m_cards.values()));
 }
