@@ -107,6 +107,8 @@ void ProductPage::load(const ClusterPlan &plan)
             m_clusterNameEdit->setText(plan.name);
         m_pack->load(plan);
         m_productChoice->load(plan);
+        const std::optional<PackInspectionResult> &pack = session().packs().source;
+        m_productChoice->setVisible(!pack || pack->productId != plan.product);
     }
     const ProductProfile *profile =
         session().isValidationDeferred() ? nullptr : session().profile();
