@@ -298,7 +298,6 @@ private slots:
         QVERIFY(session.isModified());
         QVERIFY_OK(session.save(path));
         QVERIFY(!session.isModified());
-        QVERIFY(session.saveStatusText().startsWith(u"Saved "_s));
         QCOMPARE(session.name(), u"orders"_s);
 
         PlanSession reopenedSession;

@@ -497,12 +497,12 @@ private slots:
         driver.wizard().files().save();
         QCOMPARE(driver.dialogs().shownDialogTexts.filter(u"a has changed on disk"_s).size(), 1);
         QCOMPARE(*readFile(path), externallyEditedContent);
-        QVERIFY(driver.wizard().isWindowModified());
+        QVERIFY(driver.session().isModified());
 
         driver.dialogs().shouldAcceptQuestions = true;
         driver.wizard().files().save();
         QVERIFY(readFile(path)->contains("more"));
-        QVERIFY(!driver.wizard().isWindowModified());
+        QVERIFY(!driver.session().isModified());
     }
 
     void plan_dropped_on_the_window_is_opened()
@@ -533,15 +533,30 @@ private slots:
         QCOMPARE(driver.session().plan(), validPlan());
     }
 
+    void plan_saves_itself_unless_its_file_has_changed()
+    {
+        FivePageWizardDriver driver;
+        const QString path = driver.files().path(u"a.dasplan"_s);
+        QVERIFY_OK(driver.session().save(path));
+        driver.fill(u"aEdit"_s, u"typed"_s);
+        QTRY_VERIFY(readFile(path)->contains("typed"));
+
+        const QByteArray editedElsewhere = *readFile(path) + "\n";
+        QVERIFY_OK(writeFile(path, editedElsewhere, kPublicFileMode));
+        driver.fill(u"aEdit"_s, u"more"_s);
+        QTRY_COMPARE(driver.find<QLabel>(u"planState"_s)->text(), u"Not saved"_s);
+        QCOMPARE(*readFile(path), editedElsewhere);
+    }
+
     void title_shows_the_plan_name_and_no_secret()
     {
         FivePageWizardDriver driver;
         driver.session().setSecrets({{kDatabasePasswordName, u"sesame"_s}});
-        QCOMPARE(driver.wizard().windowTitle(), u"New plan[*] - DAS Setup"_s);
+        QCOMPARE(driver.wizard().windowTitle(), u"New plan - DAS Setup"_s);
         driver.dialogs().path = driver.files().path(u"orders.dasplan"_s);
         driver.wizard().files().save();
-        QCOMPARE(driver.wizard().windowTitle(), u"orders[*] - DAS Setup"_s);
-        QVERIFY(!driver.wizard().isWindowModified());
+        QCOMPARE(driver.wizard().windowTitle(), u"orders - DAS Setup"_s);
+        QVERIFY(!driver.session().isModified());
     }
 
     void page_aligns_with_the_side_panel_and_the_footer()

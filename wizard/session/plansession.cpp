@@ -396,15 +396,6 @@ QString PlanSession::defaultPlanFolder() const
     return QDir::homePath() + u"/das-setup/"_s + folderName;
 }
 
-QString PlanSession::saveStatusText() const
-{
-    if (isModified())
-        return tr("Unsaved changes");
-    if (m_savedAt.isValid())
-        return tr("Saved %1").arg(m_savedAt.time().toString(u"HH:mm"_s));
-    return m_filePath.isEmpty() ? tr("Not saved") : tr("Saved");
-}
-
 QString PlanSession::resolvePath(const QString &path) const
 {
     return resolvePlanPath(path, m_filePath);
@@ -419,7 +410,6 @@ void PlanSession::start(const ClusterPlan &plan, bool hasUnsavedChanges, const Q
     m_currentPlanId = QUuid::createUuid().toString(QUuid::WithoutBraces);
     m_savedFileContent =
         filePath.isEmpty() ? QByteArray() : readRegularFile(filePath).value_or(QByteArray());
-    m_savedAt = {};
     m_visitedStepIds.clear();
     m_settingsEverFilledIn.clear();
     m_jarSettingsClearedByUser.clear();
@@ -484,7 +474,6 @@ Result<> PlanSession::save(const QString &path)
         planWithSavedSnapshotPaths.nodes[i].snapshot = resolvePath(savedPlan->nodes[i].snapshot);
     if (planWithSavedSnapshotPaths != m_plan)
         setPlan(planWithSavedSnapshotPaths);
-    m_savedAt = QDateTime::currentDateTime();
     setCreatedInWizard(absolutePath, bytes, m_shouldRecomputeDefaults);
     endUndoMerging();
     m_undoStack.setClean();

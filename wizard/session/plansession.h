@@ -9,7 +9,6 @@
 #include "plan/secrets.h"
 #include "support/result.h"
 
-#include <QDateTime>
 #include <QObject>
 #include <QSet>
 #include <QUndoStack>
@@ -126,10 +125,10 @@ public:
         m_shouldRecomputeDefaults = shouldRecomputeDefaults;
     }
     bool isModified() const { return !m_undoStack.isClean(); }
-    /// Returns the save status for display, such as "Unsaved changes" or "Saved 14:02".
-    QString saveStatusText() const;
     /// Returns whether the plan file has changed on disk since this session last read or wrote it.
     bool hasFileChangedOnDisk() const;
+    /// Makes hasFileChangedOnDisk() return true, for a plan that is older than its file.
+    void markFileAsChangedOnDisk() { m_savedFileContent.clear(); }
     /// Resolves a path that the user entered. A leading ~ expands to the user's home folder. A
     /// relative path is resolved against the folder of the plan file, if there is a plan file.
     QString resolvePath(const QString &path) const;
@@ -183,7 +182,6 @@ private:
     QString m_currentPlanId;
     /// The content of the plan file when it was last read or written.
     QByteArray m_savedFileContent;
-    QDateTime m_savedAt;
     QSet<QString> m_visitedStepIds;
     bool m_areAllStepsVisited = false;
     bool m_shouldRecomputeDefaults = true;

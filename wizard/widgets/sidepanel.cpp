@@ -38,12 +38,12 @@ SidePanel::SidePanel(StepModel &steps, QMenu *planMenu, QWidget *parent)
     connect(&steps, &StepModel::modelReset, this, &SidePanel::updateStepListWidth);
 }
 
-void SidePanel::showPlanName(const QString &name, const QString &saveStatusText)
+void SidePanel::showPlanName(const QString &name, const QString &subtitle)
 {
     m_planMenuButton->setText(name);
     m_planMenuButton->setAccessibleName(tr("Plan %1").arg(name));
     m_planMenuButton->updateGeometry();
-    m_saveStateLabel->setText(saveStatusText);
+    m_subtitleLabel->setText(subtitle);
 }
 
 void SidePanel::setIssueCounts(const IssueCounts &counts)
@@ -101,11 +101,11 @@ QWidget *SidePanel::createHeader(QMenu *planMenu)
         planMenu->popup(m_planMenuButton->mapToGlobal(QPoint(0, m_planMenuButton->height())));
     });
     cells->addWidget(m_planMenuButton, 0, 1, Qt::AlignLeft);
-    m_saveStateLabel = new SecondaryLabel;
-    m_saveStateLabel->setObjectName(u"planState"_s);
-    m_saveStateLabel->setFontScale(0.9);
-    m_saveStateLabel->setContentsMargins(marginsMirroredForRtl(grid.lines(1.0 / 3), 0, 0, 0));
-    cells->addWidget(m_saveStateLabel, 1, 1);
+    m_subtitleLabel = new SecondaryLabel;
+    m_subtitleLabel->setObjectName(u"planState"_s);
+    m_subtitleLabel->setFontScale(0.9);
+    m_subtitleLabel->setContentsMargins(marginsMirroredForRtl(grid.lines(1.0 / 3), 0, 0, 0));
+    cells->addWidget(m_subtitleLabel, 1, 1);
     return header;
 }
 

@@ -4,7 +4,6 @@
 
 #include <QWidget>
 
-class QLabel;
 class QMenu;
 class QToolButton;
 
@@ -22,8 +21,8 @@ class SidePanel : public QWidget {
 public:
     SidePanel(StepModel &steps, QMenu *planMenu, QWidget *parent = nullptr);
 
-    /// Shows the plan's name and its `saveStatusText`, such as "Unsaved changes" or "Saved 14:02".
-    void showPlanName(const QString &name, const QString &saveStatusText);
+    /// Shows the plan's name and a `subtitle`, such as "7 nodes" or "Not saved".
+    void showPlanName(const QString &name, const QString &subtitle);
     void setIssueCounts(const IssueCounts &counts);
     StepList *stepList() const { return m_stepList; }
     QToolButton *issuesButton() const { return m_issuesButton; }
@@ -49,7 +48,7 @@ private:
 
     StepModel &m_stepModel;
     QToolButton *m_planMenuButton = nullptr;
-    SecondaryLabel *m_saveStateLabel = nullptr;
+    SecondaryLabel *m_subtitleLabel = nullptr;
     StepList *m_stepList;
     QList<QWidget *> m_issueCountIcons;
     /// The three labels that show the number of errors, warnings and hints, in this order.

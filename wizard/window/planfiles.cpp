@@ -8,6 +8,7 @@
 #include <QDropEvent>
 #include <QFileInfo>
 #include <QMimeData>
+#include <QTimer>
 
 namespace das {
 
@@ -37,6 +38,21 @@ PlanFiles::PlanFiles(PlanSession &session, Dialogs &dialogs, QObject *parent)
       m_dialogs(&dialogs),
       m_crashRecovery(session)
 {
+    m_saveTimer.setSingleShot(true);
+    m_saveTimer.setInterval(std::chrono::seconds(2));
+    connect(&session, &PlanSession::planChanged, &m_saveTimer, qOverload<>(&QTimer::start));
+    connect(&m_saveTimer, &QTimer::timeout, this, [this] {
+        // A new plan gets its file when the user leaves the page, because its name may be
+        // incomplete.
+        if (!m_session.filePath().isEmpty())
+            saveAutomatically();
+        emit saveAttempted();
+    });
+}
+
+bool PlanFiles::hasUnsavedChanges() const
+{
+    return m_session.isModified() && (m_session.filePath().isEmpty() || !m_saveTimer.isActive());
 }
 
 void PlanFiles::open(const QString &path)
@@ -77,14 +93,13 @@ void PlanFiles::saveAs()
 
 void PlanFiles::saveAutomatically()
 {
-    if (!m_session.isModified() || m_session.plan().name.isEmpty())
-        return;
     const bool hasPlanFile = !m_session.filePath().isEmpty();
+    if (!m_session.isModified() || (!hasPlanFile && m_session.plan().name.isEmpty()))
+        return;
     const QString path =
         hasPlanFile ? m_session.filePath() : unusedPlanPath(m_session.defaultPlanFolder());
     const QString folder = QFileInfo(path).path();
-    if (hasPlanFile &&
-        (folder != m_session.defaultPlanFolder() || m_session.hasFileChangedOnDisk()))
+    if (hasPlanFile && (!QFileInfo(path).isWritable() || m_session.hasFileChangedOnDisk()))
         return;
     if (QDir().mkpath(folder) && m_session.save(path))
         addToRecentPlans();
@@ -168,6 +183,9 @@ void PlanFiles::offerRecovery()
                        tr("&Recover"), [this, plan = *planLeftByCrash](bool shouldDiscard) {
                            if (!shouldDiscard) {
                                m_session.start(plan.plan, true, plan.filePath);
+                               if (QFileInfo(plan.filePath).lastModified() >
+                                   QFileInfo(plan.recoveryFilePath).lastModified())
+                                   m_session.markFileAsChangedOnDisk();
                                m_session.setShouldRecomputeDefaults(plan.shouldRecomputeDefaults);
                                emit opened();
                            }

@@ -3,6 +3,8 @@
 #include "page/dialogs.h"
 #include "session/planrecovery.h"
 
+#include <QTimer>
+
 #include <functional>
 
 namespace das {
@@ -28,10 +30,13 @@ public:
     void startUnsavedPlan(const ClusterPlan &plan, const std::function<void()> &onStarted);
     void save();
     void saveAs();
-    /// Saves the plan without asking the user. Does nothing if the cluster has no name yet, if the
-    /// plan file is outside the default folder, or if another program has changed the file. If
-    /// saving fails, the plan stays modified, and offerToSave() asks about it later.
+    /// Saves the plan without asking the user. Does nothing if the plan has neither a file nor a
+    /// name, or if another program has changed the file. If saving fails, the plan stays modified,
+    /// and offerToSave() asks about it later. A plan that has a file is also saved shortly after
+    /// each change.
     void saveAutomatically();
+    /// Returns true if the plan has changes that are not about to be saved.
+    bool hasUnsavedChanges() const;
     /// Offers to save unsaved changes, if there are any, and then calls `onDone`. Does not call
     /// `onDone` if the user cancels or saving fails.
     void offerToSave(const std::function<void()> &onDone);
@@ -43,6 +48,8 @@ public:
 signals:
     /// Emitted after a plan has been opened or recovered.
     void opened();
+    /// Emitted after the attempt to save that follows a change, even if it has failed.
+    void saveAttempted();
 
 private:
     void saveAsync(const std::function<void()> &onDone, bool shouldAskForPath);
@@ -51,6 +58,7 @@ private:
     PlanSession &m_session;
     Dialogs *m_dialogs;
     bool m_isPlanInUse = false;
+    QTimer m_saveTimer;
     PlanRecovery m_crashRecovery;
 };
 

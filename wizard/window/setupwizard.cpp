@@ -345,6 +345,7 @@ void SetupWizard::connectSession()
             &SetupWizard::refresh);
     connect(&m_session, &PlanSession::secretsChanged, this, &SetupWizard::refreshFooter);
     connect(&m_session, &PlanSession::visitedStepsChanged, this, &SetupWizard::refreshSidePanel);
+    connect(m_planFiles, &PlanFiles::saveAttempted, this, &SetupWizard::refreshTitle);
     connect(&m_session, &PlanSession::fileStateChanged, this, &SetupWizard::refreshTitle);
     connect(&m_session, &PlanSession::planChanged, this, &SetupWizard::refreshTitle);
 }
@@ -408,10 +409,12 @@ void SetupWizard::refreshFooter()
 
 void SetupWizard::refreshTitle()
 {
-    m_sidePanel->showPlanName(m_session.name(), m_session.saveStatusText());
-    setWindowTitle(tr("%1[*] - DAS Setup")
+    m_sidePanel->showPlanName(m_session.name(),
+                              m_planFiles->hasUnsavedChanges()
+                                  ? tr("Not saved")
+                                  : tr("%n nodes", nullptr, int(m_session.plan().nodes.size())));
+    setWindowTitle(tr("%1 - DAS Setup")
                        .arg(isStartPageShown() ? m_startPage->accessibleName() : m_session.name()));
-    setWindowModified(m_session.isModified());
 }
 
 void SetupWizard::updateTabOrder()

@@ -141,8 +141,9 @@ QMenu *createPlanMenu(SetupWizard &wizard, QWidget &pages, PlanFiles &files, QUn
                   [&files] { files.open(); });
     QMenu *recentMenu = menu->addMenu(SetupWizard::tr("Open &recent plan"));
     menu->addSeparator();
-    addMenuAction(SetupWizard::tr("&Save plan"), QKeyCombination(Qt::CTRL, Qt::Key_S),
-                  [&files] { files.save(); });
+    // The plan saves itself, so this needs no menu item. The key still does what users expect.
+    QObject::connect(new QShortcut(QKeySequence::Save, &wizard), &QShortcut::activated, &files,
+                     &PlanFiles::save);
     addMenuAction(SetupWizard::tr("Save plan &as..."),
                   QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_S),
                   [&files] { files.saveAs(); });
