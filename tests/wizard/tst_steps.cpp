@@ -40,6 +40,11 @@ class TestSteps : public QObject {
     Q_OBJECT
 
 private slots:
+    void chinese_sentences_get_one_chinese_full_stop()
+    {
+        QCOMPARE(withFixInstructions(u"节点。"_s, {u"启动"_s}), u"节点。 启动。"_s);
+    }
+
     void every_plan_setting_with_an_error_has_a_page()
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);

@@ -105,6 +105,8 @@ bool isExplainedBesideItsField(const Issue &issue)
 /// as "das-setup keys --renew", is replaced with advice on which button to click.
 Fix adaptFixAdviceToGui(const Fix &fix)
 {
+    if (fix.label.contains("security/ownAdminLogin"_L1))
+        return {PlanSession::tr("Generate a password"), fix.apply};
     if (fix.label.contains("das-setup keys --renew"_L1))
         return {PlanSession::tr("With the keystore in the plan, click Renew certificate on the "
                                 "Security page")};

@@ -8,7 +8,12 @@ namespace das {
 
 QString withFullStop(const QString &text)
 {
-    return text.isEmpty() || text.endsWith(u'.') ? text : text + u'.';
+    constexpr QChar kIdeographicFullStop(0x3002);
+    if (text.isEmpty() || text.endsWith(u'.') || text.endsWith(kIdeographicFullStop))
+        return text;
+    const bool isChinese = std::ranges::any_of(
+        text, [](QChar character) { return character.script() == QChar::Script_Han; });
+    return text + (isChinese ? kIdeographicFullStop : QChar(u'.'));
 }
 
 QString withFixInstructions(const QString &sentence, const Fix &fix)

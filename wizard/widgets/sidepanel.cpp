@@ -136,7 +136,7 @@ QWidget *SidePanel::createFooter()
     m_issuesButton = new ChevronButton(Qt::RightArrow);
     m_issuesButton->setObjectName(u"allFindingsButton"_s);
     m_issuesButton->setFont(scaledFont(QApplication::font(), 0.9));
-    m_issuesButton->setText(tr("All issues"));
+    m_issuesButton->setText(tr("Plan issues"));
     connect(m_issuesButton, &QToolButton::clicked, this, &SidePanel::allIssuesRequested);
     row->addWidget(m_issuesButton);
     return footer;

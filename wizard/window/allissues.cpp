@@ -20,7 +20,7 @@ constexpr qreal kIssuesPopoverHeightLines = 18;
 AllIssues::AllIssues(WizardPages &pages, QWidget *window)
     : Popover(window),
       m_pages(pages),
-      m_issuesView(new IssuesView(u"allFindingsList"_s, tr("All issues")))
+      m_issuesView(new IssuesView(u"allFindingsList"_s, tr("Plan issues")))
 {
     setObjectName(u"allFindings"_s);
     m_issuesView->setFrameShape(QFrame::NoFrame);
