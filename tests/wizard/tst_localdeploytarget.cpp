@@ -358,6 +358,17 @@ private slots:
         QVERIFY(!QSettings().contains(inProgressKey));
     }
 
+    void plan_cannot_be_undone_during_a_deployment()
+    {
+        LocalDeploymentFixture fixture;
+        fixture.driver.session().update(
+            {}, [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
+        fixture.enterPasswords();
+        QVERIFY(!fixture.page()->validatePage());
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Z, Qt::ControlModifier);
+        QCOMPARE(fixture.driver.session().plan().cluster.domain, u"other"_s);
+    }
+
     void stopping_leaves_every_installation_folder_unchanged()
     {
         LocalDeploymentFixture fixture;

@@ -308,7 +308,8 @@ void SetupWizard::connectPage(PlanPage &page)
 
 void SetupWizard::addSidePanel()
 {
-    auto *menu = createPlanMenu(*this, *m_pages, *m_planFiles, m_session.undoStack());
+    m_undoGroup.addStack(&m_session.undoStack());
+    auto *menu = createPlanMenu(*this, *m_pages, *m_planFiles, m_undoGroup);
     m_sidePanel = new SidePanel(*m_stepModel, menu, this);
     connect(m_sidePanel, &SidePanel::stepChosen, this, &SetupWizard::goToStep);
     connect(m_sidePanel, &SidePanel::startPageRequested, this, &SetupWizard::showStartPage);
@@ -368,6 +369,7 @@ void SetupWizard::onPageEntered(int id)
 void SetupWizard::refresh()
 {
     m_planFiles->setPlanInUse(isNavigationBlocked());
+    m_undoGroup.setActiveStack(isNavigationBlocked() ? nullptr : &m_session.undoStack());
     refreshSidePanel();
     refreshFooter();
 }

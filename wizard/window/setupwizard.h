@@ -8,6 +8,7 @@
 #include "window/pagetable.h"
 
 #include <QDialog>
+#include <QUndoGroup>
 
 #include <memory>
 
@@ -133,6 +134,7 @@ private:
     SidePanel *m_sidePanel = nullptr;
     WizardFooter *m_footer = nullptr;
     AllIssues *m_issuesPopover = nullptr; ///< The issues popover, which is created on first use.
+    QUndoGroup m_undoGroup;               ///< Disables Undo and Redo while a run uses the plan.
     bool m_isCloseConfirmed = false;
     bool m_hasBeenPainted = false;
 };

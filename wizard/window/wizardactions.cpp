@@ -15,6 +15,7 @@
 #include <QKeyEvent>
 #include <QMenu>
 #include <QShortcut>
+#include <QUndoGroup>
 
 namespace das {
 
@@ -127,7 +128,7 @@ QMenu *createLanguageMenu(SetupWizard &wizard)
     return menu;
 }
 
-QMenu *createPlanMenu(SetupWizard &wizard, QWidget &pages, PlanFiles &files, QUndoStack &undoStack)
+QMenu *createPlanMenu(SetupWizard &wizard, QWidget &pages, PlanFiles &files, QUndoGroup &undoGroup)
 {
     auto *menu = new QMenu(&wizard);
     const auto addMenuAction = [menu, &wizard](const QString &text, const QKeySequence &keys,
@@ -148,8 +149,8 @@ QMenu *createPlanMenu(SetupWizard &wizard, QWidget &pages, PlanFiles &files, QUn
                   QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_S),
                   [&files] { files.saveAs(); });
     menu->addSeparator();
-    QAction *undo = undoStack.createUndoAction(menu, SetupWizard::tr("Undo"));
-    QAction *redo = undoStack.createRedoAction(menu, SetupWizard::tr("Redo"));
+    QAction *undo = undoGroup.createUndoAction(menu, SetupWizard::tr("Undo"));
+    QAction *redo = undoGroup.createRedoAction(menu, SetupWizard::tr("Redo"));
     undo->setShortcuts(QKeySequence::Undo);
     redo->setShortcut(QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_Z));
     menu->addActions({undo, redo});

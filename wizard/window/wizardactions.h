@@ -1,7 +1,7 @@
 #pragma once
 
 class QMenu;
-class QUndoStack;
+class QUndoGroup;
 class QWidget;
 
 namespace das {
@@ -17,6 +17,6 @@ QMenu *createLanguageMenu(SetupWizard &wizard);
 
 /// Creates the menu that opens when the user clicks the plan's name. The window has this menu
 /// instead of a menu bar. The caller must not delete the menu, because `wizard` owns it.
-QMenu *createPlanMenu(SetupWizard &wizard, QWidget &pages, PlanFiles &files, QUndoStack &undoStack);
+QMenu *createPlanMenu(SetupWizard &wizard, QWidget &pages, PlanFiles &files, QUndoGroup &undoGroup);
 
 } // namespace das
