@@ -13,6 +13,7 @@ import argparse
 import json
 import math
 import os
+import pathlib
 import platform
 import shutil
 import statistics
@@ -50,6 +51,7 @@ class Bench:
         return os.path.join(self.folder, name)
 
     def write_plan(self, name, nodes, **values):
+        pathlib.Path(self.path(name)).with_suffix(".secrets.json").unlink(missing_ok=True)  # Typing into the window can create it.
         with open(self.path(name), "w") as file:
             json.dump(dict(self.sample, nodes=nodes, **values), file)
         return self.path(name)
@@ -215,11 +217,11 @@ class Bench:
                        diff=lambda: self.measure(self.programs[0], "diff", self.write_cluster_plan(700)))
         # The benchmark types into each wizard page, which makes the plan invalid. The pages that need a valid plan are
         # therefore measured first.
-        pages = ["review", "start", "databases", "event-store", "nodes", "deployment-synchronizer"]
-        runs = [subprocess.run([typing, self.write_cluster_plan(200), *pages], env=self.environment, check=True, text=True,
+        pages = ["review", "cluster", "history", "security", "start", "databases", "event-store", "nodes", "deployment-synchronizer"]
+        runs = [subprocess.run([typing, self.write_cluster_plan(40), *pages], env=self.environment, check=True, text=True,
                                stdout=subprocess.PIPE).stdout.split()[1::2] for _ in range(self.runs)]
         for page, times in zip(pages, zip(*runs)):
-            print(f"{'a key, 200 nodes, ' + page:50}{statistics.median(map(float, times)):8.1f} ms", flush=True)
+            print(f"{'a click or key, 40 nodes, ' + page:50}{statistics.median(map(float, times)):8.1f} ms", flush=True)
 
 
 def write_log(path, frames):

@@ -71,8 +71,8 @@ double typeIntoPage(SetupWizard &wizard)
 
 /// Usage: das_typing PLAN PAGE...
 ///
-/// Types a character into each field of these pages. For each page, it prints the longest time for
-/// which the window did not respond, in milliseconds of CPU time.
+/// Opens these pages, and types a character into each of their fields. For each page, it prints the
+/// longest time for which the window did not respond, in milliseconds of CPU time.
 int main(int argc, char *argv[])
 {
     const QApplication application(argc, argv);
@@ -82,6 +82,9 @@ int main(int argc, char *argv[])
         std::cerr << qPrintable(opened.error().text()) << '\n';
         return 1;
     }
+    // Without these, typing on the Review page would enter them, and repeat the comparison.
+    for (const auto &name : {kDatabasePasswordName, kSvnPasswordName, kAdminPasswordName})
+        session.setSecret(name, QStringLiteral("sample"));
     // The addresses of the plan do not exist, so neither a test nor ssh may contact them.
     ConnectionTests::of(session).disableAutomaticTests();
     qputenv("PATH", {});
@@ -91,8 +94,8 @@ int main(int argc, char *argv[])
     wizard.show();
     wizardStartupLoop.exec();
     for (const QString &page : arguments.sliced(2)) {
-        wizard.goToStep(page);
-        test::measureLongestStallMs([] {});
-        std::cout << qPrintable(page) << ' ' << typeIntoPage(wizard) << std::endl;
+        const double clickMs = test::measureLongestStallMs([&] { wizard.goToStep(page); });
+        std::cout << qPrintable(page) << ' ' << std::max(clickMs, typeIntoPage(wizard))
+                  << std::endl;
     }
 }
