@@ -84,7 +84,10 @@ private slots:
         QCOMPARE(user.connectionTests().counts(probeNames).untestedOrFailedCount, 0);
         QCOMPARE(user.connectionTests().counts(probeNames).passedWithWarningsCount, 0);
         QCOMPARE(errorAndWarningCountText(countIssues(driver.session().allIssues())), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(driver.isNextEnabled(), kSandboxTimeoutMs);
         driver.saveScreenshot(u"sandbox-tested"_s);
+        user.clickAndCount(u"showChangesButton"_s);
+        driver.saveScreenshot(u"sandbox-changes"_s);
 
         user.clickAndCount(u"nextButton"_s);
         for (const NodePlan &node : user.plan().nodes) {
