@@ -112,6 +112,7 @@ void DeployPage::connectWidgets()
     });
     connect(this, &PlanPage::statusChanged, this, &DeployPage::continueAfterDownload,
             Qt::QueuedConnection);
+    connect(m_reviewView, &ReviewView::diffShownChanged, this, &DeployPage::refresh);
     connect(m_risks, &DeployRisks::changed, this, &DeployPage::statusChanged);
 }
 
@@ -326,6 +327,7 @@ void DeployPage::beginReview()
     m_passwordFields->hideAll();
     PlannedChanges::of(session()).invalidate(); // Files may have been edited since the last review.
     returnToReview();
+    m_reviewView->setDiffShown(false);
     ConnectionTests::of(session()).startMissing();
 }
 
@@ -346,13 +348,16 @@ void DeployPage::refresh()
     if (isReviewing)
         refreshReview();
     refreshHeader();
+    const bool showsDiff =
+        isReviewing && m_reviewView->isDiffShown(); // The diff needs all the room.
+    m_panel->setVisible(!showsDiff);
     m_deployMethodChooser->setChosen(m_target);
     for (DeployTarget *target : deployMethods()) {
         target->fields()->setVisible(target == m_target);
-        target->resultView()->setVisible(target == m_target &&
+        target->resultView()->setVisible(target == m_target && !showsDiff &&
                                          (!isReviewing || target->showsViewBeforeDeployment()));
     }
-    m_choices->setVisible(m_phase != DeployPhase::Writing);
+    m_choices->setVisible(m_phase != DeployPhase::Writing && !showsDiff);
     m_reviewView->setVisible(isReviewing);
     // The inputs are disabled while jars are downloaded, so that the confirmed plan cannot change.
     for (QWidget *input : std::initializer_list<QWidget *>{
@@ -422,6 +427,7 @@ void DeployPage::savePasswordsAndDeploy()
 void DeployPage::start()
 {
     m_phase = DeployPhase::Writing;
+    m_reviewView->setDiffShown(false);
     refresh();
     m_target->resultView()->setFocus(); // The main button is disabled now.
     m_target->start();

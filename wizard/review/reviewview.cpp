@@ -31,7 +31,6 @@ ReviewView::ReviewView(PlanSession &session, PlanPage &page, const NodeCheck &no
     setDiffShown(false);
     connect(m_toggleDiffButton, &QPushButton::clicked, this,
             [this] { setDiffShown(m_changesView->isHidden()); });
-    connect(&session, &PlanSession::planReplaced, this, [this] { setDiffShown(false); });
 }
 
 void ReviewView::addBelowSummary(QWidget *widget)
@@ -77,11 +76,19 @@ void ReviewView::testConnections()
     m_drawing->testConnections();
 }
 
+bool ReviewView::isDiffShown() const
+{
+    return !m_changesView->isHidden();
+}
+
 void ReviewView::setDiffShown(bool isShown)
 {
+    const bool wasShown = isDiffShown();
     m_drawing->setVisible(!isShown);
     m_changesView->setVisible(isShown);
     m_toggleDiffButton->setText(isShown ? tr("&Show drawing") : tr("&Show changes"));
+    if (isShown != wasShown)
+        emit diffShownChanged();
 }
 
 } // namespace das

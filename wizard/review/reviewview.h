@@ -35,10 +35,13 @@ public:
     /// Moves to the next change. Returns false if the diff is not shown.
     bool goToNextChange(bool forward);
     void testConnections();
-
-private:
+    bool isDiffShown() const;
     void setDiffShown(bool isShown);
 
+signals:
+    void diffShownChanged();
+
+private:
     PlannedChanges &m_changes;
     const NodeCheck &m_nodeCheck;
     ChangeSummary *m_summary;
