@@ -107,6 +107,7 @@ private slots:
             const StepState state = driver.wizard().page(step)->status().state;
             QVERIFY2(state != StepState::Warning && state != StepState::Error, qPrintable(step));
         }
+        QVERIFY(!driver.find(u"rolloutTargetRadio"_s)->isEnabled());
         QVERIFY(driver.find(u"openFolderButton"_s)->isVisible());
         QVERIFY(!driver.find(u"nextButton"_s)->isVisible());
 

@@ -369,6 +369,7 @@ void DeployPage::refresh()
 void DeployPage::refreshReview()
 {
     PlannedChanges::of(session()).request();
+    m_deployMethodChooser->setOffered(m_sshMethod, !hasOnlySampleNodes(plan()));
     m_target->refresh();
     m_reviewView->refresh(hasComparison());
     m_passwordFields->showMissingPasswordFields(m_target->missingPasswords());

@@ -49,6 +49,11 @@ void DeployTargets::setChosen(DeployTarget *method)
     m_methodCards[m_deployMethods.indexOf(method)]->setChosen(true);
 }
 
+void DeployTargets::setOffered(DeployTarget *method, bool isOffered)
+{
+    m_methodCards[m_deployMethods.indexOf(method)]->setEnabled(isOffered);
+}
+
 void DeployTargets::setOrientation(Qt::Orientation orientation)
 {
     static_cast<QBoxLayout *>(layout())->setDirection(

@@ -21,6 +21,7 @@ public:
     void setChosen(DeployTarget *method);
     /// Chooses `method` as if the user had clicked its card.
     void choose(DeployTarget *method);
+    void setOffered(DeployTarget *method, bool isOffered);
     void setOrientation(Qt::Orientation orientation);
 
 signals:

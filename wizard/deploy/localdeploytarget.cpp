@@ -121,6 +121,7 @@ void LocalDeployTarget::refresh()
     if (needsChoice && rows != m_model->rows())
         m_showFoldersCheckBox->setChecked(true);
     m_model->setRows(rows);
+    m_table->showColumn(kChooseFolderColumn);
     m_table->fitColumnsToWidth();
     addChooseFolderButtons();
 }
@@ -249,6 +250,8 @@ QString LocalDeployTarget::nextButtonText() const
 
 void LocalDeployTarget::start()
 {
+    m_table->hideColumn(kChooseFolderColumn);
+    m_table->fitColumnsToWidth();
     m_deploymentInProgressMarker.begin(session().filePath());
     DeploymentInput work = deploymentInputFromSession(session());
     work.secrets = changes().preview().passwords.secrets;
