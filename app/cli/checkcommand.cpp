@@ -1,6 +1,7 @@
 #include "cli/commands.h"
 
 #include "cli/secretsource.h"
+#include "pack/jardownloads.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -31,6 +32,7 @@ void runCheck(CommandContext &context)
     if (hasKeystore && !loadSecrets(*work, {}, context, {kKeystorePasswordName}))
         return;
     const QString &packPath = work->source;
+    addDownloadedJars(work->plan, packPath); // A deployment uses them too.
     JarSearchPaths jarSearchPaths{{}, packPath, {}};
     for (const NodePlan &node : work->plan.nodes)
         jarSearchPaths.installationFolders.append(node.currentConfigurationPath());
