@@ -6251,14 +6251,6 @@
         <translation>لم تُفتح بعد</translation>
     </message>
     <message>
-        <source>today, %1</source>
-        <translation>اليوم، %1</translation>
-    </message>
-    <message>
-        <source>yesterday, %1</source>
-        <translation>أمس، %1</translation>
-    </message>
-    <message>
         <source>%1 (custom URL)</source>
         <translation>%1 (URL مخصص)</translation>
     </message>
@@ -6425,18 +6417,6 @@
     <message>
         <source>-Xms is not a number here; change the heap size in this file</source>
         <translation>قيمة -Xms هنا ليست رقمًا؛ غيّر حجم الكومة في هذا الملف</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>هذا ليس ملفًا نصيًا. يُستبدل بالكامل.</translation>
-    </message>
-    <message>
-        <source>Changes in the file</source>
-        <translation>التغييرات في الملف</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>الملفات</translation>
     </message>
     <message>
         <source>Cannot read the pack</source>
@@ -8138,14 +8118,6 @@
     <message>
         <source>Add a second analyzer node</source>
         <translation>أضف عقدة محلل ثانية</translation>
-    </message>
-    <message>
-        <source>Only one dashboard node</source>
-        <translation>عقدة لوحة معلومات واحدة فقط</translation>
-    </message>
-    <message>
-        <source>Add a second dashboard node</source>
-        <translation>أضف عقدة لوحة معلومات ثانية</translation>
     </message>
     <message>
         <source>Checks the plan, the product pack, the keystore and the installation folders</source>
@@ -10965,163 +10937,98 @@
         <source>Its start waits for %1, whose server has ended</source>
         <translation>ينتظر بدء تشغيله %1 الذي توقف خادمه</translation>
     </message>
+    <message>
+        <source>The cluster was not started yet</source>
+        <translation>لم يُشغَّل العنقود بعد</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes were not started yet</source>
+        <translation>
+            <numerusform>العقد التي لم تُشغَّل بعد: %n</numerusform>
+            <numerusform>العقد التي لم تُشغَّل بعد: %n</numerusform>
+            <numerusform>العقد التي لم تُشغَّل بعد: %n</numerusform>
+            <numerusform>العقد التي لم تُشغَّل بعد: %n</numerusform>
+            <numerusform>العقد التي لم تُشغَّل بعد: %n</numerusform>
+            <numerusform>العقد التي لم تُشغَّل بعد: %n</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>لم تُشغَّل</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stop and remove %n nodes.</source>
+        <translation>
+            <numerusform>إيقاف العقد وإزالتها (%n).</numerusform>
+            <numerusform>إيقاف العقد وإزالتها (%n).</numerusform>
+            <numerusform>إيقاف العقد وإزالتها (%n).</numerusform>
+            <numerusform>إيقاف العقد وإزالتها (%n).</numerusform>
+            <numerusform>إيقاف العقد وإزالتها (%n).</numerusform>
+            <numerusform>إيقاف العقد وإزالتها (%n).</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stop all servers at the same time.</source>
+        <translation>إيقاف كل الخوادم في وقت واحد.</translation>
+    </message>
+    <message>
+        <source>Change files that were edited on the nodes.</source>
+        <translation>تغيير ملفات عُدّلت على العقد.</translation>
+    </message>
+    <message>
+        <source>The folder of the JDK on the hosts, which contains bin/java. Leave it empty to use the Java of the user who runs the servers.</source>
+        <translation>مجلد JDK على المضيفات، وهو الذي يحتوي على bin/java. اتركه فارغًا لاستخدام Java الخاص بالمستخدم الذي يشغّل الخوادم.</translation>
+    </message>
+    <message>
+        <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
+        <translation>المستخدم الذي يسجّل الدخول إلى المضيفات. اتركه فارغًا لاستخدام تكوين SSH لديك.</translation>
+    </message>
+    <message>
+        <source>SSH port</source>
+        <translation>منفذ SSH</translation>
+    </message>
+    <message>
+        <source>The SSH port of the nodes&apos; hosts. With 0, your SSH configuration applies.</source>
+        <translation>منفذ SSH لمضيفات العقد. عند 0 تُستخدم إعدادات SSH لديك.</translation>
+    </message>
+    <message>
+        <source>Key file</source>
+        <translation>ملف المفتاح</translation>
+    </message>
+    <message>
+        <source>The path of your private SSH key. It may be relative to the plan file. Leave it empty to use your SSH agent and configuration.</source>
+        <translation>مسار مفتاح SSH الخاص لديك. يمكن أن يكون نسبيًا إلى ملف الخطة. اتركه فارغًا لاستخدام وكيل SSH وتكوين SSH لديك.</translation>
+    </message>
+    <message>
+        <source>Jump host</source>
+        <translation>المضيف الوسيط</translation>
+    </message>
+    <message>
+        <source>The host through which this computer reaches the nodes, such as admin@gateway:2222. Leave it empty to use your SSH configuration.</source>
+        <translation>المضيف الذي يصل هذا الحاسوب عبره إلى العقد، مثل admin@gateway:2222. اتركه فارغًا لاستخدام تكوين SSH لديك.</translation>
+    </message>
+    <message>
+        <source>Run servers as</source>
+        <translation>تشغيل الخوادم بصفة</translation>
+    </message>
+    <message>
+        <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
+        <translation>المستخدم الذي يملك مجلدات التثبيت ويشغّل الخوادم. يبدّل DAS Setup إلى هذا المستخدم باستخدام sudo. اتركه فارغًا إذا كان مستخدم SSH يملك المجلدات أو كان root: عندئذ يعمل كل خادم بصفة مالك مجلده.</translation>
+    </message>
+    <message>
+        <source>Click &quot;Start and stop&quot;, and choose &quot;Start all&quot;.</source>
+        <translation>انقر «تشغيل وإيقاف» ثم اختر «تشغيل الكل».</translation>
+    </message>
+    <message>
+        <source>SSH user</source>
+        <translation>مستخدم SSH</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
     <message>
-        <source>All issues</source>
-        <translation>كل المشكلات</translation>
-    </message>
-</context>
-<context>
-    <name>das::BackupsModel</name>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1، %2</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>العقدة</translation>
-    </message>
-    <message>
-        <source>Files to restore</source>
-        <translation>الملفات المراد استعادتها</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>الملفات</translation>
-    </message>
-    <message>
-        <source>No</source>
-        <translation>لا</translation>
-    </message>
-    <message>
-        <source>Modified since</source>
-        <translation>عُدّلت لاحقًا</translation>
-    </message>
-</context>
-<context>
-    <name>das::BackupsTarget</name>
-    <message>
-        <source>Backups</source>
-        <translation>النسخ الاحتياطية</translation>
-    </message>
-    <message>
-        <source>Nodes to restore</source>
-        <translation>العقد المراد استعادتها</translation>
-    </message>
-    <message>
-        <source>Show &amp;changes</source>
-        <translation>عرض التغييرات(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Reading the backups</source>
-        <translation>جارٍ قراءة النسخ الاحتياطية</translation>
-    </message>
-    <message>
-        <source>Cannot read the backups</source>
-        <translation>تتعذر قراءة النسخ الاحتياطية</translation>
-    </message>
-    <message>
-        <source>Select the nodes to restore</source>
-        <translation>حدد العقد المراد استعادتها</translation>
-    </message>
-    <message>
-        <source>Re&amp;fresh</source>
-        <translation>تحديث(&amp;F)</translation>
-    </message>
-    <message>
-        <source>DAS Setup creates a backup before each deployment.</source>
-        <translation>ينشئ DAS Setup نسخة احتياطية قبل كل عملية نشر.</translation>
-    </message>
-    <message>
-        <source>%1 has edited files: %2. They are restored too; the edited versions are kept in das-setup-backup.</source>
-        <translation>في %1 ملفات معدَّلة: %2. ستُستعاد هي أيضًا؛ وتُحفظ النسخ المعدَّلة في das-setup-backup.</translation>
-    </message>
-    <message>
-        <source>&amp;Skip %1</source>
-        <translation>تخطي %1(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Skip edited nodes</source>
-        <translation>تخطي العقد المعدَّلة(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Files to restore: %1</source>
-        <translation>الملفات المراد استعادتها: %1</translation>
-    </message>
-    <message>
-        <source>Last deployment: %1</source>
-        <translation>آخر عملية نشر: %1</translation>
-    </message>
-    <message>
-        <source>No deployment to undo</source>
-        <translation>لا عملية نشر للتراجع عنها</translation>
-    </message>
-    <message>
-        <source>Undo the last deployment</source>
-        <translation>التراجع عن آخر عملية نشر</translation>
-    </message>
-    <message>
-        <source>The selected nodes get their previous files. Repeat this to undo earlier deployments.</source>
-        <translation>تستعيد العقد المحددة ملفاتها السابقة. كرر ذلك للتراجع عن عمليات نشر أقدم.</translation>
-    </message>
-    <message>
-        <source>&amp;Restore nodes...</source>
-        <translation>استعادة العقد(&amp;R)...</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Restore %n nodes...</source>
-        <translation>
-            <numerusform>استعادة العقد(&amp;R)...</numerusform>
-            <numerusform>استعادة عقدة واحدة(&amp;R)...</numerusform>
-            <numerusform>استعادة عقدتين(&amp;R)...</numerusform>
-            <numerusform>استعادة %n عقد(&amp;R)...</numerusform>
-            <numerusform>استعادة %n عقدة(&amp;R)...</numerusform>
-            <numerusform>استعادة %n عقدة(&amp;R)...</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restoring %n nodes</source>
-        <translation>
-            <numerusform>جارٍ استعادة العقد</numerusform>
-            <numerusform>جارٍ استعادة عقدة واحدة</numerusform>
-            <numerusform>جارٍ استعادة عقدتين</numerusform>
-            <numerusform>جارٍ استعادة %n عقد</numerusform>
-            <numerusform>جارٍ استعادة %n عقدة</numerusform>
-            <numerusform>جارٍ استعادة %n عقدة</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes are restored in one step, which cannot be stopped.</source>
-        <translation>تُستعاد العقد في خطوة واحدة لا يمكن إيقافها.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>هل تريد استعادة العقد؟</numerusform>
-            <numerusform>هل تريد استعادة عقدة واحدة؟</numerusform>
-            <numerusform>هل تريد استعادة عقدتين؟</numerusform>
-            <numerusform>هل تريد استعادة %n عقد؟</numerusform>
-            <numerusform>هل تريد استعادة %n عقدة؟</numerusform>
-            <numerusform>هل تريد استعادة %n عقدة؟</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes get the files that they had before the last deployment (%1).</source>
-        <translation>تستعيد العقد الملفات التي كانت لديها قبل آخر عملية نشر (%1).</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>استعادة(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>إلغاء</translation>
-    </message>
-    <message>
-        <source>Choose a product pack</source>
-        <translation>اختر حزمة منتج</translation>
+        <source>Plan issues</source>
+        <translation>مشكلات الخطة</translation>
     </message>
 </context>
 <context>
@@ -11167,17 +11074,6 @@
             <numerusform>إنشاء %n رزم(&amp;C)</numerusform>
             <numerusform>إنشاء %n رزمة(&amp;C)</numerusform>
             <numerusform>إنشاء %n رزمة(&amp;C)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n bundles</source>
-        <translation>
-            <numerusform>لا رزم</numerusform>
-            <numerusform>رزمة واحدة</numerusform>
-            <numerusform>رزمتان</numerusform>
-            <numerusform>%n رزم</numerusform>
-            <numerusform>%n رزمة</numerusform>
-            <numerusform>%n رزمة</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -11247,10 +11143,6 @@
         <translation>تُنشأ الرزم من الملفات الأصلية.</translation>
     </message>
     <message>
-        <source>&amp;Show</source>
-        <translation>عرض(&amp;S)</translation>
-    </message>
-    <message>
         <source>Cannot open the runbook</source>
         <translation>يتعذر فتح دليل التشغيل</translation>
     </message>
@@ -11281,10 +11173,6 @@
     <message>
         <source>The files are created here, on this computer. They are not copied to the nodes.</source>
         <translation>تُنشأ الملفات هنا، على هذا الحاسوب، ولا تُنسخ إلى العقد.</translation>
-    </message>
-    <message>
-        <source>Choos&amp;e...</source>
-        <translation>اختيار(&amp;E)...</translation>
     </message>
     <message>
         <source>&amp;Folder</source>
@@ -11328,6 +11216,18 @@
     <message>
         <source>Replace the key of deployed nodes</source>
         <translation>استبدال مفتاح العقد المنشورة</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>عرض</translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation>اختيار...</translation>
+    </message>
+    <message>
+        <source>Next, give each zip to the administrator of its node. The runbook lists the steps in order.</source>
+        <translation>بعد ذلك، سلّم كل ملف zip إلى مسؤول عقدته. يسرد دليل التشغيل الخطوات بالترتيب.</translation>
     </message>
 </context>
 <context>
@@ -11387,28 +11287,12 @@
         </translation>
     </message>
     <message>
-        <source>Comparing with the nodes...</source>
-        <translation>جارٍ المقارنة بالعقد...</translation>
-    </message>
-    <message>
-        <source>Compare with n&amp;odes</source>
-        <translation>مقارنة بالعقد(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Compare &amp;again</source>
-        <translation>إعادة المقارنة(&amp;A)</translation>
-    </message>
-    <message>
         <source>The plan differs from the nodes</source>
         <translation>تختلف الخطة عن العقد</translation>
     </message>
     <message>
         <source>Compared with the nodes at %1.</source>
         <translation>تمت المقارنة بالعقد في %1.</translation>
-    </message>
-    <message>
-        <source>The nodes could not be compared. %1</source>
-        <translation>تعذّرت مقارنة العقد. %1</translation>
     </message>
 </context>
 <context>
@@ -11581,10 +11465,6 @@ before: %2</source>
         <translation>%1 عند %2</translation>
     </message>
     <message>
-        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Deploy page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
-        <translation>ما دامت هذه الصفحة مفتوحة، يستعلم DAS Setup عن حالة كل عقدة كل بضع ثوانٍ. يستخدم إعدادات SSH من صفحة النشر، ولا يغيّر شيئًا. حدد عقدة بالفأرة أو بمفاتيح الأسهم لرؤية مشكلاتها أو قراءة سجلها أو تشغيلها. يحدد F8 العقدة التالية التي فيها مشكلة.</translation>
-    </message>
-    <message>
         <source>Send test event sends one event to each receiver, and reads it back from the event store and the index. The arrows show how far it has come.</source>
         <translation>يرسل الزر &quot;إرسال حدث اختبار&quot; حدثًا واحدًا إلى كل مستقبِل، ثم يعيد قراءته من مخزن الأحداث ومن الفهرس. تبيّن الأسهم إلى أين وصل.</translation>
     </message>
@@ -11668,6 +11548,10 @@ before: %2</source>
         <source>Cancel after this step</source>
         <translation>إلغاء بعد هذه الخطوة</translation>
     </message>
+    <message>
+        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Nodes page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
+        <translation>ما دامت هذه الصفحة مفتوحة، يسأل DAS Setup كل عقدة عن حالتها كل بضع ثوانٍ. يستخدم إعدادات SSH في صفحة العقد ولا يغيّر شيئًا. حدد عقدة بالفأرة أو بمفاتيح الأسهم لرؤية مشكلاتها أو قراءة سجلها أو تشغيلها. يحدد F8 العقدة التالية التي بها مشكلة.</translation>
+    </message>
 </context>
 <context>
     <name>das::ClusterPanel</name>
@@ -11742,6 +11626,25 @@ before: %2</source>
     <message>
         <source>&amp;Open console</source>
         <translation>فتح وحدة التحكم(&amp;O)</translation>
+    </message>
+</context>
+<context>
+    <name>das::ClusterRun</name>
+    <message>
+        <source>Stopping after the current step</source>
+        <translation>سيتم التوقف بعد الخطوة الحالية</translation>
+    </message>
+    <message>
+        <source>Changing %1: %2 of %3</source>
+        <translation>جارٍ تغيير %1: %2 من %3</translation>
+    </message>
+    <message>
+        <source>Starting the servers</source>
+        <translation>جارٍ تشغيل الخوادم</translation>
+    </message>
+    <message>
+        <source>Starting group %1 of %2</source>
+        <translation>جارٍ تشغيل المجموعة %1 من %2</translation>
     </message>
 </context>
 <context>
@@ -12127,20 +12030,8 @@ before: %2</source>
 <context>
     <name>das::DeployPage</name>
     <message>
-        <source>Deploy</source>
-        <translation>النشر</translation>
-    </message>
-    <message>
-        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
-        <translation>انشر على العقد، أو أنشئ ملفات لينشرها شخص آخر.</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>%1, today %2</source>
-        <translation>%1، اليوم %2</translation>
     </message>
     <message>
         <source>Failed</source>
@@ -12157,10 +12048,6 @@ before: %2</source>
     <message>
         <source>S&amp;ubversion password</source>
         <translation>كلمة مرور Subversion(&amp;U)</translation>
-    </message>
-    <message>
-        <source>&amp;Show</source>
-        <translation>عرض(&amp;S)</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors in the plan</source>
@@ -12183,22 +12070,6 @@ before: %2</source>
             <numerusform>أصلح %n خطأً في الخطة لنشرها</numerusform>
             <numerusform>أصلح %n خطأ في الخطة لنشرها</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>طريقة العرض</translation>
-    </message>
-    <message>
-        <source>Backups</source>
-        <translation>النسخ الاحتياطية</translation>
-    </message>
-    <message>
-        <source>Up to date</source>
-        <translation>محدَّث</translation>
-    </message>
-    <message>
-        <source>No pending changes</source>
-        <translation>لا تغييرات معلّقة</translation>
     </message>
     <message>
         <source>Comparing the files...</source>
@@ -12233,8 +12104,74 @@ before: %2</source>
         <translation>كلمة مرور %1</translation>
     </message>
     <message>
-        <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. Before it changes a running cluster, it shows what it has found on the nodes, and asks. It also asks for any password that it needs. You can stop and resume at any time.</source>
-        <translation>عبر SSH، يكوّن DAS Setup كل العقد أو لا يكوّن أيًا منها، ثم يشغّلها بالترتيب. يسجّل الدخول بمفتاح SSH الخاص بك أو بكلمة مرورك. قبل أن يغيّر عنقودًا يعمل، يعرض ما وجده على العقد ويسأل. ويطلب أيضًا أي كلمة مرور يحتاج إليها. يمكنك الإيقاف والاستئناف في أي وقت.</translation>
+        <source>Done</source>
+        <translation>تم</translation>
+    </message>
+    <message>
+        <source>Comparing</source>
+        <translation>جارٍ المقارنة</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files will change</source>
+        <translation>
+            <numerusform>لن يتغير أي ملف</numerusform>
+            <numerusform>سيتغير ملف واحد</numerusform>
+            <numerusform>سيتغير ملفان</numerusform>
+            <numerusform>ستتغير %n ملفات</numerusform>
+            <numerusform>سيتغير %n ملفًا</numerusform>
+            <numerusform>سيتغير %n ملف</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Pending changes</source>
+        <translation>تغييرات معلّقة</translation>
+    </message>
+    <message>
+        <source>Downloading the jars...</source>
+        <translation>جارٍ تنزيل ملفات jar...</translation>
+    </message>
+    <message>
+        <source>Testing the connections...</source>
+        <translation>جارٍ اختبار الاتصالات...</translation>
+    </message>
+    <message>
+        <source>Check what the next deployment will change.</source>
+        <translation>راجع ما ستغيّره عملية النشر التالية.</translation>
+    </message>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
+        <translation>يعرض الرسم الخطة، وتبيّن أسهمه مسار الأحداث. حدد بطاقة بالفأرة أو بمفاتيح الأسهم لرؤية مشكلاتها. لتغيير قيمها، اضغط Enter أو انقر نقرًا مزدوجًا. يختبر الزر &quot;اختبار الكل&quot; الاتصالات بكل الخدمات ولا يغيّر شيئًا. وينشئ الزر &quot;تصدير&quot; صورة SVG أو PNG، أو تقرير HTML.</translation>
+    </message>
+    <message>
+        <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
+        <translation>يسرد الزر &quot;عرض التغييرات&quot; كل سطر سيتغير، مع السبب. اضغط F8 للتغيير التالي، وShift+F8 للسابق، وCtrl+F للبحث. تحتفظ العقد بكلمات مرورها ما لم تختر &quot;تغيير كلمة المرور&quot;.</translation>
+    </message>
+    <message>
+        <source>Over SSH, the page first checks the hosts and compares them with the plan, which changes nothing. DAS Setup then configures all nodes or none, and starts them in order. You can stop and resume at any time.</source>
+        <translation>عبر SSH، تفحص الصفحة المضيفات أولًا وتقارنها بالخطة دون تغيير شيء. ثم يهيّئ DAS Setup كل العقد أو لا يهيّئ أيًا منها، ويشغّلها بالترتيب. يمكنك الإيقاف والاستئناف في أي وقت.</translation>
+    </message>
+    <message>
+        <source>Show &amp;cluster</source>
+        <translation>عرض العنقود(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>عرض</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>النتيجة</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %n changes?</source>
+        <translation>
+            <numerusform>هل تريد نشر التغييرات (%n)؟</numerusform>
+            <numerusform>هل تريد نشر التغييرات (%n)؟</numerusform>
+            <numerusform>هل تريد نشر التغييرات (%n)؟</numerusform>
+            <numerusform>هل تريد نشر التغييرات (%n)؟</numerusform>
+            <numerusform>هل تريد نشر التغييرات (%n)؟</numerusform>
+            <numerusform>هل تريد نشر التغييرات (%n)؟</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -12258,23 +12195,20 @@ before: %2</source>
         <source>Select &quot;%1&quot; to continue</source>
         <translation>حدد &quot;%1&quot; للمتابعة</translation>
     </message>
+    <message>
+        <source>Before you deploy</source>
+        <translation>قبل النشر</translation>
+    </message>
+    <message>
+        <source>The summary above names the nodes and files.</source>
+        <translation>يذكر الملخص أعلاه العقد والملفات.</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployTarget</name>
     <message>
         <source>If you stop, no incomplete files remain.</source>
         <translation>إذا أوقفت العملية، فلن تبقى ملفات غير مكتملة.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>لا عقد</numerusform>
-            <numerusform>عقدة واحدة</numerusform>
-            <numerusform>عقدتان</numerusform>
-            <numerusform>%n عقد</numerusform>
-            <numerusform>%n عقدة</numerusform>
-            <numerusform>%n عقدة</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -12406,10 +12340,6 @@ before: %2</source>
         <translation>اختبار اتصالات الخطة كلها (Ctrl+T)</translation>
     </message>
     <message>
-        <source>&amp;Export...</source>
-        <translation>تصدير(&amp;E)...</translation>
-    </message>
-    <message>
         <source>&amp;SVG, for web pages and editors...</source>
         <translation>SVG، لصفحات الويب والمحررات(&amp;S)...</translation>
     </message>
@@ -12424,6 +12354,10 @@ before: %2</source>
     <message>
         <source>&amp;Report as HTML...</source>
         <translation>تقرير بتنسيق HTML(&amp;R)...</translation>
+    </message>
+    <message>
+        <source>E&amp;xport...</source>
+        <translation>تصدير(&amp;X)...</translation>
     </message>
 </context>
 <context>
@@ -12537,8 +12471,8 @@ before: %2</source>
         <translation>غير معيَّن</translation>
     </message>
     <message>
-        <source>If you enter a number, the servers permanently delete older events every night.</source>
-        <translation>إذا أدخلت عددًا، تحذف الخوادم الأحداث الأقدم نهائيًا كل ليلة.</translation>
+        <source>If you enter a number, the servers permanently delete older events and Spark results every night.</source>
+        <translation>إذا أدخلت رقمًا، تحذف الخوادم كل ليلة الأحداث ونتائج Spark الأقدم نهائيًا.</translation>
     </message>
 </context>
 <context>
@@ -12620,70 +12554,93 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::HistoryTarget</name>
+    <name>das::HistoryPage</name>
     <message>
-        <source>Backups</source>
-        <translation>النسخ الاحتياطية</translation>
+        <source>Nodes: %1</source>
+        <translation>العقد: %1</translation>
     </message>
     <message>
-        <source>Deployment</source>
-        <translation>عملية النشر</translation>
+        <source>The deployments that are in effect, newest first.</source>
+        <translation>عمليات النشر السارية، الأحدث أولًا.</translation>
     </message>
     <message>
-        <source>Nodes</source>
-        <translation>العقد</translation>
+        <source>&amp;Undo last deployment...</source>
+        <translation>التراجع عن آخر نشر(&amp;U)...</translation>
     </message>
     <message>
-        <source>Changed settings</source>
-        <translation>الإعدادات المتغيرة</translation>
+        <source>Also restore files that were edited since</source>
+        <translation>استعادة الملفات التي عُدّلت لاحقًا أيضًا</translation>
     </message>
     <message>
-        <source>Deployments</source>
-        <translation>عمليات النشر</translation>
+        <source>The edited versions are kept in das-setup-backup.</source>
+        <translation>تُحفظ النسخ المعدّلة في das-setup-backup.</translation>
+    </message>
+    <message>
+        <source>Each node keeps a backup of every deployment. An undo shows what it will do, and asks first. Repeat it to undo earlier deployments.</source>
+        <translation>تحتفظ كل عقدة بنسخة احتياطية من كل نشر. يعرض التراجع ما سيفعله ويسأل أولًا. كرّره للتراجع عن عمليات نشر أقدم.</translation>
     </message>
     <message>
         <source>The nodes were not asked yet</source>
         <translation>لم تُستعلم العقد بعد</translation>
     </message>
     <message>
+        <source>Enter the address and folder of each node first.</source>
+        <translation>أدخل أولًا عنوان كل عقدة ومجلدها.</translation>
+    </message>
+    <message>
         <source>Each node keeps a backup of every deployment. Reading the list connects over SSH and changes nothing.</source>
         <translation>تحتفظ كل عقدة بنسخة احتياطية لكل عملية نشر. تجري قراءة القائمة بالاتصال عبر SSH ولا تغيّر شيئًا.</translation>
     </message>
     <message>
-        <source>&amp;Read backups</source>
-        <translation>قراءة النسخ الاحتياطية(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Reading the backups</source>
-        <translation>جارٍ قراءة النسخ الاحتياطية</translation>
+        <source>S&amp;ign in to the nodes</source>
+        <translation>الدخول إلى العقد(&amp;I)</translation>
     </message>
     <message>
         <source>Re&amp;fresh</source>
         <translation>تحديث(&amp;F)</translation>
     </message>
     <message>
+        <source>Reading the backups</source>
+        <translation>جارٍ قراءة النسخ الاحتياطية</translation>
+    </message>
+    <message>
         <source>No deployment to undo</source>
         <translation>لا عملية نشر للتراجع عنها</translation>
     </message>
-    <message>
-        <source>DAS Setup creates a backup before each deployment.</source>
-        <translation>ينشئ DAS Setup نسخة احتياطية قبل كل عملية نشر.</translation>
+    <message numerus="yes">
+        <source>%n deployments can be undone</source>
+        <translation>
+            <numerusform>عمليات النشر التي يمكن التراجع عنها: %n</numerusform>
+            <numerusform>عمليات النشر التي يمكن التراجع عنها: %n</numerusform>
+            <numerusform>عمليات النشر التي يمكن التراجع عنها: %n</numerusform>
+            <numerusform>عمليات النشر التي يمكن التراجع عنها: %n</numerusform>
+            <numerusform>عمليات النشر التي يمكن التراجع عنها: %n</numerusform>
+            <numerusform>عمليات النشر التي يمكن التراجع عنها: %n</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Last deployment: %1</source>
-        <translation>آخر عملية نشر: %1</translation>
+        <source>The list was read from the installation folders on this computer.</source>
+        <translation>قُرئت القائمة من مجلدات التثبيت على هذا الحاسوب.</translation>
     </message>
     <message>
-        <source>Before an undo changes anything, it shows what it will do.</source>
-        <translation>قبل أن يغيّر التراجع أي شيء، يعرض ما سيفعله.</translation>
+        <source>The list was read from the nodes.</source>
+        <translation>قُرئت القائمة من العقد.</translation>
     </message>
     <message>
-        <source>&amp;Undo deployment...</source>
-        <translation>التراجع عن النشر(&amp;U)...</translation>
+        <source>Close the event ports while a receiver restarts</source>
+        <translation>إغلاق منافذ الأحداث أثناء إعادة تشغيل المستقبِل</translation>
     </message>
     <message>
-        <source>&amp;Next</source>
-        <translation>التالي(&amp;N)</translation>
+        <source>View</source>
+        <translation>طريقة العرض</translation>
+    </message>
+    <message>
+        <source>Over SSH</source>
+        <translation>عبر SSH</translation>
+    </message>
+    <message>
+        <source>Into DAS_HOME folders</source>
+        <translation>في مجلدات DAS_HOME</translation>
     </message>
 </context>
 <context>
@@ -12743,18 +12700,6 @@ before: %2</source>
         <translation>أسماء المضيفات</translation>
     </message>
     <message>
-        <source>No host names</source>
-        <translation>لا أسماء مضيفات</translation>
-    </message>
-    <message>
-        <source>Every node must resolve every Hadoop host, through DNS or its hosts file.</source>
-        <translation>يجب أن تحلّ كل عقدة اسم كل مضيف Hadoop، عبر DNS أو ملف hosts الخاص بها.</translation>
-    </message>
-    <message>
-        <source>Every node must resolve these names. The runbook lists them for its hosts file.</source>
-        <translation>يجب أن تحلّ كل عقدة هذه الأسماء. يسردها دليل التشغيل لإضافتها إلى ملف hosts عليها.</translation>
-    </message>
-    <message>
         <source>&amp;Add host</source>
         <translation>إضافة مضيف(&amp;A)</translation>
     </message>
@@ -12770,16 +12715,9 @@ before: %2</source>
         <source>&amp;Remove</source>
         <translation>إزالة(&amp;R)</translation>
     </message>
-    <message numerus="yes">
-        <source>Add %n &amp;missing names</source>
-        <translation>
-            <numerusform>إضافة الأسماء الناقصة(&amp;M)</numerusform>
-            <numerusform>إضافة اسم ناقص(&amp;M)</numerusform>
-            <numerusform>إضافة اسمين ناقصين(&amp;M)</numerusform>
-            <numerusform>إضافة %n أسماء ناقصة(&amp;M)</numerusform>
-            <numerusform>إضافة %n اسمًا ناقصًا(&amp;M)</numerusform>
-            <numerusform>إضافة %n اسم ناقص(&amp;M)</numerusform>
-        </translation>
+    <message>
+        <source>Enter an address for each name that the nodes cannot resolve through DNS.</source>
+        <translation>أدخل عنوانًا لكل اسم لا تستطيع العقد تحليله عبر DNS.</translation>
     </message>
 </context>
 <context>
@@ -12868,21 +12806,6 @@ before: %2</source>
             <numerusform>%n أخرى</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n issues</source>
-        <translation>
-            <numerusform>لا مشكلات</numerusform>
-            <numerusform>مشكلة واحدة</numerusform>
-            <numerusform>مشكلتان</numerusform>
-            <numerusform>%n مشكلات</numerusform>
-            <numerusform>%n مشكلة</numerusform>
-            <numerusform>%n مشكلة</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Issues on this page</source>
-        <translation>المشكلات في هذه الصفحة</translation>
-    </message>
 </context>
 <context>
     <name>das::IssuesView</name>
@@ -12915,16 +12838,23 @@ before: %2</source>
         <translation>تنزيل ملفات jar</translation>
     </message>
     <message>
-        <source>Cancel (%1 of %2 done)</source>
-        <translation>إلغاء (تم %1 من %2)</translation>
-    </message>
-    <message>
         <source>Downloads the missing JDBC drivers and SVN client libraries.</source>
         <translation>ينزّل برامج تشغيل JDBC ومكتبات عميل SVN المفقودة.</translation>
     </message>
     <message>
-        <source>Download</source>
-        <translation>تنزيل</translation>
+        <source>Downloading jars: %1 of %2</source>
+        <translation>جارٍ تنزيل ملفات jar: %1 من %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Download %n missing jars first</source>
+        <translation>
+            <numerusform>تنزيل ملفات jar الناقصة أولًا (%n)</numerusform>
+            <numerusform>تنزيل ملفات jar الناقصة أولًا (%n)</numerusform>
+            <numerusform>تنزيل ملفات jar الناقصة أولًا (%n)</numerusform>
+            <numerusform>تنزيل ملفات jar الناقصة أولًا (%n)</numerusform>
+            <numerusform>تنزيل ملفات jar الناقصة أولًا (%n)</numerusform>
+            <numerusform>تنزيل ملفات jar الناقصة أولًا (%n)</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -13089,10 +13019,6 @@ before: %2</source>
         <source>&amp;Deploy</source>
         <translation>نشر(&amp;D)</translation>
     </message>
-    <message>
-        <source>&amp;Restore...</source>
-        <translation>استعادة(&amp;R)...</translation>
-    </message>
     <message numerus="yes">
         <source>%n nodes cannot be changed</source>
         <translation>
@@ -13151,10 +13077,6 @@ before: %2</source>
         <translation>المجلد على هذا الحاسوب</translation>
     </message>
     <message>
-        <source>In&amp;to DAS_HOME folders</source>
-        <translation>في مجلدات DAS_HOME(&amp;T)</translation>
-    </message>
-    <message>
         <source>Choose the folders</source>
         <translation>اختر المجلدات</translation>
     </message>
@@ -13191,14 +13113,6 @@ before: %2</source>
     <message>
         <source>No pending changes</source>
         <translation>لا تغييرات معلّقة</translation>
-    </message>
-    <message>
-        <source>&amp;Review changes</source>
-        <translation>مراجعة التغييرات(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Choose &amp;parent folder...</source>
-        <translation>اختيار المجلد الأب(&amp;P)...</translation>
     </message>
     <message>
         <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
@@ -13254,6 +13168,34 @@ before: %2</source>
     <message>
         <source>Create bundles</source>
         <translation>إنشاء الرزم</translation>
+    </message>
+    <message>
+        <source>&amp;Into DAS_HOME folders</source>
+        <translation>في مجلدات DAS_HOME(&amp;I)</translation>
+    </message>
+    <message>
+        <source>not compared</source>
+        <translation>لم تُقارَن</translation>
+    </message>
+    <message>
+        <source>The changes cannot be computed yet</source>
+        <translation>لا يمكن حساب التغييرات بعد</translation>
+    </message>
+    <message>
+        <source>Choose parent &amp;folder...</source>
+        <translation>اختيار المجلد الأصل(&amp;F)...</translation>
+    </message>
+    <message>
+        <source>Show the folder of each node</source>
+        <translation>عرض مجلد كل عقدة</translation>
+    </message>
+    <message>
+        <source>Press Enter in a row to choose its folder.</source>
+        <translation>اضغط Enter في صف لاختيار مجلده.</translation>
+    </message>
+    <message>
+        <source>Next, start each node on its host with &quot;sh das-setup/node.sh start&quot;. Nodes on this computer can also be started on the Cluster page.</source>
+        <translation>بعد ذلك، شغّل كل عقدة على مضيفها بالأمر &quot;sh das-setup/node.sh start&quot;. يمكن أيضًا تشغيل عقد هذا الحاسوب من صفحة العنقود.</translation>
     </message>
 </context>
 <context>
@@ -13402,41 +13344,7 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::NodeCheckRun</name>
-    <message>
-        <source>Checking the nodes</source>
-        <translation>جارٍ فحص العقد</translation>
-    </message>
-    <message>
-        <source>The nodes could not be checked</source>
-        <translation>تعذر فحص العقد</translation>
-    </message>
-    <message>
-        <source>Compare and trust the host keys</source>
-        <translation>قارن مفاتيح المضيفات وثق بها</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes cannot be reached</source>
-        <translation>
-            <numerusform>لا عقد يتعذر الوصول إليها</numerusform>
-            <numerusform>يتعذر الوصول إلى عقدة واحدة</numerusform>
-            <numerusform>يتعذر الوصول إلى عقدتين</numerusform>
-            <numerusform>يتعذر الوصول إلى %n عقد</numerusform>
-            <numerusform>يتعذر الوصول إلى %n عقدة</numerusform>
-            <numerusform>يتعذر الوصول إلى %n عقدة</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Checking %n nodes</source>
-        <translation>
-            <numerusform>جارٍ فحص العقد</numerusform>
-            <numerusform>جارٍ فحص عقدة واحدة</numerusform>
-            <numerusform>جارٍ فحص عقدتين</numerusform>
-            <numerusform>جارٍ فحص %n عقد</numerusform>
-            <numerusform>جارٍ فحص %n عقدة</numerusform>
-            <numerusform>جارٍ فحص %n عقدة</numerusform>
-        </translation>
-    </message>
+    <name>das::NodeCheck</name>
     <message>
         <source>Checks the requirements and connections of each node. Nothing is changed.</source>
         <translation>يفحص متطلبات كل عقدة واتصالاتها. لا يتغير شيء.</translation>
@@ -13444,6 +13352,18 @@ before: %2</source>
     <message>
         <source>Chec&amp;k again</source>
         <translation>إعادة الفحص(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Nodes not checked yet</source>
+        <translation>لم تُفحص العقد بعد</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k hosts</source>
+        <translation>فحص المضيفات(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Checking the nodes</source>
+        <translation>جارٍ فحص العقد</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys</source>
@@ -13457,80 +13377,12 @@ before: %2</source>
         </translation>
     </message>
     <message>
-        <source>Compare the fingerprints in the table with those of the hosts.</source>
-        <translation>قارن البصمات في الجدول ببصمات المضيفات.</translation>
+        <source>Compare the fingerprints with those of the hosts.</source>
+        <translation>قارن البصمات ببصمات المضيفات.</translation>
     </message>
     <message>
-        <source>Tr&amp;ust</source>
-        <translation>وثوق(&amp;U)</translation>
-    </message>
-    <message>
-        <source>Skip th&amp;ose nodes</source>
-        <translation>تخطي تلك العقد(&amp;O)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues</source>
-        <translation>
-            <numerusform>لا مشكلات في العقد</numerusform>
-            <numerusform>توجد مشكلات في عقدة واحدة</numerusform>
-            <numerusform>توجد مشكلات في عقدتين</numerusform>
-            <numerusform>توجد مشكلات في %n عقد</numerusform>
-            <numerusform>توجد مشكلات في %n عقدة</numerusform>
-            <numerusform>توجد مشكلات في %n عقدة</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Select a node and press Enter for details.</source>
-        <translation>حدد عقدة واضغط Enter لعرض التفاصيل.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes are ready</source>
-        <translation>
-            <numerusform>لا عقد جاهزة</numerusform>
-            <numerusform>عقدة واحدة جاهزة</numerusform>
-            <numerusform>عقدتان جاهزتان</numerusform>
-            <numerusform>%n عقد جاهزة</numerusform>
-            <numerusform>%n عقدة جاهزة</numerusform>
-            <numerusform>%n عقدة جاهزة</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Servers start in groups. Each group starts when the one before has joined.</source>
-        <translation>تبدأ الخوادم في مجموعات. تبدأ كل مجموعة بعد انضمام التي قبلها.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This takes about %n minutes.</source>
-        <translation>
-            <numerusform>يستغرق ذلك أقل من دقيقة.</numerusform>
-            <numerusform>يستغرق ذلك نحو دقيقة.</numerusform>
-            <numerusform>يستغرق ذلك نحو دقيقتين.</numerusform>
-            <numerusform>يستغرق ذلك نحو %n دقائق.</numerusform>
-            <numerusform>يستغرق ذلك نحو %n دقيقة.</numerusform>
-            <numerusform>يستغرق ذلك نحو %n دقيقة.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Check the nodes to continue</source>
-        <translation>افحص العقد للمتابعة</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k nodes</source>
-        <translation>فحص العقد(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Nodes not checked yet</source>
-        <translation>لم تُفحص العقد بعد</translation>
-    </message>
-    <message numerus="yes">
-        <source>This affects %n nodes.</source>
-        <translation>
-            <numerusform>لا يؤثر هذا في أي عقدة.</numerusform>
-            <numerusform>يؤثر هذا في عقدة واحدة.</numerusform>
-            <numerusform>يؤثر هذا في عقدتين.</numerusform>
-            <numerusform>يؤثر هذا في %n عقد.</numerusform>
-            <numerusform>يؤثر هذا في %n عقدة.</numerusform>
-            <numerusform>يؤثر هذا في %n عقدة.</numerusform>
-        </translation>
+        <source>T&amp;rust</source>
+        <translation>وثوق(&amp;R)</translation>
     </message>
     <message numerus="yes">
         <source>Cannot sign in to %n nodes</source>
@@ -13542,21 +13394,6 @@ before: %2</source>
             <numerusform>يتعذر تسجيل الدخول إلى %n عقدة</numerusform>
             <numerusform>يتعذر تسجيل الدخول إلى %n عقدة</numerusform>
         </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have warnings.</source>
-        <translation>
-            <numerusform>لا تحذيرات في العقد.</numerusform>
-            <numerusform>توجد تحذيرات في عقدة واحدة.</numerusform>
-            <numerusform>توجد تحذيرات في عقدتين.</numerusform>
-            <numerusform>توجد تحذيرات في %n عقد.</numerusform>
-            <numerusform>توجد تحذيرات في %n عقدة.</numerusform>
-            <numerusform>توجد تحذيرات في %n عقدة.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Choose another Java folder</source>
-        <translation>اختر مجلد Java آخر</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes would start with a Java that does not fit</source>
@@ -13577,64 +13414,35 @@ before: %2</source>
         <source>Use that JD&amp;K</source>
         <translation>استخدام JDK هذا(&amp;K)</translation>
     </message>
-</context>
-<context>
-    <name>das::NodeProgressModel</name>
-    <message>
-        <source>yes</source>
-        <translation>نعم</translation>
+    <message numerus="yes">
+        <source>%n nodes have issues</source>
+        <translation>
+            <numerusform>لا مشكلات في العقد</numerusform>
+            <numerusform>توجد مشكلات في عقدة واحدة</numerusform>
+            <numerusform>توجد مشكلات في عقدتين</numerusform>
+            <numerusform>توجد مشكلات في %n عقد</numerusform>
+            <numerusform>توجد مشكلات في %n عقدة</numerusform>
+            <numerusform>توجد مشكلات في %n عقدة</numerusform>
+        </translation>
     </message>
     <message>
-        <source>failed</source>
-        <translation>فشل</translation>
+        <source>The nodes could not be checked</source>
+        <translation>تعذر فحص العقد</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes are ready</source>
+        <translation>
+            <numerusform>لا عقد جاهزة</numerusform>
+            <numerusform>عقدة واحدة جاهزة</numerusform>
+            <numerusform>عقدتان جاهزتان</numerusform>
+            <numerusform>%n عقد جاهزة</numerusform>
+            <numerusform>%n عقدة جاهزة</numerusform>
+            <numerusform>%n عقدة جاهزة</numerusform>
+        </translation>
     </message>
     <message>
-        <source>in progress</source>
-        <translation>قيد التنفيذ</translation>
-    </message>
-    <message>
-        <source>no</source>
-        <translation>لا</translation>
-    </message>
-    <message>
-        <source>restored</source>
-        <translation>استُعيدت</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>العقدة</translation>
-    </message>
-    <message>
-        <source>Reached</source>
-        <translation>الوصول</translation>
-    </message>
-    <message>
-        <source>Configured</source>
-        <translation>التكوين</translation>
-    </message>
-    <message>
-        <source>Started</source>
-        <translation>التشغيل</translation>
-    </message>
-    <message>
-        <source>Joined</source>
-        <translation>الانضمام</translation>
-    </message>
-    <message>
-        <source>Latest message</source>
-        <translation>أحدث رسالة</translation>
-    </message>
-    <message>
-        <source>new key: %1</source>
-        <translation>مفتاح جديد: %1</translation>
-    </message>
-    <message>
-        <source>removed from the cluster</source>
-        <translation>أُزيلت من العنقود</translation>
-    </message>
-    <message>
-        <source>waits for other nodes</source>
-        <translation>تنتظر عقدًا أخرى</translation>
+        <source>change of the Java folder</source>
+        <translation>تغيير مجلد Java</translation>
     </message>
 </context>
 <context>
@@ -13680,22 +13488,6 @@ before: %2</source>
         <source>The table has one row per server. Enter addresses that all nodes can reach, not localhost. The cluster port is Hazelcast&apos;s; nodes on one host need different ones. The port offset is added to the server&apos;s ports, such as HTTPS 9443. The installation folder (DAS_HOME) contains the unpacked product pack. To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
         <translation>في الجدول صف لكل خادم. أدخل عناوين تستطيع كل العقد الوصول إليها، لا localhost. منفذ العنقود هو منفذ Hazelcast؛ وتحتاج العقد التي على مضيف واحد إلى منافذ مختلفة. تضاف إزاحة المنافذ إلى منافذ الخادم، مثل HTTPS 9443. يحتوي مجلد التثبيت (DAS_HOME) على حزمة المنتج بعد فك ضغطها. لتغيير عدة عقد دفعة واحدة، حدد صفوفها واكتب. يمكنك أيضًا لصق صفوف من جدول بيانات.</translation>
     </message>
-    <message>
-        <source>Roles and ports</source>
-        <translation>الأدوار والمنافذ</translation>
-    </message>
-    <message>
-        <source>Names and paths</source>
-        <translation>الأسماء والمسارات</translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>طريقة العرض</translation>
-    </message>
-    <message>
-        <source>Advanced</source>
-        <translation>متقدم</translation>
-    </message>
     <message numerus="yes">
         <source>of %n analyzers</source>
         <translation>
@@ -13729,7 +13521,7 @@ before: %2</source>
     </message>
     <message>
         <source>One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows below it.</source>
-        <translation>صف لكل عقدة. إدخال مدى مثل ⁦192.0.2.[21-27]⁩ في خلية يملأ الصفوف التي تحتها.</translation>
+        <translation>صف لكل عقدة. إدخال مدى مثل ‎192.0.2.[21-27]‎ في خلية يملأ الصفوف التي تحتها.</translation>
     </message>
     <message>
         <source>Add a node, or paste rows from a spreadsheet.</source>
@@ -13750,6 +13542,46 @@ before: %2</source>
     <message>
         <source>If a host stops responding, the other nodes take over after this time.</source>
         <translation>إذا توقف مضيف عن الاستجابة، تتولى العقد الأخرى عمله بعد هذه المهلة.</translation>
+    </message>
+    <message>
+        <source>Repeat the first value</source>
+        <translation>تكرار القيمة الأولى</translation>
+    </message>
+    <message>
+        <source>Edit rows</source>
+        <translation>تحرير الصفوف</translation>
+    </message>
+    <message>
+        <source>Show names and folders</source>
+        <translation>عرض الأسماء والمجلدات</translation>
+    </message>
+    <message>
+        <source>Show roles and ports</source>
+        <translation>عرض الأدوار والمنافذ</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>الوصول</translation>
+    </message>
+    <message>
+        <source>Bundles and folders on this computer need none of these settings.</source>
+        <translation>اتركه فارغًا إذا أردت رزمًا أو مجلدات على هذا الحاسوب فقط.</translation>
+    </message>
+    <message>
+        <source>from your SSH configuration</source>
+        <translation>من تكوين SSH لديك</translation>
+    </message>
+    <message>
+        <source>owner of the folder</source>
+        <translation>مالك المجلد</translation>
+    </message>
+    <message>
+        <source>the Java of that user</source>
+        <translation>Java الخاص بذلك المستخدم</translation>
+    </message>
+    <message>
+        <source>Not set</source>
+        <translation>غير معيَّن</translation>
     </message>
 </context>
 <context>
@@ -14082,10 +13914,6 @@ before: %2</source>
         </translation>
     </message>
     <message>
-        <source>%1 Password missing: %2.</source>
-        <translation>%1 كلمة المرور مفقودة: %2.</translation>
-    </message>
-    <message>
         <source>&amp;Go to node</source>
         <translation>انتقال إلى العقدة(&amp;G)</translation>
     </message>
@@ -14132,6 +13960,10 @@ before: %2</source>
     <message>
         <source>Publishes the dashboards on port 443. DAS Setup does not test it.</source>
         <translation>يتيح لوحات المعلومات على المنفذ 443. لا يختبره DAS Setup.</translation>
+    </message>
+    <message>
+        <source>Not tested without the password: %1.</source>
+        <translation>لم يُختبر لغياب كلمة المرور: %1.</translation>
     </message>
 </context>
 <context>
@@ -14200,28 +14032,8 @@ before: %2</source>
         <translation>خطة جديدة</translation>
     </message>
     <message>
-        <source>Unsaved changes</source>
-        <translation>تغييرات غير محفوظة</translation>
-    </message>
-    <message>
-        <source>Saved %1</source>
-        <translation>حُفظت عند %1</translation>
-    </message>
-    <message>
-        <source>Not saved</source>
-        <translation>غير محفوظة</translation>
-    </message>
-    <message>
-        <source>Saved</source>
-        <translation>محفوظة</translation>
-    </message>
-    <message>
         <source>domain named after the plan</source>
         <translation>تسمية النطاق باسم الخطة</translation>
-    </message>
-    <message>
-        <source>Click Download on the Review page</source>
-        <translation>انقر على &quot;تنزيل&quot; في صفحة المراجعة</translation>
     </message>
     <message>
         <source>change of the cluster name</source>
@@ -14254,6 +14066,10 @@ before: %2</source>
     <message>
         <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
         <translation>مع وجود مخزن المفاتيح في الخطة، انقر على &quot;تحويل إلى JKS&quot; في صفحة الأمان</translation>
+    </message>
+    <message>
+        <source>Generate a password</source>
+        <translation>توليد كلمة مرور</translation>
     </message>
 </context>
 <context>
@@ -14398,6 +14214,10 @@ before: %2</source>
     <message>
         <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Another pattern does not overwrite the values that you have entered.</source>
         <translation>اختر المنتج الموجود على العقد وكيفية توزيع الأدوار عليها. يمكنك تغيير كل شيء لاحقًا. الخطة ملف واحد بلا كلمات مرور. اختيار نمط آخر لا يستبدل القيم التي أدخلتها.</translation>
+    </message>
+    <message>
+        <source>If the network between them fails, both become active.</source>
+        <translation>إذا انقطعت الشبكة بينهما أصبحتا نشطتين معًا.</translation>
     </message>
 </context>
 <context>
@@ -14577,70 +14397,20 @@ before: %2</source>
         <source>&amp;Hide changes</source>
         <translation>إخفاء التغييرات(&amp;H)</translation>
     </message>
-</context>
-<context>
-    <name>das::ReviewPage</name>
     <message>
-        <source>Check what the next deployment will change.</source>
-        <translation>راجع ما ستغيّره عملية النشر التالية.</translation>
-    </message>
-    <message>
-        <source>Comparing</source>
-        <translation>جارٍ المقارنة</translation>
+        <source>%1. Stop them first: a running server would use old and new values at once.</source>
+        <translation>%1. أوقف الخوادم أولًا: فالخادم العامل سيستخدم القيم القديمة والجديدة في آن واحد.</translation>
     </message>
     <message numerus="yes">
-        <source>%n files will change</source>
+        <source>%n servers are running</source>
         <translation>
-            <numerusform>لن يتغير أي ملف</numerusform>
-            <numerusform>سيتغير ملف واحد</numerusform>
-            <numerusform>سيتغير ملفان</numerusform>
-            <numerusform>ستتغير %n ملفات</numerusform>
-            <numerusform>سيتغير %n ملفًا</numerusform>
-            <numerusform>سيتغير %n ملف</numerusform>
+            <numerusform>لا يعمل أي خادم</numerusform>
+            <numerusform>خادم واحد قيد التشغيل</numerusform>
+            <numerusform>خادمان قيد التشغيل</numerusform>
+            <numerusform>%n خوادم قيد التشغيل</numerusform>
+            <numerusform>%n خادمًا قيد التشغيل</numerusform>
+            <numerusform>%n خادم قيد التشغيل</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
-        <translation>يعرض الرسم الخطة، وتبيّن أسهمه مسار الأحداث. حدد بطاقة بالفأرة أو بمفاتيح الأسهم لرؤية مشكلاتها. لتغيير قيمها، اضغط Enter أو انقر نقرًا مزدوجًا. يختبر الزر &quot;اختبار الكل&quot; الاتصالات بكل الخدمات ولا يغيّر شيئًا. وينشئ الزر &quot;تصدير&quot; صورة SVG أو PNG، أو تقرير HTML.</translation>
-    </message>
-    <message>
-        <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
-        <translation>يسرد الزر &quot;عرض التغييرات&quot; كل سطر سيتغير، مع السبب. اضغط F8 للتغيير التالي، وShift+F8 للسابق، وCtrl+F للبحث. تحتفظ العقد بكلمات مرورها ما لم تختر &quot;تغيير كلمة المرور&quot;.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Drivers: %n files are missing.</source>
-        <translation>
-            <numerusform>برامج التشغيل: لا ملفات مفقودة.</numerusform>
-            <numerusform>برامج التشغيل: ملف واحد مفقود.</numerusform>
-            <numerusform>برامج التشغيل: ملفان مفقودان.</numerusform>
-            <numerusform>برامج التشغيل: %n ملفات مفقودة.</numerusform>
-            <numerusform>برامج التشغيل: %n ملفًا مفقودًا.</numerusform>
-            <numerusform>برامج التشغيل: %n ملف مفقود.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Show drawing</source>
-        <translation>عرض الرسم(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Show changes</source>
-        <translation>عرض التغييرات(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Nodes not compared</source>
-        <translation>لم تُقارَن العقد</translation>
-    </message>
-    <message>
-        <source>Pending changes</source>
-        <translation>تغييرات معلّقة</translation>
-    </message>
-    <message>
-        <source>If the cluster is deployed, the page signs in to the nodes and compares the plan with them. Otherwise, click Compare with nodes. The comparison changes nothing.</source>
-        <translation>إذا كان العنقود منشورًا، تسجّل الصفحة الدخول إلى العقد وتقارن الخطة بها. وإلا فانقر على &quot;مقارنة بالعقد&quot;. لا تغيّر المقارنة شيئًا.</translation>
-    </message>
-    <message>
-        <source>Deploy over SSH</source>
-        <translation>النشر عبر SSH</translation>
     </message>
 </context>
 <context>
@@ -14652,6 +14422,17 @@ before: %2</source>
     <message>
         <source>What will change on the nodes, and which servers will restart.</source>
         <translation>ما سيتغير على العقد، والخوادم التي سيُعاد تشغيلها.</translation>
+    </message>
+</context>
+<context>
+    <name>das::ReviewView</name>
+    <message>
+        <source>&amp;Show drawing</source>
+        <translation>عرض الرسم(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Show changes</source>
+        <translation>عرض التغييرات(&amp;S)</translation>
     </message>
 </context>
 <context>
@@ -14673,16 +14454,16 @@ before: %2</source>
         <translation>فتح البيئة التجريبية</translation>
     </message>
     <message>
-        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
-        <translation>تعمل هذه البيئة التجريبية على هذا الحاسوب. انشر الخطة، ثم شغّل العقد من الصفحة الأخيرة.</translation>
-    </message>
-    <message>
         <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
         <translation>تشغّل هذه البيئة التجريبية MariaDB وSubversion على هذا الحاسوب. لا تحتوي حزمتها النموذجية على خادم، لذا لا تحتاج العقد إلى ملفات jar ولا يمكن تشغيلها.</translation>
     </message>
     <message>
         <source>Set up my own cluster</source>
         <translation>إعداد عنقودي الخاص</translation>
+    </message>
+    <message>
+        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the Cluster page.</source>
+        <translation>تعمل بيئة التجربة هذه على هذا الحاسوب. انشر الخطة ثم شغّل العقد من صفحة العنقود.</translation>
     </message>
 </context>
 <context>
@@ -14801,16 +14582,12 @@ before: %2</source>
         <translation>برنامج التشغيل: %1</translation>
     </message>
     <message>
-        <source>No JDBC driver yet</source>
-        <translation>لا برنامج تشغيل JDBC بعد</translation>
+        <source>The deployment can download the JDBC driver</source>
+        <translation>يمكن تنزيل مشغّل JDBC عند النشر</translation>
     </message>
 </context>
 <context>
     <name>das::SetupWizard</name>
-    <message>
-        <source>%1[*] - DAS Setup</source>
-        <translation>%1[*] - DAS Setup</translation>
-    </message>
     <message>
         <source>DAS Setup %1</source>
         <translation>DAS Setup %1</translation>
@@ -14830,10 +14607,6 @@ before: %2</source>
     <message>
         <source>Open &amp;recent plan</source>
         <translation>فتح خطة حديثة(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Save plan</source>
-        <translation>حفظ الخطة(&amp;S)</translation>
     </message>
     <message>
         <source>Save plan &amp;as...</source>
@@ -14883,16 +14656,31 @@ before: %2</source>
         <source>Redo</source>
         <translation>إعادة</translation>
     </message>
+    <message>
+        <source>Not saved</source>
+        <translation>غير محفوظة</translation>
+    </message>
+    <message>
+        <source>%1 - DAS Setup</source>
+        <translation>%1 - DAS Setup</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation>
+            <numerusform>لا عقد</numerusform>
+            <numerusform>عقدة واحدة</numerusform>
+            <numerusform>عقدتان</numerusform>
+            <numerusform>%n عقد</numerusform>
+            <numerusform>%n عقدة</numerusform>
+            <numerusform>%n عقدة</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::SidePanel</name>
     <message>
         <source>Plan %1</source>
         <translation>الخطة %1</translation>
-    </message>
-    <message>
-        <source>All issues</source>
-        <translation>كل المشكلات</translation>
     </message>
     <message>
         <source>errors: %1, warnings: %2, hints: %3</source>
@@ -14905,6 +14693,10 @@ before: %2</source>
     <message>
         <source>Help</source>
         <translation>مساعدة</translation>
+    </message>
+    <message>
+        <source>Plan issues</source>
+        <translation>مشكلات الخطة</translation>
     </message>
 </context>
 <context>
@@ -14937,39 +14729,12 @@ before: %2</source>
         <translation>عبر SSH</translation>
     </message>
     <message>
-        <source>Nodes</source>
-        <translation>العقد</translation>
-    </message>
-    <message>
-        <source>Add nodes to the plan</source>
-        <translation>أضف عقدًا إلى الخطة</translation>
-    </message>
-    <message>
-        <source>Not available with Secure Vault</source>
-        <translation>غير متاح مع Secure Vault</translation>
-    </message>
-    <message>
         <source>This plan cannot be deployed over SSH</source>
         <translation>لا يمكن نشر هذه الخطة عبر SSH</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
         <translation>إعادة الفحص(&amp;K)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes will be configured and started</source>
-        <translation>
-            <numerusform>لن تُكوَّن أو تُشغَّل أي عقدة</numerusform>
-            <numerusform>سيتم تكوين عقدة واحدة وتشغيلها</numerusform>
-            <numerusform>سيتم تكوين عقدتين وتشغيلهما</numerusform>
-            <numerusform>سيتم تكوين %n عقد وتشغيلها</numerusform>
-            <numerusform>سيتم تكوين %n عقدة وتشغيلها</numerusform>
-            <numerusform>سيتم تكوين %n عقدة وتشغيلها</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>إلغاء</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
@@ -14987,51 +14752,12 @@ before: %2</source>
         <translation>استئناف من %1(&amp;R)</translation>
     </message>
     <message>
-        <source>Stopping after the current step</source>
-        <translation>سيتم التوقف بعد الخطوة الحالية</translation>
-    </message>
-    <message>
-        <source>Starting group %1 of %2</source>
-        <translation>جارٍ تشغيل المجموعة %1 من %2</translation>
-    </message>
-    <message>
         <source>Stops after the current step. Running servers keep running.</source>
         <translation>يتوقف بعد الخطوة الحالية. تبقى الخوادم العاملة قيد التشغيل.</translation>
     </message>
     <message>
-        <source>SSH us&amp;er</source>
-        <translation>مستخدم SSH(&amp;E)</translation>
-    </message>
-    <message>
-        <source>from your SSH configuration</source>
-        <translation>من تكوين SSH لديك</translation>
-    </message>
-    <message>
-        <source>Run ser&amp;vers as</source>
-        <translation>تشغيل الخوادم بصفة(&amp;V)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues. Deploy anyway?</source>
-        <translation>
-            <numerusform>لا مشكلات في العقد. هل تريد النشر؟</numerusform>
-            <numerusform>توجد مشكلات في عقدة واحدة. هل تريد النشر على أي حال؟</numerusform>
-            <numerusform>توجد مشكلات في عقدتين. هل تريد النشر على أي حال؟</numerusform>
-            <numerusform>توجد مشكلات في %n عقد. هل تريد النشر على أي حال؟</numerusform>
-            <numerusform>توجد مشكلات في %n عقدة. هل تريد النشر على أي حال؟</numerusform>
-            <numerusform>توجد مشكلات في %n عقدة. هل تريد النشر على أي حال؟</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Servers may fail to start or to join.</source>
         <translation>قد يفشل تشغيل الخوادم أو انضمامها.</translation>
-    </message>
-    <message>
-        <source>&amp;Deploy</source>
-        <translation>نشر(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Changing %1: %2 of %3</source>
-        <translation>جارٍ تغيير %1: %2 من %3</translation>
     </message>
     <message>
         <source>Creates missing databases and tables before the first start. This computer must reach the database server.</source>
@@ -15049,64 +14775,8 @@ before: %2</source>
         </translation>
     </message>
     <message>
-        <source>owner of the folder</source>
-        <translation>مالك المجلد</translation>
-    </message>
-    <message>
-        <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
-        <translation>المستخدم الذي يملك مجلدات التثبيت ويشغّل الخوادم. يبدّل DAS Setup إلى هذا المستخدم باستخدام sudo. اتركه فارغًا إذا كان مستخدم SSH يملك المجلدات أو كان root: عندئذ يعمل كل خادم بصفة مالك مجلده.</translation>
-    </message>
-    <message>
-        <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
-        <translation>المستخدم الذي يسجّل الدخول إلى المضيفات. اتركه فارغًا لاستخدام تكوين SSH لديك.</translation>
-    </message>
-    <message>
-        <source>Key &amp;file</source>
-        <translation>ملف المفتاح(&amp;F)</translation>
-    </message>
-    <message>
-        <source>The path of your private SSH key. It may be relative to the plan file. Leave it empty to use your SSH agent and configuration.</source>
-        <translation>مسار مفتاح SSH الخاص لديك. يمكن أن يكون نسبيًا إلى ملف الخطة. اتركه فارغًا لاستخدام وكيل SSH وتكوين SSH لديك.</translation>
-    </message>
-    <message>
-        <source>SSH pass&amp;word</source>
-        <translation>كلمة مرور SSH(&amp;W)</translation>
-    </message>
-    <message>
-        <source>if SSH or sudo needs one</source>
-        <translation>إذا احتاج إليها SSH أو sudo</translation>
-    </message>
-    <message>
-        <source>The password of the SSH user, for signing in and for sudo. It is not saved.</source>
-        <translation>كلمة مرور مستخدم SSH، لتسجيل الدخول ولـ sudo. لا تُحفظ.</translation>
-    </message>
-    <message>
-        <source>&amp;Jump host</source>
-        <translation>المضيف الوسيط(&amp;J)</translation>
-    </message>
-    <message>
-        <source>optional</source>
-        <translation>اختياري</translation>
-    </message>
-    <message>
-        <source>The host through which this computer reaches the nodes, such as admin@gateway:2222. Leave it empty to use your SSH configuration.</source>
-        <translation>المضيف الذي يصل هذا الحاسوب عبره إلى العقد، مثل admin@gateway:2222. اتركه فارغًا لاستخدام تكوين SSH لديك.</translation>
-    </message>
-    <message>
-        <source>SS&amp;H port</source>
-        <translation>منفذ SSH(&amp;H)</translation>
-    </message>
-    <message>
-        <source>The SSH port of the nodes&apos; hosts. Leave it empty to use your SSH configuration.</source>
-        <translation>منفذ SSH لمضيفات العقد. اتركه فارغًا لاستخدام تكوين SSH لديك.</translation>
-    </message>
-    <message>
         <source>Create d&amp;atabases and tables</source>
         <translation>إنشاء قواعد البيانات والجداول(&amp;A)</translation>
-    </message>
-    <message>
-        <source>change of the SSH settings</source>
-        <translation>تغيير إعدادات SSH</translation>
     </message>
     <message>
         <source>Show lo&amp;g</source>
@@ -15117,44 +14787,40 @@ before: %2</source>
         <translation>يكوّن العقد ويشغّل خوادمها.</translation>
     </message>
     <message>
-        <source>Starting the deployment</source>
-        <translation>جارٍ بدء النشر</translation>
-    </message>
-    <message>
-        <source>Starting the servers</source>
-        <translation>جارٍ تشغيل الخوادم</translation>
-    </message>
-    <message>
-        <source>change of the Java folder</source>
-        <translation>تغيير مجلد Java</translation>
-    </message>
-    <message>
-        <source>Java ho&amp;me</source>
-        <translation>مجلد Java(&amp;M)</translation>
-    </message>
-    <message>
-        <source>the Java of that user</source>
-        <translation>Java الخاص بذلك المستخدم</translation>
-    </message>
-    <message>
-        <source>The folder of the JDK on the hosts, which contains bin/java. Leave it empty to use the Java of the user who runs the servers.</source>
-        <translation>مجلد JDK على المضيفات، وهو الذي يحتوي على bin/java. اتركه فارغًا لاستخدام Java الخاص بالمستخدم الذي يشغّل الخوادم.</translation>
-    </message>
-    <message>
-        <source>Close the event &amp;ports while a receiver restarts</source>
-        <translation>إغلاق منافذ الأحداث أثناء إعادة تشغيل المستقبِل(&amp;P)</translation>
-    </message>
-    <message>
         <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
         <translation>يقبل المستقبِل الأحداث أثناء إعادة تشغيله ثم يفقدها. تحجب قاعدة جدار حماية مؤقتة العملاء إلى أن يعود إلى تخزين الأحداث. تتطلب امتيازات root، وnft أو iptables على المضيف.</translation>
     </message>
     <message>
-        <source>&amp;Undo deployment...</source>
-        <translation>التراجع عن النشر(&amp;U)...</translation>
-    </message>
-    <message>
         <source>The sample pack contains no server to start.</source>
         <translation>لا تحتوي الحزمة النموذجية على خادم يمكن تشغيله.</translation>
+    </message>
+    <message>
+        <source>Keep publishers away from a restarting receiver with a temporary firewall rule</source>
+        <translation>إبعاد الناشرين عن المستقبِل أثناء إعادة تشغيله بقاعدة جدار حماية مؤقتة</translation>
+    </message>
+    <message>
+        <source>Change SSH settings</source>
+        <translation>تغيير إعدادات SSH</translation>
+    </message>
+    <message>
+        <source>Enter the address and folder of each node first.</source>
+        <translation>أدخل أولًا عنوان كل عقدة ومجلدها.</translation>
+    </message>
+    <message>
+        <source>Skip th&amp;ose nodes</source>
+        <translation>تخطي تلك العقد(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Skip the host check</source>
+        <translation>تخطي فحص المضيفات</translation>
+    </message>
+    <message>
+        <source>The host check is skipped</source>
+        <translation>تم تخطي فحص المضيفات</translation>
+    </message>
+    <message>
+        <source>Next, send a test event on the Cluster page.</source>
+        <translation>بعد ذلك، أرسل حدث اختبار من صفحة العنقود.</translation>
     </message>
 </context>
 <context>
@@ -15237,16 +14903,8 @@ before: %2</source>
         <translation>مخزن الأحداث</translation>
     </message>
     <message>
-        <source>Deploy</source>
-        <translation>النشر</translation>
-    </message>
-    <message>
         <source>the %1 page</source>
         <translation>صفحة %1</translation>
-    </message>
-    <message>
-        <source>Review</source>
-        <translation>المراجعة</translation>
     </message>
     <message>
         <source>Product</source>
@@ -15267,6 +14925,14 @@ before: %2</source>
     <message>
         <source>Security</source>
         <translation>الأمان</translation>
+    </message>
+    <message>
+        <source>Review and deploy</source>
+        <translation>المراجعة والنشر</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>المحفوظات</translation>
     </message>
 </context>
 <context>

@@ -6215,14 +6215,6 @@
         <translation>nicht besucht</translation>
     </message>
     <message>
-        <source>today, %1</source>
-        <translation>heute, %1</translation>
-    </message>
-    <message>
-        <source>yesterday, %1</source>
-        <translation>gestern, %1</translation>
-    </message>
-    <message>
         <source>%1 (custom URL)</source>
         <translation>%1 (eigene URL)</translation>
     </message>
@@ -6385,18 +6377,6 @@
     <message>
         <source>-Xms is not a number here; change the heap size in this file</source>
         <translation>-Xms ist hier keine Zahl; ändern Sie die Heap-Größe in dieser Datei</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>Dies ist keine Textdatei. Sie wird vollständig ersetzt.</translation>
-    </message>
-    <message>
-        <source>Changes in the file</source>
-        <translation>Änderungen in der Datei</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Dateien</translation>
     </message>
     <message>
         <source>Cannot read the pack</source>
@@ -8066,14 +8046,6 @@
     <message>
         <source>Add a second analyzer node</source>
         <translation>Zweiten Analyzer-Knoten hinzufügen</translation>
-    </message>
-    <message>
-        <source>Only one dashboard node</source>
-        <translation>Nur ein Dashboard-Knoten</translation>
-    </message>
-    <message>
-        <source>Add a second dashboard node</source>
-        <translation>Zweiten Dashboard-Knoten hinzufügen</translation>
     </message>
     <message>
         <source>Checks the plan, the product pack, the keystore and the installation folders</source>
@@ -10825,151 +10797,90 @@
         <source>Its start waits for %1, whose server has ended</source>
         <translation>Sein Start wartet auf %1, dessen Server beendet ist</translation>
     </message>
+    <message>
+        <source>The cluster was not started yet</source>
+        <translation>Der Cluster wurde noch nicht gestartet</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes were not started yet</source>
+        <translation>
+            <numerusform>%n Knoten wurde noch nicht gestartet</numerusform>
+            <numerusform>%n Knoten wurden noch nicht gestartet</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>Nicht gestartet</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stop and remove %n nodes.</source>
+        <translation>
+            <numerusform>%n Knoten stoppen und entfernen.</numerusform>
+            <numerusform>%n Knoten stoppen und entfernen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stop all servers at the same time.</source>
+        <translation>Alle Server gleichzeitig stoppen.</translation>
+    </message>
+    <message>
+        <source>Change files that were edited on the nodes.</source>
+        <translation>Dateien ändern, die auf den Knoten bearbeitet wurden.</translation>
+    </message>
+    <message>
+        <source>The folder of the JDK on the hosts, which contains bin/java. Leave it empty to use the Java of the user who runs the servers.</source>
+        <translation>Der Ordner des JDK auf den Hosts, der bin/java enthält. Lassen Sie das Feld leer, um das Java des Benutzers zu verwenden, der die Server ausführt.</translation>
+    </message>
+    <message>
+        <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
+        <translation>Der Benutzer, der sich bei den Hosts anmeldet. Lassen Sie das Feld leer, um Ihre SSH-Konfiguration zu verwenden.</translation>
+    </message>
+    <message>
+        <source>SSH port</source>
+        <translation>SSH-Port</translation>
+    </message>
+    <message>
+        <source>The SSH port of the nodes&apos; hosts. With 0, your SSH configuration applies.</source>
+        <translation>Der SSH-Port der Hosts. Bei 0 gilt Ihre SSH-Konfiguration.</translation>
+    </message>
+    <message>
+        <source>Key file</source>
+        <translation>Schlüsseldatei</translation>
+    </message>
+    <message>
+        <source>The path of your private SSH key. It may be relative to the plan file. Leave it empty to use your SSH agent and configuration.</source>
+        <translation>Der Pfad Ihres privaten SSH-Schlüssels. Er darf relativ zur Plandatei sein. Lassen Sie das Feld leer, um Ihren SSH-Agenten und Ihre SSH-Konfiguration zu verwenden.</translation>
+    </message>
+    <message>
+        <source>Jump host</source>
+        <translation>Jump-Host</translation>
+    </message>
+    <message>
+        <source>The host through which this computer reaches the nodes, such as admin@gateway:2222. Leave it empty to use your SSH configuration.</source>
+        <translation>Der Host, über den dieser Computer die Knoten erreicht, etwa admin@gateway:2222. Lassen Sie das Feld leer, um Ihre SSH-Konfiguration zu verwenden.</translation>
+    </message>
+    <message>
+        <source>Run servers as</source>
+        <translation>Server ausführen als</translation>
+    </message>
+    <message>
+        <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
+        <translation>Der Benutzer, dem die Installationsordner gehören und der die Server ausführt. DAS Setup wechselt mit sudo zu diesem Benutzer. Lassen Sie das Feld leer, wenn die Ordner dem SSH-Benutzer gehören oder dieser root ist: Jeder Server läuft dann als Eigentümer seines Ordners.</translation>
+    </message>
+    <message>
+        <source>Click &quot;Start and stop&quot;, and choose &quot;Start all&quot;.</source>
+        <translation>Klicken Sie auf „Start und Stopp“ und wählen Sie „Alle starten“.</translation>
+    </message>
+    <message>
+        <source>SSH user</source>
+        <translation>SSH-Benutzer</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
     <message>
-        <source>All issues</source>
-        <translation>Alle Probleme</translation>
-    </message>
-</context>
-<context>
-    <name>das::BackupsModel</name>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1, %2</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>Knoten</translation>
-    </message>
-    <message>
-        <source>Files to restore</source>
-        <translation>Wiederherzustellende Dateien</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Dateien</translation>
-    </message>
-    <message>
-        <source>No</source>
-        <translation>Nein</translation>
-    </message>
-    <message>
-        <source>Modified since</source>
-        <translation>Seither geändert</translation>
-    </message>
-</context>
-<context>
-    <name>das::BackupsTarget</name>
-    <message>
-        <source>Backups</source>
-        <translation>Sicherungen</translation>
-    </message>
-    <message>
-        <source>Nodes to restore</source>
-        <translation>Wiederherzustellende Knoten</translation>
-    </message>
-    <message>
-        <source>Show &amp;changes</source>
-        <translation>Änd&amp;erungen anzeigen</translation>
-    </message>
-    <message>
-        <source>Reading the backups</source>
-        <translation>Sicherungen werden gelesen</translation>
-    </message>
-    <message>
-        <source>Cannot read the backups</source>
-        <translation>Die Sicherungen können nicht gelesen werden</translation>
-    </message>
-    <message>
-        <source>Select the nodes to restore</source>
-        <translation>Wählen Sie die wiederherzustellenden Knoten aus</translation>
-    </message>
-    <message>
-        <source>Re&amp;fresh</source>
-        <translation>Aktual&amp;isieren</translation>
-    </message>
-    <message>
-        <source>DAS Setup creates a backup before each deployment.</source>
-        <translation>DAS Setup erstellt vor jeder Bereitstellung eine Sicherung.</translation>
-    </message>
-    <message>
-        <source>%1 has edited files: %2. They are restored too; the edited versions are kept in das-setup-backup.</source>
-        <translation>Auf %1 wurden Dateien bearbeitet: %2. Auch sie werden wiederhergestellt; die bearbeiteten Versionen bleiben in das-setup-backup erhalten.</translation>
-    </message>
-    <message>
-        <source>&amp;Skip %1</source>
-        <translation>%1 übersprin&amp;gen</translation>
-    </message>
-    <message>
-        <source>&amp;Skip edited nodes</source>
-        <translation>Be&amp;arbeitete Knoten überspringen</translation>
-    </message>
-    <message>
-        <source>Files to restore: %1</source>
-        <translation>Wiederherzustellende Dateien: %1</translation>
-    </message>
-    <message>
-        <source>Last deployment: %1</source>
-        <translation>Letzte Bereitstellung: %1</translation>
-    </message>
-    <message>
-        <source>No deployment to undo</source>
-        <translation>Keine Bereitstellung zum Rückgängigmachen</translation>
-    </message>
-    <message>
-        <source>Undo the last deployment</source>
-        <translation>Letzte Bereitstellung rückgängig machen</translation>
-    </message>
-    <message>
-        <source>The selected nodes get their previous files. Repeat this to undo earlier deployments.</source>
-        <translation>Die ausgewählten Knoten erhalten ihre vorherigen Dateien. Wiederholen Sie dies, um frühere Bereitstellungen rückgängig zu machen.</translation>
-    </message>
-    <message>
-        <source>&amp;Restore nodes...</source>
-        <translation>Knoten wiede&amp;rherstellen...</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Restore %n nodes...</source>
-        <translation>
-            <numerusform>%n Knoten wiede&amp;rherstellen...</numerusform>
-            <numerusform>%n Knoten wiede&amp;rherstellen...</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restoring %n nodes</source>
-        <translation>
-            <numerusform>%n Knoten wird wiederhergestellt</numerusform>
-            <numerusform>%n Knoten werden wiederhergestellt</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes are restored in one step, which cannot be stopped.</source>
-        <translation>Die Knoten werden in einem Schritt wiederhergestellt, der sich nicht anhalten lässt.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>%n Knoten wiederherstellen?</numerusform>
-            <numerusform>%n Knoten wiederherstellen?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes get the files that they had before the last deployment (%1).</source>
-        <translation>Die Knoten erhalten die Dateien, die sie vor der letzten Bereitstellung (%1) hatten.</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>Wiede&amp;rherstellen</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Choose a product pack</source>
-        <translation>Wählen Sie ein Produktpaket</translation>
+        <source>Plan issues</source>
+        <translation>Planprobleme</translation>
     </message>
 </context>
 <context>
@@ -11011,13 +10922,6 @@
         <translation>
             <numerusform>%n Bundle &amp;erstellen</numerusform>
             <numerusform>%n Bundles &amp;erstellen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n bundles</source>
-        <translation>
-            <numerusform>%n Bundle</numerusform>
-            <numerusform>%n Bundles</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -11079,10 +10983,6 @@
         <translation>Bundles werden aus den Originaldateien erstellt.</translation>
     </message>
     <message>
-        <source>&amp;Show</source>
-        <translation>&amp;Anzeigen</translation>
-    </message>
-    <message>
         <source>Cannot open the runbook</source>
         <translation>Das Runbook kann nicht geöffnet werden</translation>
     </message>
@@ -11113,10 +11013,6 @@
     <message>
         <source>The files are created here, on this computer. They are not copied to the nodes.</source>
         <translation>Die Dateien werden hier auf diesem Computer erstellt. Sie werden nicht auf die Knoten kopiert.</translation>
-    </message>
-    <message>
-        <source>Choos&amp;e...</source>
-        <translation>Wä&amp;hlen...</translation>
     </message>
     <message>
         <source>&amp;Folder</source>
@@ -11156,6 +11052,18 @@
     <message>
         <source>Replace the key of deployed nodes</source>
         <translation>Schlüssel bereitgestellter Knoten ersetzen</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Anzeigen</translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation>Wählen...</translation>
+    </message>
+    <message>
+        <source>Next, give each zip to the administrator of its node. The runbook lists the steps in order.</source>
+        <translation>Geben Sie nun jede ZIP-Datei dem Administrator ihres Knotens. Das Runbook nennt die Schritte der Reihe nach.</translation>
     </message>
 </context>
 <context>
@@ -11207,28 +11115,12 @@
         </translation>
     </message>
     <message>
-        <source>Comparing with the nodes...</source>
-        <translation>Vergleich mit den Knoten läuft...</translation>
-    </message>
-    <message>
-        <source>Compare with n&amp;odes</source>
-        <translation>Mit Knoten &amp;vergleichen</translation>
-    </message>
-    <message>
-        <source>Compare &amp;again</source>
-        <translation>Erneut &amp;vergleichen</translation>
-    </message>
-    <message>
         <source>The plan differs from the nodes</source>
         <translation>Der Plan weicht von den Knoten ab</translation>
     </message>
     <message>
         <source>Compared with the nodes at %1.</source>
         <translation>Um %1 mit den Knoten verglichen.</translation>
-    </message>
-    <message>
-        <source>The nodes could not be compared. %1</source>
-        <translation>Die Knoten konnten nicht verglichen werden. %1</translation>
     </message>
 </context>
 <context>
@@ -11389,10 +11281,6 @@ vorher: %2</translation>
         <translation>%1 um %2</translation>
     </message>
     <message>
-        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Deploy page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
-        <translation>Solange diese Seite geöffnet ist, fragt DAS Setup alle paar Sekunden den Zustand jedes Knotens ab. Es verwendet dazu die SSH-Einstellungen der Seite „Bereitstellung“ und ändert nichts. Wählen Sie einen Knoten mit der Maus oder den Pfeiltasten aus, um seine Probleme zu sehen, sein Log zu lesen oder ihn zu starten. F8 wählt den nächsten Knoten mit einem Problem aus.</translation>
-    </message>
-    <message>
         <source>Send test event sends one event to each receiver, and reads it back from the event store and the index. The arrows show how far it has come.</source>
         <translation>„Testereignis senden“ sendet je ein Ereignis an jeden Receiver und liest es aus dem Ereignisspeicher und dem Index zurück. Die Pfeile zeigen, wie weit es gekommen ist.</translation>
     </message>
@@ -11476,6 +11364,10 @@ vorher: %2</translation>
         <source>Cancel after this step</source>
         <translation>Nach diesem Schritt abbrechen</translation>
     </message>
+    <message>
+        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Nodes page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
+        <translation>Solange diese Seite offen ist, fragt DAS Setup alle paar Sekunden jeden Knoten nach seinem Zustand. Es verwendet die SSH-Einstellungen der Seite Knoten und ändert nichts. Wählen Sie einen Knoten mit der Maus oder den Pfeiltasten, um seine Probleme zu sehen, sein Log zu lesen oder ihn zu starten. F8 wählt den nächsten Knoten mit einem Problem.</translation>
+    </message>
 </context>
 <context>
     <name>das::ClusterPanel</name>
@@ -11550,6 +11442,25 @@ vorher: %2</translation>
     <message>
         <source>&amp;Open console</source>
         <translation>K&amp;onsole öffnen</translation>
+    </message>
+</context>
+<context>
+    <name>das::ClusterRun</name>
+    <message>
+        <source>Stopping after the current step</source>
+        <translation>Wird nach dem aktuellen Schritt angehalten</translation>
+    </message>
+    <message>
+        <source>Changing %1: %2 of %3</source>
+        <translation>%1 wird geändert: %2 von %3</translation>
+    </message>
+    <message>
+        <source>Starting the servers</source>
+        <translation>Server werden gestartet</translation>
+    </message>
+    <message>
+        <source>Starting group %1 of %2</source>
+        <translation>Gruppe %1 von %2 wird gestartet</translation>
     </message>
 </context>
 <context>
@@ -11911,20 +11822,8 @@ vorher: %2</translation>
 <context>
     <name>das::DeployPage</name>
     <message>
-        <source>Deploy</source>
-        <translation>Bereitstellung</translation>
-    </message>
-    <message>
-        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
-        <translation>Stellen Sie auf den Knoten bereit oder erstellen Sie Dateien, die jemand anderes bereitstellt.</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1 von %2</translation>
-    </message>
-    <message>
-        <source>%1, today %2</source>
-        <translation>%1, heute %2</translation>
     </message>
     <message>
         <source>Failed</source>
@@ -11942,10 +11841,6 @@ vorher: %2</translation>
         <source>S&amp;ubversion password</source>
         <translation>Sub&amp;version-Passwort</translation>
     </message>
-    <message>
-        <source>&amp;Show</source>
-        <translation>&amp;Anzeigen</translation>
-    </message>
     <message numerus="yes">
         <source>Fix %n errors in the plan</source>
         <translation>
@@ -11959,22 +11854,6 @@ vorher: %2</translation>
             <numerusform>Beheben Sie %n Fehler im Plan, um ihn bereitzustellen</numerusform>
             <numerusform>Beheben Sie %n Fehler im Plan, um ihn bereitzustellen</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>Ansicht</translation>
-    </message>
-    <message>
-        <source>Backups</source>
-        <translation>Sicherungen</translation>
-    </message>
-    <message>
-        <source>Up to date</source>
-        <translation>Aktuell</translation>
-    </message>
-    <message>
-        <source>No pending changes</source>
-        <translation>Keine offenen Änderungen</translation>
     </message>
     <message>
         <source>Comparing the files...</source>
@@ -12009,8 +11888,66 @@ vorher: %2</translation>
         <translation>%1-Passwort</translation>
     </message>
     <message>
-        <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. Before it changes a running cluster, it shows what it has found on the nodes, and asks. It also asks for any password that it needs. You can stop and resume at any time.</source>
-        <translation>Über SSH konfiguriert DAS Setup alle Knoten oder keinen und startet sie dann der Reihe nach. Es meldet sich mit Ihrem SSH-Schlüssel oder Passwort an. Bevor es einen laufenden Cluster ändert, zeigt es, was es auf den Knoten gefunden hat, und fragt nach. Es fragt auch nach jedem Passwort, das es benötigt. Sie können jederzeit anhalten und fortsetzen.</translation>
+        <source>Done</source>
+        <translation>Fertig</translation>
+    </message>
+    <message>
+        <source>Comparing</source>
+        <translation>Vergleich läuft</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files will change</source>
+        <translation>
+            <numerusform>%n Datei ändert sich</numerusform>
+            <numerusform>%n Dateien ändern sich</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Pending changes</source>
+        <translation>Offene Änderungen</translation>
+    </message>
+    <message>
+        <source>Downloading the jars...</source>
+        <translation>JAR-Dateien werden heruntergeladen...</translation>
+    </message>
+    <message>
+        <source>Testing the connections...</source>
+        <translation>Verbindungen werden getestet...</translation>
+    </message>
+    <message>
+        <source>Check what the next deployment will change.</source>
+        <translation>Prüfen Sie, was die nächste Bereitstellung ändern wird.</translation>
+    </message>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
+        <translation>Das Diagramm zeigt den Plan, seine Pfeile zeigen den Fluss der Ereignisse. Wählen Sie eine Karte mit der Maus oder den Pfeiltasten aus, um ihre Probleme zu sehen. Um ihre Werte zu ändern, drücken Sie die Eingabetaste oder doppelklicken Sie. „Alle testen“ testet die Verbindungen zu allen Diensten und ändert nichts. „Exportieren“ erstellt ein SVG- oder PNG-Bild oder einen HTML-Bericht.</translation>
+    </message>
+    <message>
+        <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
+        <translation>„Änderungen anzeigen“ listet jede Zeile, die sich ändern wird, mit Begründung auf. Drücken Sie F8 für die nächste Änderung, Umschalt+F8 für die vorherige und Strg+F zum Suchen. Die Knoten behalten ihre Passwörter, sofern Sie nicht „Passwort ändern“ wählen.</translation>
+    </message>
+    <message>
+        <source>Over SSH, the page first checks the hosts and compares them with the plan, which changes nothing. DAS Setup then configures all nodes or none, and starts them in order. You can stop and resume at any time.</source>
+        <translation>Über SSH prüft die Seite zuerst die Hosts und vergleicht sie mit dem Plan, ohne etwas zu ändern. DAS Setup konfiguriert dann alle Knoten oder keinen und startet sie der Reihe nach. Sie können jederzeit anhalten und fortsetzen.</translation>
+    </message>
+    <message>
+        <source>Show &amp;cluster</source>
+        <translation>&amp;Cluster anzeigen</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Anzeigen</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %n changes?</source>
+        <translation>
+            <numerusform>%n Änderung bereitstellen?</numerusform>
+            <numerusform>%n Änderungen bereitstellen?</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -12034,19 +11971,20 @@ vorher: %2</translation>
         <source>Select &quot;%1&quot; to continue</source>
         <translation>Wählen Sie „%1“ aus, um fortzufahren</translation>
     </message>
+    <message>
+        <source>Before you deploy</source>
+        <translation>Vor der Bereitstellung</translation>
+    </message>
+    <message>
+        <source>The summary above names the nodes and files.</source>
+        <translation>Die Zusammenfassung oben nennt die Knoten und Dateien.</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployTarget</name>
     <message>
         <source>If you stop, no incomplete files remain.</source>
         <translation>Wenn Sie anhalten, bleiben keine unvollständigen Dateien zurück.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n Knoten</numerusform>
-            <numerusform>%n Knoten</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -12178,10 +12116,6 @@ vorher: %2</translation>
         <translation>Die Verbindungen des gesamten Plans testen (Strg+T)</translation>
     </message>
     <message>
-        <source>&amp;Export...</source>
-        <translation>&amp;Exportieren...</translation>
-    </message>
-    <message>
         <source>&amp;SVG, for web pages and editors...</source>
         <translation>&amp;SVG, für Webseiten und Editoren...</translation>
     </message>
@@ -12196,6 +12130,10 @@ vorher: %2</translation>
     <message>
         <source>&amp;Report as HTML...</source>
         <translation>&amp;Bericht als HTML...</translation>
+    </message>
+    <message>
+        <source>E&amp;xport...</source>
+        <translation>E&amp;xportieren...</translation>
     </message>
 </context>
 <context>
@@ -12305,8 +12243,8 @@ vorher: %2</translation>
         <translation>Nicht festgelegt</translation>
     </message>
     <message>
-        <source>If you enter a number, the servers permanently delete older events every night.</source>
-        <translation>Wenn Sie eine Zahl eingeben, löschen die Server ältere Ereignisse jede Nacht endgültig.</translation>
+        <source>If you enter a number, the servers permanently delete older events and Spark results every night.</source>
+        <translation>Wenn Sie eine Zahl eingeben, löschen die Server jede Nacht ältere Ereignisse und Spark-Ergebnisse endgültig.</translation>
     </message>
 </context>
 <context>
@@ -12384,70 +12322,89 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::HistoryTarget</name>
+    <name>das::HistoryPage</name>
     <message>
-        <source>Backups</source>
-        <translation>Sicherungen</translation>
+        <source>Nodes: %1</source>
+        <translation>Knoten: %1</translation>
     </message>
     <message>
-        <source>Deployment</source>
-        <translation>Bereitstellung</translation>
+        <source>The deployments that are in effect, newest first.</source>
+        <translation>Die wirksamen Bereitstellungen, die neueste zuerst.</translation>
     </message>
     <message>
-        <source>Nodes</source>
-        <translation>Knoten</translation>
+        <source>&amp;Undo last deployment...</source>
+        <translation>&amp;Letzte Bereitstellung rückgängig machen...</translation>
     </message>
     <message>
-        <source>Changed settings</source>
-        <translation>Geänderte Einstellungen</translation>
+        <source>Also restore files that were edited since</source>
+        <translation>Auch seither bearbeitete Dateien wiederherstellen</translation>
     </message>
     <message>
-        <source>Deployments</source>
-        <translation>Bereitstellungen</translation>
+        <source>The edited versions are kept in das-setup-backup.</source>
+        <translation>Die bearbeiteten Fassungen bleiben in das-setup-backup erhalten.</translation>
+    </message>
+    <message>
+        <source>Each node keeps a backup of every deployment. An undo shows what it will do, and asks first. Repeat it to undo earlier deployments.</source>
+        <translation>Jeder Knoten behält eine Sicherung jeder Bereitstellung. Das Rückgängigmachen zeigt, was es tun wird, und fragt zuerst. Wiederholen Sie es für frühere Bereitstellungen.</translation>
     </message>
     <message>
         <source>The nodes were not asked yet</source>
         <translation>Die Knoten wurden noch nicht abgefragt</translation>
     </message>
     <message>
+        <source>Enter the address and folder of each node first.</source>
+        <translation>Geben Sie zuerst Adresse und Ordner jedes Knotens ein.</translation>
+    </message>
+    <message>
         <source>Each node keeps a backup of every deployment. Reading the list connects over SSH and changes nothing.</source>
         <translation>Jeder Knoten bewahrt von jeder Bereitstellung eine Sicherung auf. Das Lesen der Liste stellt eine SSH-Verbindung her und ändert nichts.</translation>
     </message>
     <message>
-        <source>&amp;Read backups</source>
-        <translation>Siche&amp;rungen lesen</translation>
-    </message>
-    <message>
-        <source>Reading the backups</source>
-        <translation>Sicherungen werden gelesen</translation>
+        <source>S&amp;ign in to the nodes</source>
+        <translation>An den Knoten &amp;anmelden</translation>
     </message>
     <message>
         <source>Re&amp;fresh</source>
         <translation>Aktual&amp;isieren</translation>
     </message>
     <message>
+        <source>Reading the backups</source>
+        <translation>Sicherungen werden gelesen</translation>
+    </message>
+    <message>
         <source>No deployment to undo</source>
         <translation>Keine Bereitstellung zum Rückgängigmachen</translation>
     </message>
-    <message>
-        <source>DAS Setup creates a backup before each deployment.</source>
-        <translation>DAS Setup erstellt vor jeder Bereitstellung eine Sicherung.</translation>
+    <message numerus="yes">
+        <source>%n deployments can be undone</source>
+        <translation>
+            <numerusform>%n Bereitstellung kann rückgängig gemacht werden</numerusform>
+            <numerusform>%n Bereitstellungen können rückgängig gemacht werden</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Last deployment: %1</source>
-        <translation>Letzte Bereitstellung: %1</translation>
+        <source>The list was read from the installation folders on this computer.</source>
+        <translation>Die Liste wurde aus den Installationsordnern auf diesem Computer gelesen.</translation>
     </message>
     <message>
-        <source>Before an undo changes anything, it shows what it will do.</source>
-        <translation>Bevor beim Rückgängigmachen etwas geändert wird, sehen Sie, was geschehen wird.</translation>
+        <source>The list was read from the nodes.</source>
+        <translation>Die Liste wurde von den Knoten gelesen.</translation>
     </message>
     <message>
-        <source>&amp;Undo deployment...</source>
-        <translation>Bereitstellung &amp;rückgängig machen...</translation>
+        <source>Close the event ports while a receiver restarts</source>
+        <translation>Ereignisports beim Neustart eines Receivers schließen</translation>
     </message>
     <message>
-        <source>&amp;Next</source>
-        <translation>&amp;Weiter</translation>
+        <source>View</source>
+        <translation>Ansicht</translation>
+    </message>
+    <message>
+        <source>Over SSH</source>
+        <translation>Über SSH</translation>
+    </message>
+    <message>
+        <source>Into DAS_HOME folders</source>
+        <translation>In DAS_HOME-Ordner</translation>
     </message>
 </context>
 <context>
@@ -12503,18 +12460,6 @@ vorher: %2</translation>
         <translation>Hostnamen</translation>
     </message>
     <message>
-        <source>No host names</source>
-        <translation>Keine Hostnamen</translation>
-    </message>
-    <message>
-        <source>Every node must resolve every Hadoop host, through DNS or its hosts file.</source>
-        <translation>Jeder Knoten muss jeden Hadoop-Host über DNS oder seine hosts-Datei auflösen können.</translation>
-    </message>
-    <message>
-        <source>Every node must resolve these names. The runbook lists them for its hosts file.</source>
-        <translation>Jeder Knoten muss diese Namen auflösen können. Das Runbook listet sie für die hosts-Datei auf.</translation>
-    </message>
-    <message>
         <source>&amp;Add host</source>
         <translation>&amp;Host hinzufügen</translation>
     </message>
@@ -12530,12 +12475,9 @@ vorher: %2</translation>
         <source>&amp;Remove</source>
         <translation>En&amp;tfernen</translation>
     </message>
-    <message numerus="yes">
-        <source>Add %n &amp;missing names</source>
-        <translation>
-            <numerusform>%n fehlenden &amp;Namen hinzufügen</numerusform>
-            <numerusform>%n fehlende &amp;Namen hinzufügen</numerusform>
-        </translation>
+    <message>
+        <source>Enter an address for each name that the nodes cannot resolve through DNS.</source>
+        <translation>Geben Sie für jeden Namen eine Adresse ein, den die Knoten nicht über DNS auflösen können.</translation>
     </message>
 </context>
 <context>
@@ -12612,17 +12554,6 @@ vorher: %2</translation>
             <numerusform>%n weitere</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n issues</source>
-        <translation>
-            <numerusform>%n Problem</numerusform>
-            <numerusform>%n Probleme</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Issues on this page</source>
-        <translation>Probleme auf dieser Seite</translation>
-    </message>
 </context>
 <context>
     <name>das::IssuesView</name>
@@ -12655,16 +12586,19 @@ vorher: %2</translation>
         <translation>Herunterladen von JAR-Dateien</translation>
     </message>
     <message>
-        <source>Cancel (%1 of %2 done)</source>
-        <translation>Abbrechen (%1 von %2 fertig)</translation>
-    </message>
-    <message>
         <source>Downloads the missing JDBC drivers and SVN client libraries.</source>
         <translation>Lädt die fehlenden JDBC-Treiber und SVN-Clientbibliotheken herunter.</translation>
     </message>
     <message>
-        <source>Download</source>
-        <translation>Herunterladen</translation>
+        <source>Downloading jars: %1 of %2</source>
+        <translation>JAR-Dateien werden heruntergeladen: %1 von %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Download %n missing jars first</source>
+        <translation>
+            <numerusform>Zuerst %n fehlende JAR-Datei herunterladen</numerusform>
+            <numerusform>Zuerst %n fehlende JAR-Dateien herunterladen</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -12821,10 +12755,6 @@ vorher: %2</translation>
         <source>&amp;Deploy</source>
         <translation>Berei&amp;tstellen</translation>
     </message>
-    <message>
-        <source>&amp;Restore...</source>
-        <translation>Wiede&amp;rherstellen...</translation>
-    </message>
     <message numerus="yes">
         <source>%n nodes cannot be changed</source>
         <translation>
@@ -12871,10 +12801,6 @@ vorher: %2</translation>
         <translation>Ordner auf diesem Computer</translation>
     </message>
     <message>
-        <source>In&amp;to DAS_HOME folders</source>
-        <translation>In DAS_HO&amp;ME-Ordner</translation>
-    </message>
-    <message>
         <source>Choose the folders</source>
         <translation>Wählen Sie die Ordner</translation>
     </message>
@@ -12903,14 +12829,6 @@ vorher: %2</translation>
     <message>
         <source>No pending changes</source>
         <translation>Keine offenen Änderungen</translation>
-    </message>
-    <message>
-        <source>&amp;Review changes</source>
-        <translation>Ände&amp;rungen überprüfen</translation>
-    </message>
-    <message>
-        <source>Choose &amp;parent folder...</source>
-        <translation>Ü&amp;bergeordneten Ordner wählen...</translation>
     </message>
     <message>
         <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
@@ -12962,6 +12880,34 @@ vorher: %2</translation>
     <message>
         <source>Create bundles</source>
         <translation>Bundles erstellen</translation>
+    </message>
+    <message>
+        <source>&amp;Into DAS_HOME folders</source>
+        <translation>In DAS_HO&amp;ME-Ordner</translation>
+    </message>
+    <message>
+        <source>not compared</source>
+        <translation>nicht verglichen</translation>
+    </message>
+    <message>
+        <source>The changes cannot be computed yet</source>
+        <translation>Die Änderungen können noch nicht berechnet werden</translation>
+    </message>
+    <message>
+        <source>Choose parent &amp;folder...</source>
+        <translation>Übergeordneten &amp;Ordner wählen...</translation>
+    </message>
+    <message>
+        <source>Show the folder of each node</source>
+        <translation>Ordner jedes Knotens anzeigen</translation>
+    </message>
+    <message>
+        <source>Press Enter in a row to choose its folder.</source>
+        <translation>Drücken Sie in einer Zeile die Eingabetaste, um ihren Ordner zu wählen.</translation>
+    </message>
+    <message>
+        <source>Next, start each node on its host with &quot;sh das-setup/node.sh start&quot;. Nodes on this computer can also be started on the Cluster page.</source>
+        <translation>Starten Sie nun jeden Knoten auf seinem Host mit &quot;sh das-setup/node.sh start&quot;. Knoten auf diesem Computer lassen sich auch auf der Seite Cluster starten.</translation>
     </message>
 </context>
 <context>
@@ -13090,33 +13036,7 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::NodeCheckRun</name>
-    <message>
-        <source>Checking the nodes</source>
-        <translation>Knoten werden geprüft</translation>
-    </message>
-    <message>
-        <source>The nodes could not be checked</source>
-        <translation>Die Knoten konnten nicht geprüft werden</translation>
-    </message>
-    <message>
-        <source>Compare and trust the host keys</source>
-        <translation>Vergleichen Sie die Hostschlüssel und vertrauen Sie ihnen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes cannot be reached</source>
-        <translation>
-            <numerusform>%n Knoten ist nicht erreichbar</numerusform>
-            <numerusform>%n Knoten sind nicht erreichbar</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Checking %n nodes</source>
-        <translation>
-            <numerusform>%n Knoten wird geprüft</numerusform>
-            <numerusform>%n Knoten werden geprüft</numerusform>
-        </translation>
-    </message>
+    <name>das::NodeCheck</name>
     <message>
         <source>Checks the requirements and connections of each node. Nothing is changed.</source>
         <translation>Prüft die Voraussetzungen und Verbindungen jedes Knotens. Es wird nichts geändert.</translation>
@@ -13124,6 +13044,18 @@ vorher: %2</translation>
     <message>
         <source>Chec&amp;k again</source>
         <translation>Erneut prü&amp;fen</translation>
+    </message>
+    <message>
+        <source>Nodes not checked yet</source>
+        <translation>Knoten noch nicht geprüft</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k hosts</source>
+        <translation>Hosts p&amp;rüfen</translation>
+    </message>
+    <message>
+        <source>Checking the nodes</source>
+        <translation>Knoten werden geprüft</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys</source>
@@ -13133,64 +13065,12 @@ vorher: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Compare the fingerprints in the table with those of the hosts.</source>
-        <translation>Vergleichen Sie die Fingerabdrücke in der Tabelle mit denen der Hosts.</translation>
+        <source>Compare the fingerprints with those of the hosts.</source>
+        <translation>Vergleichen Sie die Fingerabdrücke mit denen der Hosts.</translation>
     </message>
     <message>
-        <source>Tr&amp;ust</source>
+        <source>T&amp;rust</source>
         <translation>&amp;Vertrauen</translation>
-    </message>
-    <message>
-        <source>Skip th&amp;ose nodes</source>
-        <translation>Diese K&amp;noten überspringen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues</source>
-        <translation>
-            <numerusform>%n Knoten hat Probleme</numerusform>
-            <numerusform>%n Knoten haben Probleme</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Select a node and press Enter for details.</source>
-        <translation>Wählen Sie einen Knoten aus und drücken Sie für Details die Eingabetaste.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes are ready</source>
-        <translation>
-            <numerusform>%n Knoten ist bereit</numerusform>
-            <numerusform>%n Knoten sind bereit</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Servers start in groups. Each group starts when the one before has joined.</source>
-        <translation>Die Server starten in Gruppen. Jede Gruppe startet, sobald die vorherige beigetreten ist.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This takes about %n minutes.</source>
-        <translation>
-            <numerusform>Dies dauert etwa %n Minute.</numerusform>
-            <numerusform>Dies dauert etwa %n Minuten.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Check the nodes to continue</source>
-        <translation>Prüfen Sie die Knoten, um fortzufahren</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k nodes</source>
-        <translation>&amp;Knoten prüfen</translation>
-    </message>
-    <message>
-        <source>Nodes not checked yet</source>
-        <translation>Knoten noch nicht geprüft</translation>
-    </message>
-    <message numerus="yes">
-        <source>This affects %n nodes.</source>
-        <translation>
-            <numerusform>Dies betrifft %n Knoten.</numerusform>
-            <numerusform>Dies betrifft %n Knoten.</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>Cannot sign in to %n nodes</source>
@@ -13198,17 +13078,6 @@ vorher: %2</translation>
             <numerusform>Anmeldung bei %n Knoten nicht möglich</numerusform>
             <numerusform>Anmeldung bei %n Knoten nicht möglich</numerusform>
         </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have warnings.</source>
-        <translation>
-            <numerusform>%n Knoten hat Warnungen.</numerusform>
-            <numerusform>%n Knoten haben Warnungen.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Choose another Java folder</source>
-        <translation>Wählen Sie einen anderen Java-Ordner</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes would start with a Java that does not fit</source>
@@ -13225,64 +13094,27 @@ vorher: %2</translation>
         <source>Use that JD&amp;K</source>
         <translation>&amp;Dieses JDK verwenden</translation>
     </message>
-</context>
-<context>
-    <name>das::NodeProgressModel</name>
-    <message>
-        <source>yes</source>
-        <translation>ja</translation>
+    <message numerus="yes">
+        <source>%n nodes have issues</source>
+        <translation>
+            <numerusform>%n Knoten hat Probleme</numerusform>
+            <numerusform>%n Knoten haben Probleme</numerusform>
+        </translation>
     </message>
     <message>
-        <source>failed</source>
-        <translation>fehlgeschlagen</translation>
+        <source>The nodes could not be checked</source>
+        <translation>Die Knoten konnten nicht geprüft werden</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes are ready</source>
+        <translation>
+            <numerusform>%n Knoten ist bereit</numerusform>
+            <numerusform>%n Knoten sind bereit</numerusform>
+        </translation>
     </message>
     <message>
-        <source>in progress</source>
-        <translation>in Arbeit</translation>
-    </message>
-    <message>
-        <source>no</source>
-        <translation>nein</translation>
-    </message>
-    <message>
-        <source>restored</source>
-        <translation>wiederhergestellt</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>Knoten</translation>
-    </message>
-    <message>
-        <source>Reached</source>
-        <translation>Erreicht</translation>
-    </message>
-    <message>
-        <source>Configured</source>
-        <translation>Konfiguriert</translation>
-    </message>
-    <message>
-        <source>Started</source>
-        <translation>Gestartet</translation>
-    </message>
-    <message>
-        <source>Joined</source>
-        <translation>Beigetreten</translation>
-    </message>
-    <message>
-        <source>Latest message</source>
-        <translation>Letzte Meldung</translation>
-    </message>
-    <message>
-        <source>new key: %1</source>
-        <translation>neuer Schlüssel: %1</translation>
-    </message>
-    <message>
-        <source>removed from the cluster</source>
-        <translation>aus dem Cluster entfernt</translation>
-    </message>
-    <message>
-        <source>waits for other nodes</source>
-        <translation>wartet auf andere Knoten</translation>
+        <source>change of the Java folder</source>
+        <translation>Änderung des Java-Ordners</translation>
     </message>
 </context>
 <context>
@@ -13323,22 +13155,6 @@ vorher: %2</translation>
     <message>
         <source>The table has one row per server. Enter addresses that all nodes can reach, not localhost. The cluster port is Hazelcast&apos;s; nodes on one host need different ones. The port offset is added to the server&apos;s ports, such as HTTPS 9443. The installation folder (DAS_HOME) contains the unpacked product pack. To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
         <translation>Die Tabelle enthält eine Zeile pro Server. Geben Sie Adressen ein, die alle Knoten erreichen können, nicht localhost. Der Cluster-Port ist der von Hazelcast; Knoten auf demselben Host benötigen unterschiedliche. Der Port-Offset wird zu den Ports des Servers addiert, etwa zu HTTPS 9443. Der Installationsordner (DAS_HOME) enthält das entpackte Produktpaket. Um mehrere Knoten gleichzeitig zu ändern, wählen Sie deren Zeilen aus und beginnen Sie mit der Eingabe. Sie können auch Zeilen aus einer Tabellenkalkulation einfügen.</translation>
-    </message>
-    <message>
-        <source>Roles and ports</source>
-        <translation>Rollen</translation>
-    </message>
-    <message>
-        <source>Names and paths</source>
-        <translation>Namen</translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>Ansicht</translation>
-    </message>
-    <message>
-        <source>Advanced</source>
-        <translation>Erweitert</translation>
     </message>
     <message numerus="yes">
         <source>of %n analyzers</source>
@@ -13390,6 +13206,46 @@ vorher: %2</translation>
     <message>
         <source>If a host stops responding, the other nodes take over after this time.</source>
         <translation>Antwortet ein Host nicht mehr, übernehmen die anderen Knoten nach dieser Zeit.</translation>
+    </message>
+    <message>
+        <source>Repeat the first value</source>
+        <translation>Ersten Wert wiederholen</translation>
+    </message>
+    <message>
+        <source>Edit rows</source>
+        <translation>Zeilen bearbeiten</translation>
+    </message>
+    <message>
+        <source>Show names and folders</source>
+        <translation>Namen und Ordner anzeigen</translation>
+    </message>
+    <message>
+        <source>Show roles and ports</source>
+        <translation>Rollen und Ports anzeigen</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>Zugang</translation>
+    </message>
+    <message>
+        <source>Bundles and folders on this computer need none of these settings.</source>
+        <translation>Lassen Sie dies leer, wenn Sie nur Bundles oder Ordner auf diesem Computer möchten.</translation>
+    </message>
+    <message>
+        <source>from your SSH configuration</source>
+        <translation>aus Ihrer SSH-Konfiguration</translation>
+    </message>
+    <message>
+        <source>owner of the folder</source>
+        <translation>Eigentümer des Ordners</translation>
+    </message>
+    <message>
+        <source>the Java of that user</source>
+        <translation>das Java dieses Benutzers</translation>
+    </message>
+    <message>
+        <source>Not set</source>
+        <translation>Nicht festgelegt</translation>
     </message>
 </context>
 <context>
@@ -13698,10 +13554,6 @@ vorher: %2</translation>
         </translation>
     </message>
     <message>
-        <source>%1 Password missing: %2.</source>
-        <translation>%1 Passwort fehlt: %2.</translation>
-    </message>
-    <message>
         <source>&amp;Go to node</source>
         <translation>&amp;Zum Knoten</translation>
     </message>
@@ -13748,6 +13600,10 @@ vorher: %2</translation>
     <message>
         <source>Publishes the dashboards on port 443. DAS Setup does not test it.</source>
         <translation>Veröffentlicht die Dashboards auf Port 443. DAS Setup testet ihn nicht.</translation>
+    </message>
+    <message>
+        <source>Not tested without the password: %1.</source>
+        <translation>Ohne Passwort nicht getestet: %1.</translation>
     </message>
 </context>
 <context>
@@ -13816,28 +13672,8 @@ vorher: %2</translation>
         <translation>Neuer Plan</translation>
     </message>
     <message>
-        <source>Unsaved changes</source>
-        <translation>Ungespeicherte Änderungen</translation>
-    </message>
-    <message>
-        <source>Saved %1</source>
-        <translation>Gespeichert um %1</translation>
-    </message>
-    <message>
-        <source>Not saved</source>
-        <translation>Nicht gespeichert</translation>
-    </message>
-    <message>
-        <source>Saved</source>
-        <translation>Gespeichert</translation>
-    </message>
-    <message>
         <source>domain named after the plan</source>
         <translation>Benennung der Domäne nach dem Plan</translation>
-    </message>
-    <message>
-        <source>Click Download on the Review page</source>
-        <translation>Klicken Sie auf der Seite „Überprüfung“ auf „Herunterladen“</translation>
     </message>
     <message>
         <source>change of the cluster name</source>
@@ -13870,6 +13706,10 @@ vorher: %2</translation>
     <message>
         <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
         <translation>Klicken Sie mit dem Keystore im Plan auf der Seite „Sicherheit“ auf „In JKS konvertieren“</translation>
+    </message>
+    <message>
+        <source>Generate a password</source>
+        <translation>Passwort generieren</translation>
     </message>
 </context>
 <context>
@@ -14010,6 +13850,10 @@ vorher: %2</translation>
     <message>
         <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Another pattern does not overwrite the values that you have entered.</source>
         <translation>Wählen Sie das Produkt auf den Knoten und wie die Rollen auf sie verteilt werden. Sie können später alles ändern. Ein Plan ist eine einzelne Datei ohne Passwörter. Ein anderes Muster überschreibt Ihre eingegebenen Werte nicht.</translation>
+    </message>
+    <message>
+        <source>If the network between them fails, both become active.</source>
+        <translation>Fällt das Netz zwischen ihnen aus, werden beide aktiv.</translation>
     </message>
 </context>
 <context>
@@ -14177,62 +14021,16 @@ vorher: %2</translation>
         <source>&amp;Hide changes</source>
         <translation>Ä&amp;nderungen ausblenden</translation>
     </message>
-</context>
-<context>
-    <name>das::ReviewPage</name>
     <message>
-        <source>Check what the next deployment will change.</source>
-        <translation>Prüfen Sie, was die nächste Bereitstellung ändern wird.</translation>
-    </message>
-    <message>
-        <source>Comparing</source>
-        <translation>Vergleich läuft</translation>
+        <source>%1. Stop them first: a running server would use old and new values at once.</source>
+        <translation>%1. Stoppen Sie sie zuerst: Ein laufender Server würde alte und neue Werte zugleich verwenden.</translation>
     </message>
     <message numerus="yes">
-        <source>%n files will change</source>
+        <source>%n servers are running</source>
         <translation>
-            <numerusform>%n Datei ändert sich</numerusform>
-            <numerusform>%n Dateien ändern sich</numerusform>
+            <numerusform>%n Server läuft</numerusform>
+            <numerusform>%n Server laufen</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
-        <translation>Das Diagramm zeigt den Plan, seine Pfeile zeigen den Fluss der Ereignisse. Wählen Sie eine Karte mit der Maus oder den Pfeiltasten aus, um ihre Probleme zu sehen. Um ihre Werte zu ändern, drücken Sie die Eingabetaste oder doppelklicken Sie. „Alle testen“ testet die Verbindungen zu allen Diensten und ändert nichts. „Exportieren“ erstellt ein SVG- oder PNG-Bild oder einen HTML-Bericht.</translation>
-    </message>
-    <message>
-        <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
-        <translation>„Änderungen anzeigen“ listet jede Zeile, die sich ändern wird, mit Begründung auf. Drücken Sie F8 für die nächste Änderung, Umschalt+F8 für die vorherige und Strg+F zum Suchen. Die Knoten behalten ihre Passwörter, sofern Sie nicht „Passwort ändern“ wählen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Drivers: %n files are missing.</source>
-        <translation>
-            <numerusform>Treiber: %n Datei fehlt.</numerusform>
-            <numerusform>Treiber: %n Dateien fehlen.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Show drawing</source>
-        <translation>&amp;Diagramm anzeigen</translation>
-    </message>
-    <message>
-        <source>&amp;Show changes</source>
-        <translation>Ä&amp;nderungen anzeigen</translation>
-    </message>
-    <message>
-        <source>Nodes not compared</source>
-        <translation>Knoten nicht verglichen</translation>
-    </message>
-    <message>
-        <source>Pending changes</source>
-        <translation>Offene Änderungen</translation>
-    </message>
-    <message>
-        <source>If the cluster is deployed, the page signs in to the nodes and compares the plan with them. Otherwise, click Compare with nodes. The comparison changes nothing.</source>
-        <translation>Wenn der Cluster bereitgestellt ist, meldet sich die Seite bei den Knoten an und vergleicht den Plan mit ihnen. Klicken Sie andernfalls auf „Mit Knoten vergleichen“. Der Vergleich ändert nichts.</translation>
-    </message>
-    <message>
-        <source>Deploy over SSH</source>
-        <translation>Über SSH bereitstellen</translation>
     </message>
 </context>
 <context>
@@ -14244,6 +14042,17 @@ vorher: %2</translation>
     <message>
         <source>What will change on the nodes, and which servers will restart.</source>
         <translation>Was sich auf den Knoten ändern wird und welche Server neu starten werden.</translation>
+    </message>
+</context>
+<context>
+    <name>das::ReviewView</name>
+    <message>
+        <source>&amp;Show drawing</source>
+        <translation>&amp;Diagramm anzeigen</translation>
+    </message>
+    <message>
+        <source>&amp;Show changes</source>
+        <translation>Ä&amp;nderungen anzeigen</translation>
     </message>
 </context>
 <context>
@@ -14265,16 +14074,16 @@ vorher: %2</translation>
         <translation>Sandbox öffnen</translation>
     </message>
     <message>
-        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
-        <translation>Diese Sandbox läuft auf diesem Computer. Stellen Sie den Plan bereit und starten Sie dann die Knoten auf der letzten Seite.</translation>
-    </message>
-    <message>
         <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
         <translation>Diese Sandbox führt MariaDB und Subversion auf diesem Computer aus. Ihr Beispielpaket enthält keinen Server, daher benötigen die Knoten keine JAR-Dateien und können nicht starten.</translation>
     </message>
     <message>
         <source>Set up my own cluster</source>
         <translation>Eigenen Cluster einrichten</translation>
+    </message>
+    <message>
+        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the Cluster page.</source>
+        <translation>Diese Sandbox läuft auf diesem Computer. Stellen Sie den Plan bereit und starten Sie dann die Knoten auf der Seite „Cluster“.</translation>
     </message>
 </context>
 <context>
@@ -14393,16 +14202,12 @@ vorher: %2</translation>
         <translation>Treiber: %1</translation>
     </message>
     <message>
-        <source>No JDBC driver yet</source>
-        <translation>Noch kein JDBC-Treiber</translation>
+        <source>The deployment can download the JDBC driver</source>
+        <translation>Die Bereitstellung kann den JDBC-Treiber herunterladen</translation>
     </message>
 </context>
 <context>
     <name>das::SetupWizard</name>
-    <message>
-        <source>%1[*] - DAS Setup</source>
-        <translation>%1[*] - DAS Setup</translation>
-    </message>
     <message>
         <source>DAS Setup %1</source>
         <translation>DAS Setup %1</translation>
@@ -14422,10 +14227,6 @@ vorher: %2</translation>
     <message>
         <source>Open &amp;recent plan</source>
         <translation>&amp;Zuletzt geöffnete Pläne</translation>
-    </message>
-    <message>
-        <source>&amp;Save plan</source>
-        <translation>Plan &amp;speichern</translation>
     </message>
     <message>
         <source>Save plan &amp;as...</source>
@@ -14475,16 +14276,27 @@ vorher: %2</translation>
         <source>Redo</source>
         <translation>Wiederholen</translation>
     </message>
+    <message>
+        <source>Not saved</source>
+        <translation>Nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>%1 - DAS Setup</source>
+        <translation>%1 - DAS Setup</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation>
+            <numerusform>%n Knoten</numerusform>
+            <numerusform>%n Knoten</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::SidePanel</name>
     <message>
         <source>Plan %1</source>
         <translation>Plan %1</translation>
-    </message>
-    <message>
-        <source>All issues</source>
-        <translation>Alle Probleme</translation>
     </message>
     <message>
         <source>errors: %1, warnings: %2, hints: %3</source>
@@ -14497,6 +14309,10 @@ vorher: %2</translation>
     <message>
         <source>Help</source>
         <translation>Hilfe</translation>
+    </message>
+    <message>
+        <source>Plan issues</source>
+        <translation>Planprobleme</translation>
     </message>
 </context>
 <context>
@@ -14529,35 +14345,12 @@ vorher: %2</translation>
         <translation>Über SSH</translation>
     </message>
     <message>
-        <source>Nodes</source>
-        <translation>Knoten</translation>
-    </message>
-    <message>
-        <source>Add nodes to the plan</source>
-        <translation>Fügen Sie dem Plan Knoten hinzu</translation>
-    </message>
-    <message>
-        <source>Not available with Secure Vault</source>
-        <translation>Mit Secure Vault nicht verfügbar</translation>
-    </message>
-    <message>
         <source>This plan cannot be deployed over SSH</source>
         <translation>Dieser Plan kann nicht über SSH bereitgestellt werden</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
         <translation>Erneut prü&amp;fen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes will be configured and started</source>
-        <translation>
-            <numerusform>%n Knoten wird konfiguriert und gestartet</numerusform>
-            <numerusform>%n Knoten werden konfiguriert und gestartet</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
@@ -14571,47 +14364,12 @@ vorher: %2</translation>
         <translation>Ab %1 fo&amp;rtsetzen</translation>
     </message>
     <message>
-        <source>Stopping after the current step</source>
-        <translation>Wird nach dem aktuellen Schritt angehalten</translation>
-    </message>
-    <message>
-        <source>Starting group %1 of %2</source>
-        <translation>Gruppe %1 von %2 wird gestartet</translation>
-    </message>
-    <message>
         <source>Stops after the current step. Running servers keep running.</source>
         <translation>Hält nach dem aktuellen Schritt an. Laufende Server laufen weiter.</translation>
     </message>
     <message>
-        <source>SSH us&amp;er</source>
-        <translation>SS&amp;H-Benutzer</translation>
-    </message>
-    <message>
-        <source>from your SSH configuration</source>
-        <translation>aus Ihrer SSH-Konfiguration</translation>
-    </message>
-    <message>
-        <source>Run ser&amp;vers as</source>
-        <translation>Server ausführen a&amp;ls</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues. Deploy anyway?</source>
-        <translation>
-            <numerusform>%n Knoten hat Probleme. Trotzdem bereitstellen?</numerusform>
-            <numerusform>%n Knoten haben Probleme. Trotzdem bereitstellen?</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Servers may fail to start or to join.</source>
         <translation>Server können möglicherweise nicht starten oder nicht beitreten.</translation>
-    </message>
-    <message>
-        <source>&amp;Deploy</source>
-        <translation>Berei&amp;tstellen</translation>
-    </message>
-    <message>
-        <source>Changing %1: %2 of %3</source>
-        <translation>%1 wird geändert: %2 von %3</translation>
     </message>
     <message>
         <source>Creates missing databases and tables before the first start. This computer must reach the database server.</source>
@@ -14625,64 +14383,8 @@ vorher: %2</translation>
         </translation>
     </message>
     <message>
-        <source>owner of the folder</source>
-        <translation>Eigentümer des Ordners</translation>
-    </message>
-    <message>
-        <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
-        <translation>Der Benutzer, dem die Installationsordner gehören und der die Server ausführt. DAS Setup wechselt mit sudo zu diesem Benutzer. Lassen Sie das Feld leer, wenn die Ordner dem SSH-Benutzer gehören oder dieser root ist: Jeder Server läuft dann als Eigentümer seines Ordners.</translation>
-    </message>
-    <message>
-        <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
-        <translation>Der Benutzer, der sich bei den Hosts anmeldet. Lassen Sie das Feld leer, um Ihre SSH-Konfiguration zu verwenden.</translation>
-    </message>
-    <message>
-        <source>Key &amp;file</source>
-        <translation>Schlüsseldate&amp;i</translation>
-    </message>
-    <message>
-        <source>The path of your private SSH key. It may be relative to the plan file. Leave it empty to use your SSH agent and configuration.</source>
-        <translation>Der Pfad Ihres privaten SSH-Schlüssels. Er darf relativ zur Plandatei sein. Lassen Sie das Feld leer, um Ihren SSH-Agenten und Ihre SSH-Konfiguration zu verwenden.</translation>
-    </message>
-    <message>
-        <source>SSH pass&amp;word</source>
-        <translation>SSH-&amp;Passwort</translation>
-    </message>
-    <message>
-        <source>if SSH or sudo needs one</source>
-        <translation>falls für SSH oder sudo nötig</translation>
-    </message>
-    <message>
-        <source>The password of the SSH user, for signing in and for sudo. It is not saved.</source>
-        <translation>Das Passwort des SSH-Benutzers, für die Anmeldung und für sudo. Es wird nicht gespeichert.</translation>
-    </message>
-    <message>
-        <source>&amp;Jump host</source>
-        <translation>&amp;Jump-Host</translation>
-    </message>
-    <message>
-        <source>optional</source>
-        <translation>optional</translation>
-    </message>
-    <message>
-        <source>The host through which this computer reaches the nodes, such as admin@gateway:2222. Leave it empty to use your SSH configuration.</source>
-        <translation>Der Host, über den dieser Computer die Knoten erreicht, etwa admin@gateway:2222. Lassen Sie das Feld leer, um Ihre SSH-Konfiguration zu verwenden.</translation>
-    </message>
-    <message>
-        <source>SS&amp;H port</source>
-        <translation>SSH-P&amp;ort</translation>
-    </message>
-    <message>
-        <source>The SSH port of the nodes&apos; hosts. Leave it empty to use your SSH configuration.</source>
-        <translation>Der SSH-Port auf den Hosts der Knoten. Lassen Sie das Feld leer, um Ihre SSH-Konfiguration zu verwenden.</translation>
-    </message>
-    <message>
         <source>Create d&amp;atabases and tables</source>
         <translation>Datenbanken &amp;und Tabellen erstellen</translation>
-    </message>
-    <message>
-        <source>change of the SSH settings</source>
-        <translation>Änderung der SSH-Einstellungen</translation>
     </message>
     <message>
         <source>Show lo&amp;g</source>
@@ -14693,44 +14395,40 @@ vorher: %2</translation>
         <translation>Konfiguriert die Knoten und startet ihre Server.</translation>
     </message>
     <message>
-        <source>Starting the deployment</source>
-        <translation>Bereitstellung wird gestartet</translation>
-    </message>
-    <message>
-        <source>Starting the servers</source>
-        <translation>Server werden gestartet</translation>
-    </message>
-    <message>
-        <source>change of the Java folder</source>
-        <translation>Änderung des Java-Ordners</translation>
-    </message>
-    <message>
-        <source>Java ho&amp;me</source>
-        <translation>Java-Um&amp;gebung</translation>
-    </message>
-    <message>
-        <source>the Java of that user</source>
-        <translation>das Java dieses Benutzers</translation>
-    </message>
-    <message>
-        <source>The folder of the JDK on the hosts, which contains bin/java. Leave it empty to use the Java of the user who runs the servers.</source>
-        <translation>Der Ordner des JDK auf den Hosts, der bin/java enthält. Lassen Sie das Feld leer, um das Java des Benutzers zu verwenden, der die Server ausführt.</translation>
-    </message>
-    <message>
-        <source>Close the event &amp;ports while a receiver restarts</source>
-        <translation>Ereignisports &amp;beim Neustart eines Receivers schließen</translation>
-    </message>
-    <message>
         <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
         <translation>Ein neu startender Receiver nimmt Ereignisse an und verliert sie. Eine temporäre Firewall-Regel hält Clients fern, bis er wieder Ereignisse speichert. Sie erfordert root-Rechte sowie nft oder iptables auf dem Host.</translation>
     </message>
     <message>
-        <source>&amp;Undo deployment...</source>
-        <translation>Bereitstellung r&amp;ückgängig machen...</translation>
-    </message>
-    <message>
         <source>The sample pack contains no server to start.</source>
         <translation>Das Beispielpaket enthält keinen Server, der gestartet werden kann.</translation>
+    </message>
+    <message>
+        <source>Keep publishers away from a restarting receiver with a temporary firewall rule</source>
+        <translation>Publisher mit einer vorübergehenden Firewall-Regel von einem neu startenden Receiver fernhalten</translation>
+    </message>
+    <message>
+        <source>Change SSH settings</source>
+        <translation>SSH-Einstellungen ändern</translation>
+    </message>
+    <message>
+        <source>Enter the address and folder of each node first.</source>
+        <translation>Geben Sie zuerst Adresse und Ordner jedes Knotens ein.</translation>
+    </message>
+    <message>
+        <source>Skip th&amp;ose nodes</source>
+        <translation>Diese K&amp;noten überspringen</translation>
+    </message>
+    <message>
+        <source>Skip the host check</source>
+        <translation>Host-Prüfung überspringen</translation>
+    </message>
+    <message>
+        <source>The host check is skipped</source>
+        <translation>Die Host-Prüfung wird übersprungen</translation>
+    </message>
+    <message>
+        <source>Next, send a test event on the Cluster page.</source>
+        <translation>Senden Sie nun auf der Seite Cluster ein Testereignis.</translation>
     </message>
 </context>
 <context>
@@ -14813,16 +14511,8 @@ vorher: %2</translation>
         <translation>Ereignisspeicher</translation>
     </message>
     <message>
-        <source>Deploy</source>
-        <translation>Bereitstellung</translation>
-    </message>
-    <message>
         <source>the %1 page</source>
         <translation>die Seite „%1“</translation>
-    </message>
-    <message>
-        <source>Review</source>
-        <translation>Überprüfung</translation>
     </message>
     <message>
         <source>Product</source>
@@ -14843,6 +14533,14 @@ vorher: %2</translation>
     <message>
         <source>Security</source>
         <translation>Sicherheit</translation>
+    </message>
+    <message>
+        <source>Review and deploy</source>
+        <translation>Prüfen, bereitstellen</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Verlauf</translation>
     </message>
 </context>
 <context>

@@ -248,28 +248,18 @@
             <numerusform>%1, %n nodes</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>das::BackupsTarget</name>
     <message numerus="yes">
-        <source>&amp;Restore %n nodes...</source>
+        <source>%n nodes were not started yet</source>
         <translation>
-            <numerusform>&amp;Restore %n node...</numerusform>
-            <numerusform>&amp;Restore %n nodes...</numerusform>
+            <numerusform>%n node was not started yet</numerusform>
+            <numerusform>%n nodes were not started yet</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Restoring %n nodes</source>
+        <source>Stop and remove %n nodes.</source>
         <translation>
-            <numerusform>Restoring %n node</numerusform>
-            <numerusform>Restoring %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>Restore %n node?</numerusform>
-            <numerusform>Restore %n nodes?</numerusform>
+            <numerusform>Stop and remove %n node.</numerusform>
+            <numerusform>Stop and remove %n nodes.</numerusform>
         </translation>
     </message>
 </context>
@@ -280,13 +270,6 @@
         <translation>
             <numerusform>&amp;Create %n bundle</numerusform>
             <numerusform>&amp;Create %n bundles</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n bundles</source>
-        <translation>
-            <numerusform>%n bundle</numerusform>
-            <numerusform>%n bundles</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -419,14 +402,18 @@
             <numerusform>Fix %n errors in the plan to deploy it</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>das::DeployTarget</name>
     <message numerus="yes">
-        <source>%n nodes</source>
+        <source>%n files will change</source>
         <translation>
-            <numerusform>%n node</numerusform>
-            <numerusform>%n nodes</numerusform>
+            <numerusform>%n file will change</numerusform>
+            <numerusform>%n files will change</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %n changes?</source>
+        <translation>
+            <numerusform>Deploy %n change?</numerusform>
+            <numerusform>Deploy %n changes?</numerusform>
         </translation>
     </message>
 </context>
@@ -451,22 +438,22 @@
     </message>
 </context>
 <context>
+    <name>das::HistoryPage</name>
+    <message numerus="yes">
+        <source>%n deployments can be undone</source>
+        <translation>
+            <numerusform>%n deployment can be undone</numerusform>
+            <numerusform>%n deployments can be undone</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::HostsModel</name>
     <message numerus="yes">
         <source>%n new hosts</source>
         <translation>
             <numerusform>new host</numerusform>
             <numerusform>%n new hosts</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::HostsPanel</name>
-    <message numerus="yes">
-        <source>Add %n &amp;missing names</source>
-        <translation>
-            <numerusform>Add the &amp;missing name</numerusform>
-            <numerusform>Add %n &amp;missing names</numerusform>
         </translation>
     </message>
 </context>
@@ -496,11 +483,14 @@
             <numerusform>%n more</numerusform>
         </translation>
     </message>
+</context>
+<context>
+    <name>das::JarDownloadBox</name>
     <message numerus="yes">
-        <source>%n issues</source>
+        <source>Download %n missing jars first</source>
         <translation>
-            <numerusform>%n issue</numerusform>
-            <numerusform>%n issues</numerusform>
+            <numerusform>Download %n missing jar first</numerusform>
+            <numerusform>Download %n missing jars first</numerusform>
         </translation>
     </message>
 </context>
@@ -605,26 +595,26 @@
     </message>
 </context>
 <context>
-    <name>das::NodeCheckRun</name>
-    <message numerus="yes">
-        <source>%n nodes cannot be reached</source>
-        <translation>
-            <numerusform>%n node cannot be reached</numerusform>
-            <numerusform>%n nodes cannot be reached</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Checking %n nodes</source>
-        <translation>
-            <numerusform>Checking %n node</numerusform>
-            <numerusform>Checking %n nodes</numerusform>
-        </translation>
-    </message>
+    <name>das::NodeCheck</name>
     <message numerus="yes">
         <source>%n unknown host keys</source>
         <translation>
             <numerusform>%n unknown host key</numerusform>
             <numerusform>%n unknown host keys</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Cannot sign in to %n nodes</source>
+        <translation>
+            <numerusform>Cannot sign in to %n node</numerusform>
+            <numerusform>Cannot sign in to %n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes would start with a Java that does not fit</source>
+        <translation>
+            <numerusform>%n node would start with a Java that does not fit</numerusform>
+            <numerusform>%n nodes would start with a Java that does not fit</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -639,41 +629,6 @@
         <translation>
             <numerusform>%n node is ready</numerusform>
             <numerusform>%n nodes are ready</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This takes about %n minutes.</source>
-        <translation>
-            <numerusform>This takes about %n minute.</numerusform>
-            <numerusform>This takes about %n minutes.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This affects %n nodes.</source>
-        <translation>
-            <numerusform>This affects %n node.</numerusform>
-            <numerusform>This affects %n nodes.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Cannot sign in to %n nodes</source>
-        <translation>
-            <numerusform>Cannot sign in to %n node</numerusform>
-            <numerusform>Cannot sign in to %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have warnings.</source>
-        <translation>
-            <numerusform>%n node has warnings.</numerusform>
-            <numerusform>%n nodes have warnings.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes would start with a Java that does not fit</source>
-        <translation>
-            <numerusform>%n node would start with a Java that does not fit</numerusform>
-            <numerusform>%n nodes would start with a Java that does not fit</numerusform>
         </translation>
     </message>
 </context>
@@ -780,43 +735,32 @@
     </message>
 </context>
 <context>
-    <name>das::ReviewPage</name>
+    <name>das::ReviewDialog</name>
     <message numerus="yes">
-        <source>%n files will change</source>
+        <source>%n servers are running</source>
         <translation>
-            <numerusform>%n file will change</numerusform>
-            <numerusform>%n files will change</numerusform>
+            <numerusform>%n server is running</numerusform>
+            <numerusform>%n servers are running</numerusform>
         </translation>
     </message>
+</context>
+<context>
+    <name>das::SetupWizard</name>
     <message numerus="yes">
-        <source>Drivers: %n files are missing.</source>
+        <source>%n nodes</source>
         <translation>
-            <numerusform>Drivers: %n file is missing.</numerusform>
-            <numerusform>Drivers: %n files are missing.</numerusform>
+            <numerusform>%n node</numerusform>
+            <numerusform>%n nodes</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>das::SshDeployTarget</name>
     <message numerus="yes">
-        <source>%n nodes will be configured and started</source>
-        <translation>
-            <numerusform>%n node will be configured and started</numerusform>
-            <numerusform>%n nodes will be configured and started</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
         <translation>
             <numerusform>&amp;Deploy to %n node</numerusform>
             <numerusform>&amp;Deploy to %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues. Deploy anyway?</source>
-        <translation>
-            <numerusform>%n node has issues. Deploy anyway?</numerusform>
-            <numerusform>%n nodes have issues. Deploy anyway?</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -6215,14 +6215,6 @@
         <translation>no visitado</translation>
     </message>
     <message>
-        <source>today, %1</source>
-        <translation>hoy, %1</translation>
-    </message>
-    <message>
-        <source>yesterday, %1</source>
-        <translation>ayer, %1</translation>
-    </message>
-    <message>
         <source>%1 (custom URL)</source>
         <translation>%1 (URL personalizada)</translation>
     </message>
@@ -6385,18 +6377,6 @@
     <message>
         <source>-Xms is not a number here; change the heap size in this file</source>
         <translation>-Xms no es un número aquí; cambie el tamaño de heap en este archivo</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>No es un archivo de texto. Se reemplaza por completo.</translation>
-    </message>
-    <message>
-        <source>Changes in the file</source>
-        <translation>Cambios en el archivo</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Archivos</translation>
     </message>
     <message>
         <source>Cannot read the pack</source>
@@ -8066,14 +8046,6 @@
     <message>
         <source>Add a second analyzer node</source>
         <translation>Agregar un segundo nodo analizador</translation>
-    </message>
-    <message>
-        <source>Only one dashboard node</source>
-        <translation>Solo hay un nodo de paneles</translation>
-    </message>
-    <message>
-        <source>Add a second dashboard node</source>
-        <translation>Agregar un segundo nodo de paneles</translation>
     </message>
     <message>
         <source>Checks the plan, the product pack, the keystore and the installation folders</source>
@@ -10825,151 +10797,90 @@
         <source>Its start waits for %1, whose server has ended</source>
         <translation>Su inicio espera a %1, cuyo servidor ha terminado</translation>
     </message>
+    <message>
+        <source>The cluster was not started yet</source>
+        <translation>El clúster aún no se ha iniciado</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes were not started yet</source>
+        <translation>
+            <numerusform>%n nodo aún no se ha iniciado</numerusform>
+            <numerusform>%n nodos aún no se han iniciado</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>Sin iniciar</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stop and remove %n nodes.</source>
+        <translation>
+            <numerusform>Detener y quitar %n nodo.</numerusform>
+            <numerusform>Detener y quitar %n nodos.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stop all servers at the same time.</source>
+        <translation>Detener todos los servidores a la vez.</translation>
+    </message>
+    <message>
+        <source>Change files that were edited on the nodes.</source>
+        <translation>Cambiar archivos que se editaron en los nodos.</translation>
+    </message>
+    <message>
+        <source>The folder of the JDK on the hosts, which contains bin/java. Leave it empty to use the Java of the user who runs the servers.</source>
+        <translation>La carpeta del JDK en los hosts, que contiene bin/java. Déjela vacía para usar el Java del usuario que ejecuta los servidores.</translation>
+    </message>
+    <message>
+        <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
+        <translation>El usuario que inicia sesión en los hosts. Déjelo vacío para usar su configuración de SSH.</translation>
+    </message>
+    <message>
+        <source>SSH port</source>
+        <translation>Puerto SSH</translation>
+    </message>
+    <message>
+        <source>The SSH port of the nodes&apos; hosts. With 0, your SSH configuration applies.</source>
+        <translation>El puerto SSH de los hosts. Con 0 se aplica su configuración SSH.</translation>
+    </message>
+    <message>
+        <source>Key file</source>
+        <translation>Archivo de clave</translation>
+    </message>
+    <message>
+        <source>The path of your private SSH key. It may be relative to the plan file. Leave it empty to use your SSH agent and configuration.</source>
+        <translation>La ruta de su clave SSH privada. Puede ser relativa al archivo del plan. Déjela vacía para usar su agente y su configuración de SSH.</translation>
+    </message>
+    <message>
+        <source>Jump host</source>
+        <translation>Host de salto</translation>
+    </message>
+    <message>
+        <source>The host through which this computer reaches the nodes, such as admin@gateway:2222. Leave it empty to use your SSH configuration.</source>
+        <translation>El host a través del cual este equipo accede a los nodos, como admin@gateway:2222. Déjelo vacío para usar su configuración de SSH.</translation>
+    </message>
+    <message>
+        <source>Run servers as</source>
+        <translation>Ejecutar como</translation>
+    </message>
+    <message>
+        <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
+        <translation>El usuario propietario de las carpetas de instalación, que ejecuta los servidores. DAS Setup cambia a este usuario con sudo. Déjelo vacío si el usuario SSH es el propietario de las carpetas o es root: cada servidor se ejecuta entonces como propietario de su carpeta.</translation>
+    </message>
+    <message>
+        <source>Click &quot;Start and stop&quot;, and choose &quot;Start all&quot;.</source>
+        <translation>Haga clic en «Iniciar y detener» y elija «Iniciar todos».</translation>
+    </message>
+    <message>
+        <source>SSH user</source>
+        <translation>Usuario SSH</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
     <message>
-        <source>All issues</source>
-        <translation>Todos los problemas</translation>
-    </message>
-</context>
-<context>
-    <name>das::BackupsModel</name>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1, %2</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>Nodo</translation>
-    </message>
-    <message>
-        <source>Files to restore</source>
-        <translation>Archivos por restaurar</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Archivos</translation>
-    </message>
-    <message>
-        <source>No</source>
-        <translation>No</translation>
-    </message>
-    <message>
-        <source>Modified since</source>
-        <translation>Modificado después</translation>
-    </message>
-</context>
-<context>
-    <name>das::BackupsTarget</name>
-    <message>
-        <source>Backups</source>
-        <translation>Copias de seguridad</translation>
-    </message>
-    <message>
-        <source>Nodes to restore</source>
-        <translation>Nodos por restaurar</translation>
-    </message>
-    <message>
-        <source>Show &amp;changes</source>
-        <translation>Mostrar &amp;cambios</translation>
-    </message>
-    <message>
-        <source>Reading the backups</source>
-        <translation>Leyendo las copias de seguridad</translation>
-    </message>
-    <message>
-        <source>Cannot read the backups</source>
-        <translation>No se pueden leer las copias de seguridad</translation>
-    </message>
-    <message>
-        <source>Select the nodes to restore</source>
-        <translation>Seleccione los nodos que desea restaurar</translation>
-    </message>
-    <message>
-        <source>Re&amp;fresh</source>
-        <translation>Actuali&amp;zar</translation>
-    </message>
-    <message>
-        <source>DAS Setup creates a backup before each deployment.</source>
-        <translation>DAS Setup crea una copia de seguridad antes de cada despliegue.</translation>
-    </message>
-    <message>
-        <source>%1 has edited files: %2. They are restored too; the edited versions are kept in das-setup-backup.</source>
-        <translation>%1 tiene archivos editados: %2. También se restauran; las versiones editadas se guardan en das-setup-backup.</translation>
-    </message>
-    <message>
-        <source>&amp;Skip %1</source>
-        <translation>Omi&amp;tir %1</translation>
-    </message>
-    <message>
-        <source>&amp;Skip edited nodes</source>
-        <translation>Omi&amp;tir nodos editados</translation>
-    </message>
-    <message>
-        <source>Files to restore: %1</source>
-        <translation>Archivos por restaurar: %1</translation>
-    </message>
-    <message>
-        <source>Last deployment: %1</source>
-        <translation>Último despliegue: %1</translation>
-    </message>
-    <message>
-        <source>No deployment to undo</source>
-        <translation>No hay ningún despliegue que deshacer</translation>
-    </message>
-    <message>
-        <source>Undo the last deployment</source>
-        <translation>Deshacer el último despliegue</translation>
-    </message>
-    <message>
-        <source>The selected nodes get their previous files. Repeat this to undo earlier deployments.</source>
-        <translation>Los nodos seleccionados recuperan sus archivos anteriores. Repita la operación para deshacer despliegues anteriores.</translation>
-    </message>
-    <message>
-        <source>&amp;Restore nodes...</source>
-        <translation>&amp;Restaurar nodos...</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Restore %n nodes...</source>
-        <translation>
-            <numerusform>&amp;Restaurar %n nodo...</numerusform>
-            <numerusform>&amp;Restaurar %n nodos...</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restoring %n nodes</source>
-        <translation>
-            <numerusform>Restaurando %n nodo</numerusform>
-            <numerusform>Restaurando %n nodos</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes are restored in one step, which cannot be stopped.</source>
-        <translation>Los nodos se restauran en un solo paso, que no se puede detener.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>¿Restaurar %n nodo?</numerusform>
-            <numerusform>¿Restaurar %n nodos?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes get the files that they had before the last deployment (%1).</source>
-        <translation>Los nodos recuperan los archivos que tenían antes del último despliegue (%1).</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>&amp;Restaurar</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>Choose a product pack</source>
-        <translation>Elija una distribución del producto</translation>
+        <source>Plan issues</source>
+        <translation>Problemas del plan</translation>
     </message>
 </context>
 <context>
@@ -11011,13 +10922,6 @@
         <translation>
             <numerusform>&amp;Crear %n paquete</numerusform>
             <numerusform>&amp;Crear %n paquetes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n bundles</source>
-        <translation>
-            <numerusform>%n paquete</numerusform>
-            <numerusform>%n paquetes</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -11079,10 +10983,6 @@
         <translation>Los paquetes se crean a partir de los archivos originales.</translation>
     </message>
     <message>
-        <source>&amp;Show</source>
-        <translation>Mos&amp;trar</translation>
-    </message>
-    <message>
         <source>Cannot open the runbook</source>
         <translation>No se puede abrir el runbook</translation>
     </message>
@@ -11113,10 +11013,6 @@
     <message>
         <source>The files are created here, on this computer. They are not copied to the nodes.</source>
         <translation>Los archivos se crean aquí, en este equipo. No se copian a los nodos.</translation>
-    </message>
-    <message>
-        <source>Choos&amp;e...</source>
-        <translation>Eleg&amp;ir...</translation>
     </message>
     <message>
         <source>&amp;Folder</source>
@@ -11156,6 +11052,18 @@
     <message>
         <source>Replace the key of deployed nodes</source>
         <translation>Reemplazar la clave de los nodos desplegados</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Mostrar</translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation>Elegir...</translation>
+    </message>
+    <message>
+        <source>Next, give each zip to the administrator of its node. The runbook lists the steps in order.</source>
+        <translation>A continuación, entregue cada zip al administrador de su nodo. El runbook enumera los pasos en orden.</translation>
     </message>
 </context>
 <context>
@@ -11207,28 +11115,12 @@
         </translation>
     </message>
     <message>
-        <source>Comparing with the nodes...</source>
-        <translation>Comparando con los nodos...</translation>
-    </message>
-    <message>
-        <source>Compare with n&amp;odes</source>
-        <translation>Comparar con &amp;nodos</translation>
-    </message>
-    <message>
-        <source>Compare &amp;again</source>
-        <translation>Comparar de &amp;nuevo</translation>
-    </message>
-    <message>
         <source>The plan differs from the nodes</source>
         <translation>El plan difiere de los nodos</translation>
     </message>
     <message>
         <source>Compared with the nodes at %1.</source>
         <translation>Comparado con los nodos a las %1.</translation>
-    </message>
-    <message>
-        <source>The nodes could not be compared. %1</source>
-        <translation>No se pudieron comparar los nodos. %1</translation>
     </message>
 </context>
 <context>
@@ -11389,10 +11281,6 @@ antes: %2</translation>
         <translation>%1 a las %2</translation>
     </message>
     <message>
-        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Deploy page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
-        <translation>Mientras esta página está abierta, DAS Setup consulta el estado de cada nodo cada pocos segundos. Usa la configuración de SSH de la página Despliegue y no cambia nada. Seleccione un nodo con el ratón o las teclas de flecha para ver sus problemas, leer su log o iniciarlo. F8 selecciona el siguiente nodo con un problema.</translation>
-    </message>
-    <message>
         <source>Send test event sends one event to each receiver, and reads it back from the event store and the index. The arrows show how far it has come.</source>
         <translation>&quot;Enviar evento de prueba&quot; envía un evento a cada receptor y lo vuelve a leer del almacén de eventos y del índice. Las flechas muestran hasta dónde ha llegado.</translation>
     </message>
@@ -11476,6 +11364,10 @@ antes: %2</translation>
         <source>Cancel after this step</source>
         <translation>Cancelar tras este paso</translation>
     </message>
+    <message>
+        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Nodes page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
+        <translation>Mientras esta página está abierta, DAS Setup consulta el estado de cada nodo cada pocos segundos. Usa la configuración SSH de la página Nodos y no cambia nada. Seleccione un nodo con el ratón o las flechas para ver sus problemas, leer su registro o iniciarlo. F8 selecciona el siguiente nodo con un problema.</translation>
+    </message>
 </context>
 <context>
     <name>das::ClusterPanel</name>
@@ -11550,6 +11442,25 @@ antes: %2</translation>
     <message>
         <source>&amp;Open console</source>
         <translation>A&amp;brir consola</translation>
+    </message>
+</context>
+<context>
+    <name>das::ClusterRun</name>
+    <message>
+        <source>Stopping after the current step</source>
+        <translation>Se detendrá tras el paso actual</translation>
+    </message>
+    <message>
+        <source>Changing %1: %2 of %3</source>
+        <translation>Cambiando %1: %2 de %3</translation>
+    </message>
+    <message>
+        <source>Starting the servers</source>
+        <translation>Iniciando los servidores</translation>
+    </message>
+    <message>
+        <source>Starting group %1 of %2</source>
+        <translation>Iniciando el grupo %1 de %2</translation>
     </message>
 </context>
 <context>
@@ -11911,20 +11822,8 @@ antes: %2</translation>
 <context>
     <name>das::DeployPage</name>
     <message>
-        <source>Deploy</source>
-        <translation>Despliegue</translation>
-    </message>
-    <message>
-        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
-        <translation>Despliegue en los nodos o cree archivos para que los despliegue otra persona.</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1 de %2</translation>
-    </message>
-    <message>
-        <source>%1, today %2</source>
-        <translation>%1, hoy %2</translation>
     </message>
     <message>
         <source>Failed</source>
@@ -11942,10 +11841,6 @@ antes: %2</translation>
         <source>S&amp;ubversion password</source>
         <translation>Co&amp;ntraseña de Subversion</translation>
     </message>
-    <message>
-        <source>&amp;Show</source>
-        <translation>Mos&amp;trar</translation>
-    </message>
     <message numerus="yes">
         <source>Fix %n errors in the plan</source>
         <translation>
@@ -11959,22 +11854,6 @@ antes: %2</translation>
             <numerusform>Corrija %n error del plan para desplegarlo</numerusform>
             <numerusform>Corrija %n errores del plan para desplegarlo</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>Vista</translation>
-    </message>
-    <message>
-        <source>Backups</source>
-        <translation>Copias de seguridad</translation>
-    </message>
-    <message>
-        <source>Up to date</source>
-        <translation>Actualizado</translation>
-    </message>
-    <message>
-        <source>No pending changes</source>
-        <translation>Sin cambios pendientes</translation>
     </message>
     <message>
         <source>Comparing the files...</source>
@@ -12009,8 +11888,66 @@ antes: %2</translation>
         <translation>Contraseña de %1</translation>
     </message>
     <message>
-        <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. Before it changes a running cluster, it shows what it has found on the nodes, and asks. It also asks for any password that it needs. You can stop and resume at any time.</source>
-        <translation>Por SSH, DAS Setup configura todos los nodos o ninguno y luego los inicia en orden. Inicia sesión con su clave o contraseña SSH. Antes de cambiar un clúster en ejecución, muestra lo que encontró en los nodos y pregunta. También pide las contraseñas que necesite. Puede detener y reanudar en cualquier momento.</translation>
+        <source>Done</source>
+        <translation>Hecho</translation>
+    </message>
+    <message>
+        <source>Comparing</source>
+        <translation>Comparando</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files will change</source>
+        <translation>
+            <numerusform>Cambiará %n archivo</numerusform>
+            <numerusform>Cambiarán %n archivos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Pending changes</source>
+        <translation>Cambios pendientes</translation>
+    </message>
+    <message>
+        <source>Downloading the jars...</source>
+        <translation>Descargando los jars...</translation>
+    </message>
+    <message>
+        <source>Testing the connections...</source>
+        <translation>Probando las conexiones...</translation>
+    </message>
+    <message>
+        <source>Check what the next deployment will change.</source>
+        <translation>Compruebe qué cambiará el próximo despliegue.</translation>
+    </message>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
+        <translation>El diagrama muestra el plan, y sus flechas, el recorrido de los eventos. Seleccione una tarjeta con el ratón o las teclas de flecha para ver sus problemas. Para cambiar sus valores, pulse Intro o haga doble clic. &quot;Probar todo&quot; prueba las conexiones con todos los servicios y no cambia nada. &quot;Exportar&quot; crea una imagen SVG o PNG, o un informe HTML.</translation>
+    </message>
+    <message>
+        <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
+        <translation>&quot;Mostrar cambios&quot; enumera cada línea que cambiará, con el motivo. Pulse F8 para ir al cambio siguiente, Mayús+F8 para ir al anterior y Ctrl+F para buscar. Los nodos conservan sus contraseñas salvo que elija &quot;Cambiar contraseña&quot;.</translation>
+    </message>
+    <message>
+        <source>Over SSH, the page first checks the hosts and compares them with the plan, which changes nothing. DAS Setup then configures all nodes or none, and starts them in order. You can stop and resume at any time.</source>
+        <translation>Por SSH, la página primero comprueba los hosts y los compara con el plan, sin cambiar nada. Después, DAS Setup configura todos los nodos o ninguno y los inicia en orden. Puede detener y reanudar en cualquier momento.</translation>
+    </message>
+    <message>
+        <source>Show &amp;cluster</source>
+        <translation>Mostrar c&amp;lúster</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Mostrar</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Resultado</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %n changes?</source>
+        <translation>
+            <numerusform>¿Desplegar %n cambio?</numerusform>
+            <numerusform>¿Desplegar %n cambios?</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -12034,19 +11971,20 @@ antes: %2</translation>
         <source>Select &quot;%1&quot; to continue</source>
         <translation>Seleccione &quot;%1&quot; para continuar</translation>
     </message>
+    <message>
+        <source>Before you deploy</source>
+        <translation>Antes de desplegar</translation>
+    </message>
+    <message>
+        <source>The summary above names the nodes and files.</source>
+        <translation>El resumen de arriba indica los nodos y los archivos.</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployTarget</name>
     <message>
         <source>If you stop, no incomplete files remain.</source>
         <translation>Si detiene el proceso, no quedan archivos incompletos.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n nodo</numerusform>
-            <numerusform>%n nodos</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -12178,10 +12116,6 @@ antes: %2</translation>
         <translation>Probar las conexiones de todo el plan (Ctrl+T)</translation>
     </message>
     <message>
-        <source>&amp;Export...</source>
-        <translation>&amp;Exportar...</translation>
-    </message>
-    <message>
         <source>&amp;SVG, for web pages and editors...</source>
         <translation>&amp;SVG, para páginas web y editores...</translation>
     </message>
@@ -12196,6 +12130,10 @@ antes: %2</translation>
     <message>
         <source>&amp;Report as HTML...</source>
         <translation>Informe en &amp;HTML...</translation>
+    </message>
+    <message>
+        <source>E&amp;xport...</source>
+        <translation>E&amp;xportar...</translation>
     </message>
 </context>
 <context>
@@ -12305,8 +12243,8 @@ antes: %2</translation>
         <translation>Sin definir</translation>
     </message>
     <message>
-        <source>If you enter a number, the servers permanently delete older events every night.</source>
-        <translation>Si introduce un número, los servidores eliminan cada noche definitivamente los eventos más antiguos.</translation>
+        <source>If you enter a number, the servers permanently delete older events and Spark results every night.</source>
+        <translation>Si introduce un número, los servidores eliminan definitivamente cada noche los eventos y resultados de Spark más antiguos.</translation>
     </message>
 </context>
 <context>
@@ -12384,70 +12322,89 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::HistoryTarget</name>
+    <name>das::HistoryPage</name>
     <message>
-        <source>Backups</source>
-        <translation>Copias de seguridad</translation>
+        <source>Nodes: %1</source>
+        <translation>Nodos: %1</translation>
     </message>
     <message>
-        <source>Deployment</source>
-        <translation>Despliegue</translation>
+        <source>The deployments that are in effect, newest first.</source>
+        <translation>Los despliegues vigentes, empezando por el más reciente.</translation>
     </message>
     <message>
-        <source>Nodes</source>
-        <translation>Nodos</translation>
+        <source>&amp;Undo last deployment...</source>
+        <translation>&amp;Deshacer el último despliegue...</translation>
     </message>
     <message>
-        <source>Changed settings</source>
-        <translation>Ajustes cambiados</translation>
+        <source>Also restore files that were edited since</source>
+        <translation>Restaurar también los archivos editados desde entonces</translation>
     </message>
     <message>
-        <source>Deployments</source>
-        <translation>Despliegues</translation>
+        <source>The edited versions are kept in das-setup-backup.</source>
+        <translation>Las versiones editadas se conservan en das-setup-backup.</translation>
+    </message>
+    <message>
+        <source>Each node keeps a backup of every deployment. An undo shows what it will do, and asks first. Repeat it to undo earlier deployments.</source>
+        <translation>Cada nodo guarda una copia de seguridad de cada despliegue. Al deshacer, se muestra lo que ocurrirá y se pide confirmación. Repítalo para deshacer despliegues anteriores.</translation>
     </message>
     <message>
         <source>The nodes were not asked yet</source>
         <translation>Aún no se consultaron los nodos</translation>
     </message>
     <message>
+        <source>Enter the address and folder of each node first.</source>
+        <translation>Introduzca primero la dirección y la carpeta de cada nodo.</translation>
+    </message>
+    <message>
         <source>Each node keeps a backup of every deployment. Reading the list connects over SSH and changes nothing.</source>
         <translation>Cada nodo guarda una copia de seguridad de cada despliegue. La lista se lee por SSH, sin cambiar nada.</translation>
     </message>
     <message>
-        <source>&amp;Read backups</source>
-        <translation>Lee&amp;r copias de seguridad</translation>
-    </message>
-    <message>
-        <source>Reading the backups</source>
-        <translation>Leyendo las copias de seguridad</translation>
+        <source>S&amp;ign in to the nodes</source>
+        <translation>&amp;Iniciar sesión en los nodos</translation>
     </message>
     <message>
         <source>Re&amp;fresh</source>
         <translation>Actuali&amp;zar</translation>
     </message>
     <message>
+        <source>Reading the backups</source>
+        <translation>Leyendo las copias de seguridad</translation>
+    </message>
+    <message>
         <source>No deployment to undo</source>
         <translation>No hay ningún despliegue que deshacer</translation>
     </message>
-    <message>
-        <source>DAS Setup creates a backup before each deployment.</source>
-        <translation>DAS Setup crea una copia de seguridad antes de cada despliegue.</translation>
+    <message numerus="yes">
+        <source>%n deployments can be undone</source>
+        <translation>
+            <numerusform>Se puede deshacer %n despliegue</numerusform>
+            <numerusform>Se pueden deshacer %n despliegues</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Last deployment: %1</source>
-        <translation>Último despliegue: %1</translation>
+        <source>The list was read from the installation folders on this computer.</source>
+        <translation>La lista se leyó de las carpetas de instalación de este equipo.</translation>
     </message>
     <message>
-        <source>Before an undo changes anything, it shows what it will do.</source>
-        <translation>Antes de cambiar nada al deshacer, se muestra lo que se hará.</translation>
+        <source>The list was read from the nodes.</source>
+        <translation>La lista se leyó de los nodos.</translation>
     </message>
     <message>
-        <source>&amp;Undo deployment...</source>
-        <translation>Deshace&amp;r despliegue...</translation>
+        <source>Close the event ports while a receiver restarts</source>
+        <translation>Cerrar los puertos de eventos al reiniciar un receptor</translation>
     </message>
     <message>
-        <source>&amp;Next</source>
-        <translation>Si&amp;guiente</translation>
+        <source>View</source>
+        <translation>Vista</translation>
+    </message>
+    <message>
+        <source>Over SSH</source>
+        <translation>Por SSH</translation>
+    </message>
+    <message>
+        <source>Into DAS_HOME folders</source>
+        <translation>En carpetas DAS_HOME</translation>
     </message>
 </context>
 <context>
@@ -12503,18 +12460,6 @@ antes: %2</translation>
         <translation>Nombres de host</translation>
     </message>
     <message>
-        <source>No host names</source>
-        <translation>Sin nombres de host</translation>
-    </message>
-    <message>
-        <source>Every node must resolve every Hadoop host, through DNS or its hosts file.</source>
-        <translation>Cada nodo debe resolver todos los hosts de Hadoop, mediante DNS o su archivo hosts.</translation>
-    </message>
-    <message>
-        <source>Every node must resolve these names. The runbook lists them for its hosts file.</source>
-        <translation>Cada nodo debe resolver estos nombres. El runbook los enumera para su archivo hosts.</translation>
-    </message>
-    <message>
         <source>&amp;Add host</source>
         <translation>Agr&amp;egar host</translation>
     </message>
@@ -12530,12 +12475,9 @@ antes: %2</translation>
         <source>&amp;Remove</source>
         <translation>&amp;Quitar</translation>
     </message>
-    <message numerus="yes">
-        <source>Add %n &amp;missing names</source>
-        <translation>
-            <numerusform>Agregar %n nombre que &amp;falta</numerusform>
-            <numerusform>Agregar %n nombres que &amp;faltan</numerusform>
-        </translation>
+    <message>
+        <source>Enter an address for each name that the nodes cannot resolve through DNS.</source>
+        <translation>Introduzca una dirección para cada nombre que los nodos no puedan resolver por DNS.</translation>
     </message>
 </context>
 <context>
@@ -12612,17 +12554,6 @@ antes: %2</translation>
             <numerusform>%n más</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n issues</source>
-        <translation>
-            <numerusform>%n problema</numerusform>
-            <numerusform>%n problemas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Issues on this page</source>
-        <translation>Problemas de esta página</translation>
-    </message>
 </context>
 <context>
     <name>das::IssuesView</name>
@@ -12655,16 +12586,19 @@ antes: %2</translation>
         <translation>descarga de jars</translation>
     </message>
     <message>
-        <source>Cancel (%1 of %2 done)</source>
-        <translation>Cancelar (%1 de %2 listos)</translation>
-    </message>
-    <message>
         <source>Downloads the missing JDBC drivers and SVN client libraries.</source>
         <translation>Descarga los controladores JDBC y las bibliotecas cliente de SVN que faltan.</translation>
     </message>
     <message>
-        <source>Download</source>
-        <translation>Descargar</translation>
+        <source>Downloading jars: %1 of %2</source>
+        <translation>Descargando jars: %1 de %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Download %n missing jars first</source>
+        <translation>
+            <numerusform>Descargar primero %n jar que falta</numerusform>
+            <numerusform>Descargar primero %n jars que faltan</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -12821,10 +12755,6 @@ antes: %2</translation>
         <source>&amp;Deploy</source>
         <translation>Desp&amp;legar</translation>
     </message>
-    <message>
-        <source>&amp;Restore...</source>
-        <translation>&amp;Restaurar...</translation>
-    </message>
     <message numerus="yes">
         <source>%n nodes cannot be changed</source>
         <translation>
@@ -12871,10 +12801,6 @@ antes: %2</translation>
         <translation>Carpeta en este equipo</translation>
     </message>
     <message>
-        <source>In&amp;to DAS_HOME folders</source>
-        <translation>En carpetas &amp;DAS_HOME</translation>
-    </message>
-    <message>
         <source>Choose the folders</source>
         <translation>Elija las carpetas</translation>
     </message>
@@ -12903,14 +12829,6 @@ antes: %2</translation>
     <message>
         <source>No pending changes</source>
         <translation>Sin cambios pendientes</translation>
-    </message>
-    <message>
-        <source>&amp;Review changes</source>
-        <translation>&amp;Revisar cambios</translation>
-    </message>
-    <message>
-        <source>Choose &amp;parent folder...</source>
-        <translation>Elegir carpeta s&amp;uperior...</translation>
     </message>
     <message>
         <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
@@ -12962,6 +12880,34 @@ antes: %2</translation>
     <message>
         <source>Create bundles</source>
         <translation>Crear paquetes</translation>
+    </message>
+    <message>
+        <source>&amp;Into DAS_HOME folders</source>
+        <translation>En carpetas DAS_&amp;HOME</translation>
+    </message>
+    <message>
+        <source>not compared</source>
+        <translation>sin comparar</translation>
+    </message>
+    <message>
+        <source>The changes cannot be computed yet</source>
+        <translation>Aún no se pueden calcular los cambios</translation>
+    </message>
+    <message>
+        <source>Choose parent &amp;folder...</source>
+        <translation>Elegir carpeta s&amp;uperior...</translation>
+    </message>
+    <message>
+        <source>Show the folder of each node</source>
+        <translation>Mostrar la carpeta de cada nodo</translation>
+    </message>
+    <message>
+        <source>Press Enter in a row to choose its folder.</source>
+        <translation>Pulse Intro en una fila para elegir su carpeta.</translation>
+    </message>
+    <message>
+        <source>Next, start each node on its host with &quot;sh das-setup/node.sh start&quot;. Nodes on this computer can also be started on the Cluster page.</source>
+        <translation>A continuación, inicie cada nodo en su host con &quot;sh das-setup/node.sh start&quot;. Los nodos de este equipo también se pueden iniciar en la página Clúster.</translation>
     </message>
 </context>
 <context>
@@ -13090,33 +13036,7 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::NodeCheckRun</name>
-    <message>
-        <source>Checking the nodes</source>
-        <translation>Comprobando los nodos</translation>
-    </message>
-    <message>
-        <source>The nodes could not be checked</source>
-        <translation>No se pudieron comprobar los nodos</translation>
-    </message>
-    <message>
-        <source>Compare and trust the host keys</source>
-        <translation>Compare las claves de host y confíe en ellas</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes cannot be reached</source>
-        <translation>
-            <numerusform>No se puede acceder a %n nodo</numerusform>
-            <numerusform>No se puede acceder a %n nodos</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Checking %n nodes</source>
-        <translation>
-            <numerusform>Comprobando %n nodo</numerusform>
-            <numerusform>Comprobando %n nodos</numerusform>
-        </translation>
-    </message>
+    <name>das::NodeCheck</name>
     <message>
         <source>Checks the requirements and connections of each node. Nothing is changed.</source>
         <translation>Comprueba los requisitos y las conexiones de cada nodo. No se cambia nada.</translation>
@@ -13124,6 +13044,18 @@ antes: %2</translation>
     <message>
         <source>Chec&amp;k again</source>
         <translation>&amp;Volver a comprobar</translation>
+    </message>
+    <message>
+        <source>Nodes not checked yet</source>
+        <translation>Nodos aún sin comprobar</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k hosts</source>
+        <translation>Comprobar &amp;hosts</translation>
+    </message>
+    <message>
+        <source>Checking the nodes</source>
+        <translation>Comprobando los nodos</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys</source>
@@ -13133,64 +13065,12 @@ antes: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Compare the fingerprints in the table with those of the hosts.</source>
-        <translation>Compare las huellas digitales de la tabla con las de los hosts.</translation>
+        <source>Compare the fingerprints with those of the hosts.</source>
+        <translation>Compare las huellas digitales con las de los hosts.</translation>
     </message>
     <message>
-        <source>Tr&amp;ust</source>
+        <source>T&amp;rust</source>
         <translation>Con&amp;fiar</translation>
-    </message>
-    <message>
-        <source>Skip th&amp;ose nodes</source>
-        <translation>&amp;Omitir esos nodos</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues</source>
-        <translation>
-            <numerusform>%n nodo tiene problemas</numerusform>
-            <numerusform>%n nodos tienen problemas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Select a node and press Enter for details.</source>
-        <translation>Seleccione un nodo y pulse Intro para ver los detalles.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes are ready</source>
-        <translation>
-            <numerusform>%n nodo está listo</numerusform>
-            <numerusform>%n nodos están listos</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Servers start in groups. Each group starts when the one before has joined.</source>
-        <translation>Los servidores se inician por grupos. Cada grupo se inicia cuando el anterior se ha unido.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This takes about %n minutes.</source>
-        <translation>
-            <numerusform>Tarda alrededor de %n minuto.</numerusform>
-            <numerusform>Tarda unos %n minutos.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Check the nodes to continue</source>
-        <translation>Compruebe los nodos para continuar</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k nodes</source>
-        <translation>Comprobar &amp;nodos</translation>
-    </message>
-    <message>
-        <source>Nodes not checked yet</source>
-        <translation>Nodos aún sin comprobar</translation>
-    </message>
-    <message numerus="yes">
-        <source>This affects %n nodes.</source>
-        <translation>
-            <numerusform>Esto afecta a %n nodo.</numerusform>
-            <numerusform>Esto afecta a %n nodos.</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>Cannot sign in to %n nodes</source>
@@ -13198,17 +13078,6 @@ antes: %2</translation>
             <numerusform>No se puede iniciar sesión en %n nodo</numerusform>
             <numerusform>No se puede iniciar sesión en %n nodos</numerusform>
         </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have warnings.</source>
-        <translation>
-            <numerusform>%n nodo tiene advertencias.</numerusform>
-            <numerusform>%n nodos tienen advertencias.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Choose another Java folder</source>
-        <translation>Elija otra carpeta de Java</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes would start with a Java that does not fit</source>
@@ -13225,64 +13094,27 @@ antes: %2</translation>
         <source>Use that JD&amp;K</source>
         <translation>Utili&amp;zar ese JDK</translation>
     </message>
-</context>
-<context>
-    <name>das::NodeProgressModel</name>
-    <message>
-        <source>yes</source>
-        <translation>sí</translation>
+    <message numerus="yes">
+        <source>%n nodes have issues</source>
+        <translation>
+            <numerusform>%n nodo tiene problemas</numerusform>
+            <numerusform>%n nodos tienen problemas</numerusform>
+        </translation>
     </message>
     <message>
-        <source>failed</source>
-        <translation>falló</translation>
+        <source>The nodes could not be checked</source>
+        <translation>No se pudieron comprobar los nodos</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes are ready</source>
+        <translation>
+            <numerusform>%n nodo está listo</numerusform>
+            <numerusform>%n nodos están listos</numerusform>
+        </translation>
     </message>
     <message>
-        <source>in progress</source>
-        <translation>en curso</translation>
-    </message>
-    <message>
-        <source>no</source>
-        <translation>no</translation>
-    </message>
-    <message>
-        <source>restored</source>
-        <translation>restaurado</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>Nodo</translation>
-    </message>
-    <message>
-        <source>Reached</source>
-        <translation>Accesible</translation>
-    </message>
-    <message>
-        <source>Configured</source>
-        <translation>Configurado</translation>
-    </message>
-    <message>
-        <source>Started</source>
-        <translation>Iniciado</translation>
-    </message>
-    <message>
-        <source>Joined</source>
-        <translation>Unido</translation>
-    </message>
-    <message>
-        <source>Latest message</source>
-        <translation>Último mensaje</translation>
-    </message>
-    <message>
-        <source>new key: %1</source>
-        <translation>clave nueva: %1</translation>
-    </message>
-    <message>
-        <source>removed from the cluster</source>
-        <translation>quitado del clúster</translation>
-    </message>
-    <message>
-        <source>waits for other nodes</source>
-        <translation>espera a otros nodos</translation>
+        <source>change of the Java folder</source>
+        <translation>cambio de la carpeta de Java</translation>
     </message>
 </context>
 <context>
@@ -13323,22 +13155,6 @@ antes: %2</translation>
     <message>
         <source>The table has one row per server. Enter addresses that all nodes can reach, not localhost. The cluster port is Hazelcast&apos;s; nodes on one host need different ones. The port offset is added to the server&apos;s ports, such as HTTPS 9443. The installation folder (DAS_HOME) contains the unpacked product pack. To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
         <translation>La tabla tiene una fila por servidor. Introduzca direcciones a las que puedan acceder todos los nodos, no localhost. El puerto de clúster es el de Hazelcast; los nodos de un mismo host necesitan puertos distintos. El offset de puertos se suma a los puertos del servidor, como el 9443 de HTTPS. La carpeta de instalación (DAS_HOME) contiene la distribución del producto descomprimida. Para cambiar varios nodos a la vez, seleccione sus filas y escriba. También puede pegar filas de una hoja de cálculo.</translation>
-    </message>
-    <message>
-        <source>Roles and ports</source>
-        <translation>Roles</translation>
-    </message>
-    <message>
-        <source>Names and paths</source>
-        <translation>Nombres</translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>Vista</translation>
-    </message>
-    <message>
-        <source>Advanced</source>
-        <translation>Avanzado</translation>
     </message>
     <message numerus="yes">
         <source>of %n analyzers</source>
@@ -13390,6 +13206,46 @@ antes: %2</translation>
     <message>
         <source>If a host stops responding, the other nodes take over after this time.</source>
         <translation>Si un host deja de responder, los demás nodos lo relevan pasado este tiempo.</translation>
+    </message>
+    <message>
+        <source>Repeat the first value</source>
+        <translation>Repetir el primer valor</translation>
+    </message>
+    <message>
+        <source>Edit rows</source>
+        <translation>Editar filas</translation>
+    </message>
+    <message>
+        <source>Show names and folders</source>
+        <translation>Mostrar nombres y carpetas</translation>
+    </message>
+    <message>
+        <source>Show roles and ports</source>
+        <translation>Mostrar roles y puertos</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>Acceso</translation>
+    </message>
+    <message>
+        <source>Bundles and folders on this computer need none of these settings.</source>
+        <translation>Déjelo vacío si solo quiere paquetes o carpetas en este equipo.</translation>
+    </message>
+    <message>
+        <source>from your SSH configuration</source>
+        <translation>según su configuración de SSH</translation>
+    </message>
+    <message>
+        <source>owner of the folder</source>
+        <translation>propietario de la carpeta</translation>
+    </message>
+    <message>
+        <source>the Java of that user</source>
+        <translation>el Java de ese usuario</translation>
+    </message>
+    <message>
+        <source>Not set</source>
+        <translation>Sin definir</translation>
     </message>
 </context>
 <context>
@@ -13698,10 +13554,6 @@ antes: %2</translation>
         </translation>
     </message>
     <message>
-        <source>%1 Password missing: %2.</source>
-        <translation>%1 Falta la contraseña: %2.</translation>
-    </message>
-    <message>
         <source>&amp;Go to node</source>
         <translation>&amp;Ir al nodo</translation>
     </message>
@@ -13748,6 +13600,10 @@ antes: %2</translation>
     <message>
         <source>Publishes the dashboards on port 443. DAS Setup does not test it.</source>
         <translation>Publica los paneles en el puerto 443. DAS Setup no lo prueba.</translation>
+    </message>
+    <message>
+        <source>Not tested without the password: %1.</source>
+        <translation>Sin probar por falta de contraseña: %1.</translation>
     </message>
 </context>
 <context>
@@ -13816,28 +13672,8 @@ antes: %2</translation>
         <translation>Nuevo plan</translation>
     </message>
     <message>
-        <source>Unsaved changes</source>
-        <translation>Cambios sin guardar</translation>
-    </message>
-    <message>
-        <source>Saved %1</source>
-        <translation>Guardado a las %1</translation>
-    </message>
-    <message>
-        <source>Not saved</source>
-        <translation>Sin guardar</translation>
-    </message>
-    <message>
-        <source>Saved</source>
-        <translation>Guardado</translation>
-    </message>
-    <message>
         <source>domain named after the plan</source>
         <translation>dominio con el nombre del plan</translation>
-    </message>
-    <message>
-        <source>Click Download on the Review page</source>
-        <translation>Haga clic en Descargar en la página Revisión</translation>
     </message>
     <message>
         <source>change of the cluster name</source>
@@ -13870,6 +13706,10 @@ antes: %2</translation>
     <message>
         <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
         <translation>Con el keystore en el plan, haga clic en Convertir a JKS en la página Seguridad</translation>
+    </message>
+    <message>
+        <source>Generate a password</source>
+        <translation>Generar una contraseña</translation>
     </message>
 </context>
 <context>
@@ -14010,6 +13850,10 @@ antes: %2</translation>
     <message>
         <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Another pattern does not overwrite the values that you have entered.</source>
         <translation>Elija el producto de los nodos y cómo se reparten los roles entre ellos. Puede cambiarlo todo más adelante. Un plan es un único archivo sin contraseñas. Cambiar de patrón no sobrescribe los valores que haya introducido.</translation>
+    </message>
+    <message>
+        <source>If the network between them fails, both become active.</source>
+        <translation>Si falla la red entre ellos, ambos pasan a estar activos.</translation>
     </message>
 </context>
 <context>
@@ -14177,62 +14021,16 @@ antes: %2</translation>
         <source>&amp;Hide changes</source>
         <translation>&amp;Ocultar cambios</translation>
     </message>
-</context>
-<context>
-    <name>das::ReviewPage</name>
     <message>
-        <source>Check what the next deployment will change.</source>
-        <translation>Compruebe qué cambiará el próximo despliegue.</translation>
-    </message>
-    <message>
-        <source>Comparing</source>
-        <translation>Comparando</translation>
+        <source>%1. Stop them first: a running server would use old and new values at once.</source>
+        <translation>%1. Deténgalos primero: un servidor en ejecución usaría valores antiguos y nuevos a la vez.</translation>
     </message>
     <message numerus="yes">
-        <source>%n files will change</source>
+        <source>%n servers are running</source>
         <translation>
-            <numerusform>Cambiará %n archivo</numerusform>
-            <numerusform>Cambiarán %n archivos</numerusform>
+            <numerusform>Hay %n servidor en ejecución</numerusform>
+            <numerusform>Hay %n servidores en ejecución</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
-        <translation>El diagrama muestra el plan, y sus flechas, el recorrido de los eventos. Seleccione una tarjeta con el ratón o las teclas de flecha para ver sus problemas. Para cambiar sus valores, pulse Intro o haga doble clic. &quot;Probar todo&quot; prueba las conexiones con todos los servicios y no cambia nada. &quot;Exportar&quot; crea una imagen SVG o PNG, o un informe HTML.</translation>
-    </message>
-    <message>
-        <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
-        <translation>&quot;Mostrar cambios&quot; enumera cada línea que cambiará, con el motivo. Pulse F8 para ir al cambio siguiente, Mayús+F8 para ir al anterior y Ctrl+F para buscar. Los nodos conservan sus contraseñas salvo que elija &quot;Cambiar contraseña&quot;.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Drivers: %n files are missing.</source>
-        <translation>
-            <numerusform>Controladores: falta %n archivo.</numerusform>
-            <numerusform>Controladores: faltan %n archivos.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Show drawing</source>
-        <translation>&amp;Mostrar diagrama</translation>
-    </message>
-    <message>
-        <source>&amp;Show changes</source>
-        <translation>&amp;Mostrar cambios</translation>
-    </message>
-    <message>
-        <source>Nodes not compared</source>
-        <translation>Nodos sin comparar</translation>
-    </message>
-    <message>
-        <source>Pending changes</source>
-        <translation>Cambios pendientes</translation>
-    </message>
-    <message>
-        <source>If the cluster is deployed, the page signs in to the nodes and compares the plan with them. Otherwise, click Compare with nodes. The comparison changes nothing.</source>
-        <translation>Si el clúster está desplegado, la página inicia sesión en los nodos y compara el plan con ellos. De lo contrario, haga clic en Comparar con nodos. La comparación no cambia nada.</translation>
-    </message>
-    <message>
-        <source>Deploy over SSH</source>
-        <translation>Desplegar por SSH</translation>
     </message>
 </context>
 <context>
@@ -14244,6 +14042,17 @@ antes: %2</translation>
     <message>
         <source>What will change on the nodes, and which servers will restart.</source>
         <translation>Qué cambiará en los nodos y qué servidores se reiniciarán.</translation>
+    </message>
+</context>
+<context>
+    <name>das::ReviewView</name>
+    <message>
+        <source>&amp;Show drawing</source>
+        <translation>&amp;Mostrar diagrama</translation>
+    </message>
+    <message>
+        <source>&amp;Show changes</source>
+        <translation>&amp;Mostrar cambios</translation>
     </message>
 </context>
 <context>
@@ -14265,16 +14074,16 @@ antes: %2</translation>
         <translation>Abrir el entorno de pruebas</translation>
     </message>
     <message>
-        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
-        <translation>Este entorno de pruebas se ejecuta en este equipo. Despliegue el plan y después inicie los nodos en la última página.</translation>
-    </message>
-    <message>
         <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
         <translation>Este entorno de pruebas ejecuta MariaDB y Subversion en este equipo. Su distribución de ejemplo no contiene ningún servidor, por lo que los nodos no necesitan jars y no pueden iniciarse.</translation>
     </message>
     <message>
         <source>Set up my own cluster</source>
         <translation>Configurar mi propio clúster</translation>
+    </message>
+    <message>
+        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the Cluster page.</source>
+        <translation>Este entorno de pruebas se ejecuta en este equipo. Despliegue el plan y luego inicie los nodos en la página Clúster.</translation>
     </message>
 </context>
 <context>
@@ -14393,16 +14202,12 @@ antes: %2</translation>
         <translation>Controlador: %1</translation>
     </message>
     <message>
-        <source>No JDBC driver yet</source>
-        <translation>Aún sin controlador JDBC</translation>
+        <source>The deployment can download the JDBC driver</source>
+        <translation>El despliegue puede descargar el controlador JDBC</translation>
     </message>
 </context>
 <context>
     <name>das::SetupWizard</name>
-    <message>
-        <source>%1[*] - DAS Setup</source>
-        <translation>%1[*] - DAS Setup</translation>
-    </message>
     <message>
         <source>DAS Setup %1</source>
         <translation>DAS Setup %1</translation>
@@ -14422,10 +14227,6 @@ antes: %2</translation>
     <message>
         <source>Open &amp;recent plan</source>
         <translation>Abrir plan &amp;reciente</translation>
-    </message>
-    <message>
-        <source>&amp;Save plan</source>
-        <translation>G&amp;uardar plan</translation>
     </message>
     <message>
         <source>Save plan &amp;as...</source>
@@ -14475,16 +14276,27 @@ antes: %2</translation>
         <source>Redo</source>
         <translation>Rehacer</translation>
     </message>
+    <message>
+        <source>Not saved</source>
+        <translation>Sin guardar</translation>
+    </message>
+    <message>
+        <source>%1 - DAS Setup</source>
+        <translation>%1 - DAS Setup</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation>
+            <numerusform>%n nodo</numerusform>
+            <numerusform>%n nodos</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::SidePanel</name>
     <message>
         <source>Plan %1</source>
         <translation>Plan %1</translation>
-    </message>
-    <message>
-        <source>All issues</source>
-        <translation>Todos los problemas</translation>
     </message>
     <message>
         <source>errors: %1, warnings: %2, hints: %3</source>
@@ -14497,6 +14309,10 @@ antes: %2</translation>
     <message>
         <source>Help</source>
         <translation>Ayuda</translation>
+    </message>
+    <message>
+        <source>Plan issues</source>
+        <translation>Problemas del plan</translation>
     </message>
 </context>
 <context>
@@ -14529,35 +14345,12 @@ antes: %2</translation>
         <translation>Por SSH</translation>
     </message>
     <message>
-        <source>Nodes</source>
-        <translation>Nodos</translation>
-    </message>
-    <message>
-        <source>Add nodes to the plan</source>
-        <translation>Agregue nodos al plan</translation>
-    </message>
-    <message>
-        <source>Not available with Secure Vault</source>
-        <translation>No disponible con Secure Vault</translation>
-    </message>
-    <message>
         <source>This plan cannot be deployed over SSH</source>
         <translation>Este plan no se puede desplegar por SSH</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
         <translation>&amp;Volver a comprobar</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes will be configured and started</source>
-        <translation>
-            <numerusform>Se configurará e iniciará %n nodo</numerusform>
-            <numerusform>Se configurarán e iniciarán %n nodos</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
@@ -14571,47 +14364,12 @@ antes: %2</translation>
         <translation>&amp;Reanudar desde %1</translation>
     </message>
     <message>
-        <source>Stopping after the current step</source>
-        <translation>Se detendrá tras el paso actual</translation>
-    </message>
-    <message>
-        <source>Starting group %1 of %2</source>
-        <translation>Iniciando el grupo %1 de %2</translation>
-    </message>
-    <message>
         <source>Stops after the current step. Running servers keep running.</source>
         <translation>Se detiene tras el paso actual. Los servidores en ejecución siguen funcionando.</translation>
     </message>
     <message>
-        <source>SSH us&amp;er</source>
-        <translation>Usuar&amp;io SSH</translation>
-    </message>
-    <message>
-        <source>from your SSH configuration</source>
-        <translation>según su configuración de SSH</translation>
-    </message>
-    <message>
-        <source>Run ser&amp;vers as</source>
-        <translation>E&amp;jecutar como</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues. Deploy anyway?</source>
-        <translation>
-            <numerusform>%n nodo tiene problemas. ¿Desplegar de todos modos?</numerusform>
-            <numerusform>%n nodos tienen problemas. ¿Desplegar de todos modos?</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Servers may fail to start or to join.</source>
         <translation>Puede que los servidores no logren iniciarse o unirse.</translation>
-    </message>
-    <message>
-        <source>&amp;Deploy</source>
-        <translation>Desp&amp;legar</translation>
-    </message>
-    <message>
-        <source>Changing %1: %2 of %3</source>
-        <translation>Cambiando %1: %2 de %3</translation>
     </message>
     <message>
         <source>Creates missing databases and tables before the first start. This computer must reach the database server.</source>
@@ -14625,64 +14383,8 @@ antes: %2</translation>
         </translation>
     </message>
     <message>
-        <source>owner of the folder</source>
-        <translation>propietario de la carpeta</translation>
-    </message>
-    <message>
-        <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
-        <translation>El usuario propietario de las carpetas de instalación, que ejecuta los servidores. DAS Setup cambia a este usuario con sudo. Déjelo vacío si el usuario SSH es el propietario de las carpetas o es root: cada servidor se ejecuta entonces como propietario de su carpeta.</translation>
-    </message>
-    <message>
-        <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
-        <translation>El usuario que inicia sesión en los hosts. Déjelo vacío para usar su configuración de SSH.</translation>
-    </message>
-    <message>
-        <source>Key &amp;file</source>
-        <translation>Archivo d&amp;e clave</translation>
-    </message>
-    <message>
-        <source>The path of your private SSH key. It may be relative to the plan file. Leave it empty to use your SSH agent and configuration.</source>
-        <translation>La ruta de su clave SSH privada. Puede ser relativa al archivo del plan. Déjela vacía para usar su agente y su configuración de SSH.</translation>
-    </message>
-    <message>
-        <source>SSH pass&amp;word</source>
-        <translation>Contraseña &amp;de SSH</translation>
-    </message>
-    <message>
-        <source>if SSH or sudo needs one</source>
-        <translation>si SSH o sudo la necesitan</translation>
-    </message>
-    <message>
-        <source>The password of the SSH user, for signing in and for sudo. It is not saved.</source>
-        <translation>La contraseña del usuario SSH, para iniciar sesión y para sudo. No se guarda.</translation>
-    </message>
-    <message>
-        <source>&amp;Jump host</source>
-        <translation>&amp;Host de salto</translation>
-    </message>
-    <message>
-        <source>optional</source>
-        <translation>opcional</translation>
-    </message>
-    <message>
-        <source>The host through which this computer reaches the nodes, such as admin@gateway:2222. Leave it empty to use your SSH configuration.</source>
-        <translation>El host a través del cual este equipo accede a los nodos, como admin@gateway:2222. Déjelo vacío para usar su configuración de SSH.</translation>
-    </message>
-    <message>
-        <source>SS&amp;H port</source>
-        <translation>&amp;Puerto SSH</translation>
-    </message>
-    <message>
-        <source>The SSH port of the nodes&apos; hosts. Leave it empty to use your SSH configuration.</source>
-        <translation>El puerto SSH de los hosts de los nodos. Déjelo vacío para usar su configuración de SSH.</translation>
-    </message>
-    <message>
         <source>Create d&amp;atabases and tables</source>
         <translation>Crear bases de datos &amp;y tablas</translation>
-    </message>
-    <message>
-        <source>change of the SSH settings</source>
-        <translation>cambio de la configuración de SSH</translation>
     </message>
     <message>
         <source>Show lo&amp;g</source>
@@ -14693,44 +14395,40 @@ antes: %2</translation>
         <translation>Configura los nodos e inicia sus servidores.</translation>
     </message>
     <message>
-        <source>Starting the deployment</source>
-        <translation>Iniciando el despliegue</translation>
-    </message>
-    <message>
-        <source>Starting the servers</source>
-        <translation>Iniciando los servidores</translation>
-    </message>
-    <message>
-        <source>change of the Java folder</source>
-        <translation>cambio de la carpeta de Java</translation>
-    </message>
-    <message>
-        <source>Java ho&amp;me</source>
-        <translation>Carpeta del JD&amp;K</translation>
-    </message>
-    <message>
-        <source>the Java of that user</source>
-        <translation>el Java de ese usuario</translation>
-    </message>
-    <message>
-        <source>The folder of the JDK on the hosts, which contains bin/java. Leave it empty to use the Java of the user who runs the servers.</source>
-        <translation>La carpeta del JDK en los hosts, que contiene bin/java. Déjela vacía para usar el Java del usuario que ejecuta los servidores.</translation>
-    </message>
-    <message>
-        <source>Close the event &amp;ports while a receiver restarts</source>
-        <translation>Cerrar los puertos de eventos al reiniciar &amp;un receptor</translation>
-    </message>
-    <message>
         <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
         <translation>Un receptor que se reinicia acepta eventos y los pierde. Una regla de firewall temporal bloquea a los clientes hasta que vuelve a almacenar eventos. Requiere root y nft o iptables en el host.</translation>
     </message>
     <message>
-        <source>&amp;Undo deployment...</source>
-        <translation>Deshacer últim&amp;o despliegue...</translation>
-    </message>
-    <message>
         <source>The sample pack contains no server to start.</source>
         <translation>La distribución de ejemplo no contiene ningún servidor que iniciar.</translation>
+    </message>
+    <message>
+        <source>Keep publishers away from a restarting receiver with a temporary firewall rule</source>
+        <translation>Apartar a los publicadores de un receptor que se reinicia con una regla temporal del cortafuegos</translation>
+    </message>
+    <message>
+        <source>Change SSH settings</source>
+        <translation>Cambiar ajustes de SSH</translation>
+    </message>
+    <message>
+        <source>Enter the address and folder of each node first.</source>
+        <translation>Introduzca primero la dirección y la carpeta de cada nodo.</translation>
+    </message>
+    <message>
+        <source>Skip th&amp;ose nodes</source>
+        <translation>&amp;Omitir esos nodos</translation>
+    </message>
+    <message>
+        <source>Skip the host check</source>
+        <translation>Omitir la comprobación</translation>
+    </message>
+    <message>
+        <source>The host check is skipped</source>
+        <translation>Se omite la comprobación de los hosts</translation>
+    </message>
+    <message>
+        <source>Next, send a test event on the Cluster page.</source>
+        <translation>A continuación, envíe un evento de prueba en la página Clúster.</translation>
     </message>
 </context>
 <context>
@@ -14813,16 +14511,8 @@ antes: %2</translation>
         <translation>Almacén de eventos</translation>
     </message>
     <message>
-        <source>Deploy</source>
-        <translation>Despliegue</translation>
-    </message>
-    <message>
         <source>the %1 page</source>
         <translation>la página %1</translation>
-    </message>
-    <message>
-        <source>Review</source>
-        <translation>Revisión</translation>
     </message>
     <message>
         <source>Product</source>
@@ -14843,6 +14533,14 @@ antes: %2</translation>
     <message>
         <source>Security</source>
         <translation>Seguridad</translation>
+    </message>
+    <message>
+        <source>Review and deploy</source>
+        <translation>Revisar y desplegar</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Historial</translation>
     </message>
 </context>
 <context>

@@ -6215,14 +6215,6 @@
         <translation>não visitada</translation>
     </message>
     <message>
-        <source>today, %1</source>
-        <translation>hoje, %1</translation>
-    </message>
-    <message>
-        <source>yesterday, %1</source>
-        <translation>ontem, %1</translation>
-    </message>
-    <message>
         <source>%1 (custom URL)</source>
         <translation>%1 (URL personalizada)</translation>
     </message>
@@ -6385,18 +6377,6 @@
     <message>
         <source>-Xms is not a number here; change the heap size in this file</source>
         <translation>-Xms não é um número aqui; altere o tamanho do heap neste arquivo</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>Este não é um arquivo de texto. Ele é substituído por inteiro.</translation>
-    </message>
-    <message>
-        <source>Changes in the file</source>
-        <translation>Alterações no arquivo</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Arquivos</translation>
     </message>
     <message>
         <source>Cannot read the pack</source>
@@ -8068,14 +8048,6 @@
         <translation>Adicione um segundo nó analisador</translation>
     </message>
     <message>
-        <source>Only one dashboard node</source>
-        <translation>Apenas um nó de dashboard</translation>
-    </message>
-    <message>
-        <source>Add a second dashboard node</source>
-        <translation>Adicione um segundo nó de dashboard</translation>
-    </message>
-    <message>
         <source>Checks the plan, the product pack, the keystore and the installation folders</source>
         <translation>Verifica o plano, o pacote do produto, o keystore e as pastas de instalação</translation>
     </message>
@@ -9254,7 +9226,7 @@
     </message>
     <message>
         <source>P&amp;ublic name</source>
-        <translation>&amp;Nome público</translation>
+        <translation>Nome pú&amp;blico</translation>
     </message>
     <message numerus="yes">
         <source>%n region servers are running</source>
@@ -10825,151 +10797,90 @@
         <source>Its start waits for %1, whose server has ended</source>
         <translation>Sua inicialização aguarda %1, cujo servidor foi encerrado</translation>
     </message>
+    <message>
+        <source>The cluster was not started yet</source>
+        <translation>O cluster ainda não foi iniciado</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes were not started yet</source>
+        <translation>
+            <numerusform>%n nó ainda não foi iniciado</numerusform>
+            <numerusform>%n nós ainda não foram iniciados</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>Não iniciado</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stop and remove %n nodes.</source>
+        <translation>
+            <numerusform>Parar e remover %n nó.</numerusform>
+            <numerusform>Parar e remover %n nós.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stop all servers at the same time.</source>
+        <translation>Parar todos os servidores ao mesmo tempo.</translation>
+    </message>
+    <message>
+        <source>Change files that were edited on the nodes.</source>
+        <translation>Alterar arquivos que foram editados nos nós.</translation>
+    </message>
+    <message>
+        <source>The folder of the JDK on the hosts, which contains bin/java. Leave it empty to use the Java of the user who runs the servers.</source>
+        <translation>A pasta do JDK nos hosts, que contém bin/java. Deixe em branco para usar o Java do usuário que executa os servidores.</translation>
+    </message>
+    <message>
+        <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
+        <translation>O usuário que faz login nos hosts. Deixe em branco para usar sua configuração SSH.</translation>
+    </message>
+    <message>
+        <source>SSH port</source>
+        <translation>Porta SSH</translation>
+    </message>
+    <message>
+        <source>The SSH port of the nodes&apos; hosts. With 0, your SSH configuration applies.</source>
+        <translation>A porta SSH dos hosts. Com 0, vale a sua configuração SSH.</translation>
+    </message>
+    <message>
+        <source>Key file</source>
+        <translation>Arquivo de chave</translation>
+    </message>
+    <message>
+        <source>The path of your private SSH key. It may be relative to the plan file. Leave it empty to use your SSH agent and configuration.</source>
+        <translation>O caminho da sua chave SSH privada. Pode ser relativo ao arquivo do plano. Deixe em branco para usar seu agente e sua configuração SSH.</translation>
+    </message>
+    <message>
+        <source>Jump host</source>
+        <translation>Jump host</translation>
+    </message>
+    <message>
+        <source>The host through which this computer reaches the nodes, such as admin@gateway:2222. Leave it empty to use your SSH configuration.</source>
+        <translation>O host pelo qual este computador acessa os nós, como admin@gateway:2222. Deixe em branco para usar sua configuração SSH.</translation>
+    </message>
+    <message>
+        <source>Run servers as</source>
+        <translation>Executar como</translation>
+    </message>
+    <message>
+        <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
+        <translation>O usuário que é proprietário das pastas de instalação e executa os servidores. O DAS Setup alterna para este usuário com o sudo. Deixe em branco se o usuário SSH for o proprietário das pastas ou for root: nesse caso, cada servidor é executado como o proprietário da sua pasta.</translation>
+    </message>
+    <message>
+        <source>Click &quot;Start and stop&quot;, and choose &quot;Start all&quot;.</source>
+        <translation>Clique em “Iniciar e parar” e escolha “Iniciar todos”.</translation>
+    </message>
+    <message>
+        <source>SSH user</source>
+        <translation>Usuário SSH</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
     <message>
-        <source>All issues</source>
-        <translation>Todos os problemas</translation>
-    </message>
-</context>
-<context>
-    <name>das::BackupsModel</name>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1, %2</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>Nó</translation>
-    </message>
-    <message>
-        <source>Files to restore</source>
-        <translation>Arquivos a restaurar</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Arquivos</translation>
-    </message>
-    <message>
-        <source>No</source>
-        <translation>Não</translation>
-    </message>
-    <message>
-        <source>Modified since</source>
-        <translation>Modificado depois</translation>
-    </message>
-</context>
-<context>
-    <name>das::BackupsTarget</name>
-    <message>
-        <source>Backups</source>
-        <translation>Backups</translation>
-    </message>
-    <message>
-        <source>Nodes to restore</source>
-        <translation>Nós a restaurar</translation>
-    </message>
-    <message>
-        <source>Show &amp;changes</source>
-        <translation>&amp;Mostrar alterações</translation>
-    </message>
-    <message>
-        <source>Reading the backups</source>
-        <translation>Lendo os backups</translation>
-    </message>
-    <message>
-        <source>Cannot read the backups</source>
-        <translation>Não é possível ler os backups</translation>
-    </message>
-    <message>
-        <source>Select the nodes to restore</source>
-        <translation>Selecione os nós a restaurar</translation>
-    </message>
-    <message>
-        <source>Re&amp;fresh</source>
-        <translation>Atuali&amp;zar</translation>
-    </message>
-    <message>
-        <source>DAS Setup creates a backup before each deployment.</source>
-        <translation>O DAS Setup cria um backup antes de cada implantação.</translation>
-    </message>
-    <message>
-        <source>%1 has edited files: %2. They are restored too; the edited versions are kept in das-setup-backup.</source>
-        <translation>%1 tem arquivos editados: %2. Eles também são restaurados; as versões editadas são mantidas em das-setup-backup.</translation>
-    </message>
-    <message>
-        <source>&amp;Skip %1</source>
-        <translation>Igno&amp;rar %1</translation>
-    </message>
-    <message>
-        <source>&amp;Skip edited nodes</source>
-        <translation>Igno&amp;rar nós editados</translation>
-    </message>
-    <message>
-        <source>Files to restore: %1</source>
-        <translation>Arquivos a restaurar: %1</translation>
-    </message>
-    <message>
-        <source>Last deployment: %1</source>
-        <translation>Última implantação: %1</translation>
-    </message>
-    <message>
-        <source>No deployment to undo</source>
-        <translation>Nenhuma implantação a desfazer</translation>
-    </message>
-    <message>
-        <source>Undo the last deployment</source>
-        <translation>Desfazer a última implantação</translation>
-    </message>
-    <message>
-        <source>The selected nodes get their previous files. Repeat this to undo earlier deployments.</source>
-        <translation>Os nós selecionados recebem seus arquivos anteriores. Repita para desfazer implantações mais antigas.</translation>
-    </message>
-    <message>
-        <source>&amp;Restore nodes...</source>
-        <translation>R&amp;estaurar nós...</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Restore %n nodes...</source>
-        <translation>
-            <numerusform>R&amp;estaurar %n nó...</numerusform>
-            <numerusform>R&amp;estaurar %n nós...</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restoring %n nodes</source>
-        <translation>
-            <numerusform>Restaurando %n nó</numerusform>
-            <numerusform>Restaurando %n nós</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes are restored in one step, which cannot be stopped.</source>
-        <translation>Os nós são restaurados em uma única etapa, que não pode ser interrompida.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>Restaurar %n nó?</numerusform>
-            <numerusform>Restaurar %n nós?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes get the files that they had before the last deployment (%1).</source>
-        <translation>Os nós recebem os arquivos que tinham antes da última implantação (%1).</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>Resta&amp;urar</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>Choose a product pack</source>
-        <translation>Escolha um pacote do produto</translation>
+        <source>Plan issues</source>
+        <translation>Problemas do plano</translation>
     </message>
 </context>
 <context>
@@ -11011,13 +10922,6 @@
         <translation>
             <numerusform>Criar %n bund&amp;le</numerusform>
             <numerusform>Criar %n bund&amp;les</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n bundles</source>
-        <translation>
-            <numerusform>%n bundle</numerusform>
-            <numerusform>%n bundles</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -11079,10 +10983,6 @@
         <translation>Os bundles são criados a partir dos arquivos originais.</translation>
     </message>
     <message>
-        <source>&amp;Show</source>
-        <translation>Most&amp;rar</translation>
-    </message>
-    <message>
         <source>Cannot open the runbook</source>
         <translation>Não é possível abrir o runbook</translation>
     </message>
@@ -11113,10 +11013,6 @@
     <message>
         <source>The files are created here, on this computer. They are not copied to the nodes.</source>
         <translation>Os arquivos são criados aqui, neste computador. Eles não são copiados para os nós.</translation>
-    </message>
-    <message>
-        <source>Choos&amp;e...</source>
-        <translation>Esc&amp;olher...</translation>
     </message>
     <message>
         <source>&amp;Folder</source>
@@ -11156,6 +11052,18 @@
     <message>
         <source>Replace the key of deployed nodes</source>
         <translation>Substituir a chave dos nós implantados</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Mostrar</translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation>Escolher...</translation>
+    </message>
+    <message>
+        <source>Next, give each zip to the administrator of its node. The runbook lists the steps in order.</source>
+        <translation>Em seguida, entregue cada zip ao administrador do respectivo nó. O runbook lista as etapas em ordem.</translation>
     </message>
 </context>
 <context>
@@ -11207,28 +11115,12 @@
         </translation>
     </message>
     <message>
-        <source>Comparing with the nodes...</source>
-        <translation>Comparando com os nós...</translation>
-    </message>
-    <message>
-        <source>Compare with n&amp;odes</source>
-        <translation>&amp;Comparar com os nós</translation>
-    </message>
-    <message>
-        <source>Compare &amp;again</source>
-        <translation>&amp;Comparar de novo</translation>
-    </message>
-    <message>
         <source>The plan differs from the nodes</source>
         <translation>O plano difere dos nós</translation>
     </message>
     <message>
         <source>Compared with the nodes at %1.</source>
         <translation>Comparado com os nós às %1.</translation>
-    </message>
-    <message>
-        <source>The nodes could not be compared. %1</source>
-        <translation>Não foi possível comparar os nós. %1</translation>
     </message>
 </context>
 <context>
@@ -11389,10 +11281,6 @@ antes: %2</translation>
         <translation>%1 às %2</translation>
     </message>
     <message>
-        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Deploy page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
-        <translation>Enquanto esta página está aberta, o DAS Setup consulta o estado de cada nó a cada poucos segundos. Ele usa as configurações SSH da página Implantação e não altera nada. Selecione um nó com o mouse ou as teclas de seta para ver seus problemas, ler seu log ou iniciá-lo. F8 seleciona o próximo nó com problema.</translation>
-    </message>
-    <message>
         <source>Send test event sends one event to each receiver, and reads it back from the event store and the index. The arrows show how far it has come.</source>
         <translation>Enviar evento de teste envia um evento a cada receptor e o lê de volta do armazenamento de eventos e do índice. As setas mostram até onde ele chegou.</translation>
     </message>
@@ -11476,6 +11364,10 @@ antes: %2</translation>
         <source>Cancel after this step</source>
         <translation>Cancelar após esta etapa</translation>
     </message>
+    <message>
+        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Nodes page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
+        <translation>Enquanto esta página está aberta, o DAS Setup consulta o estado de cada nó a cada poucos segundos. Ele usa as configurações SSH da página Nós e não altera nada. Selecione um nó com o mouse ou as setas para ver seus problemas, ler seu log ou iniciá-lo. F8 seleciona o próximo nó com um problema.</translation>
+    </message>
 </context>
 <context>
     <name>das::ClusterPanel</name>
@@ -11550,6 +11442,25 @@ antes: %2</translation>
     <message>
         <source>&amp;Open console</source>
         <translation>A&amp;brir console</translation>
+    </message>
+</context>
+<context>
+    <name>das::ClusterRun</name>
+    <message>
+        <source>Stopping after the current step</source>
+        <translation>Parando após a etapa atual</translation>
+    </message>
+    <message>
+        <source>Changing %1: %2 of %3</source>
+        <translation>Alterando %1: %2 de %3</translation>
+    </message>
+    <message>
+        <source>Starting the servers</source>
+        <translation>Iniciando os servidores</translation>
+    </message>
+    <message>
+        <source>Starting group %1 of %2</source>
+        <translation>Iniciando o grupo %1 de %2</translation>
     </message>
 </context>
 <context>
@@ -11911,20 +11822,8 @@ antes: %2</translation>
 <context>
     <name>das::DeployPage</name>
     <message>
-        <source>Deploy</source>
-        <translation>Implantação</translation>
-    </message>
-    <message>
-        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
-        <translation>Implante nos nós ou crie arquivos para outra pessoa implantar.</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1 de %2</translation>
-    </message>
-    <message>
-        <source>%1, today %2</source>
-        <translation>%1, hoje às %2</translation>
     </message>
     <message>
         <source>Failed</source>
@@ -11942,10 +11841,6 @@ antes: %2</translation>
         <source>S&amp;ubversion password</source>
         <translation>Senha do Su&amp;bversion</translation>
     </message>
-    <message>
-        <source>&amp;Show</source>
-        <translation>Most&amp;rar</translation>
-    </message>
     <message numerus="yes">
         <source>Fix %n errors in the plan</source>
         <translation>
@@ -11959,22 +11854,6 @@ antes: %2</translation>
             <numerusform>Corrija %n erro no plano para implantá-lo</numerusform>
             <numerusform>Corrija %n erros no plano para implantá-lo</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>Exibição</translation>
-    </message>
-    <message>
-        <source>Backups</source>
-        <translation>Backups</translation>
-    </message>
-    <message>
-        <source>Up to date</source>
-        <translation>Atualizado</translation>
-    </message>
-    <message>
-        <source>No pending changes</source>
-        <translation>Sem alterações pendentes</translation>
     </message>
     <message>
         <source>Comparing the files...</source>
@@ -12009,8 +11888,66 @@ antes: %2</translation>
         <translation>Senha do %1</translation>
     </message>
     <message>
-        <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. Before it changes a running cluster, it shows what it has found on the nodes, and asks. It also asks for any password that it needs. You can stop and resume at any time.</source>
-        <translation>Por SSH, o DAS Setup configura todos os nós ou nenhum e depois os inicia em ordem. Ele faz login com sua chave ou senha SSH. Antes de alterar um cluster em execução, mostra o que encontrou nos nós e pergunta. Também pede as senhas de que precisar. Você pode parar e retomar a qualquer momento.</translation>
+        <source>Done</source>
+        <translation>Concluído</translation>
+    </message>
+    <message>
+        <source>Comparing</source>
+        <translation>Comparando</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files will change</source>
+        <translation>
+            <numerusform>%n arquivo a alterar</numerusform>
+            <numerusform>%n arquivos a alterar</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Pending changes</source>
+        <translation>Alterações pendentes</translation>
+    </message>
+    <message>
+        <source>Downloading the jars...</source>
+        <translation>Baixando os jars...</translation>
+    </message>
+    <message>
+        <source>Testing the connections...</source>
+        <translation>Testando as conexões...</translation>
+    </message>
+    <message>
+        <source>Check what the next deployment will change.</source>
+        <translation>Confira o que a próxima implantação vai alterar.</translation>
+    </message>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
+        <translation>O diagrama mostra o plano, e as setas mostram o fluxo de eventos. Selecione um cartão com o mouse ou as teclas de seta para ver seus problemas. Para alterar os valores dele, pressione Enter ou clique duas vezes. Testar tudo testa as conexões com todos os serviços e não altera nada. Exportar cria uma imagem SVG ou PNG, ou um relatório HTML.</translation>
+    </message>
+    <message>
+        <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
+        <translation>Mostrar alterações lista cada linha que será alterada, com o motivo. Pressione F8 para ir à próxima alteração, Shift+F8 para a anterior e Ctrl+F para pesquisar. Os nós mantêm suas senhas, a menos que você escolha Alterar senha.</translation>
+    </message>
+    <message>
+        <source>Over SSH, the page first checks the hosts and compares them with the plan, which changes nothing. DAS Setup then configures all nodes or none, and starts them in order. You can stop and resume at any time.</source>
+        <translation>Via SSH, a página primeiro verifica os hosts e os compara com o plano, sem alterar nada. Depois, o DAS Setup configura todos os nós ou nenhum e os inicia em ordem. Você pode parar e retomar a qualquer momento.</translation>
+    </message>
+    <message>
+        <source>Show &amp;cluster</source>
+        <translation>Mostrar c&amp;luster</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Mostrar</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Resultado</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %n changes?</source>
+        <translation>
+            <numerusform>Implantar %n alteração?</numerusform>
+            <numerusform>Implantar %n alterações?</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -12034,19 +11971,20 @@ antes: %2</translation>
         <source>Select &quot;%1&quot; to continue</source>
         <translation>Selecione &quot;%1&quot; para continuar</translation>
     </message>
+    <message>
+        <source>Before you deploy</source>
+        <translation>Antes de implantar</translation>
+    </message>
+    <message>
+        <source>The summary above names the nodes and files.</source>
+        <translation>O resumo acima indica os nós e os arquivos.</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployTarget</name>
     <message>
         <source>If you stop, no incomplete files remain.</source>
         <translation>Se você parar, não restarão arquivos incompletos.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n nó</numerusform>
-            <numerusform>%n nós</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -12178,10 +12116,6 @@ antes: %2</translation>
         <translation>Testar as conexões de todo o plano (Ctrl+T)</translation>
     </message>
     <message>
-        <source>&amp;Export...</source>
-        <translation>&amp;Exportar...</translation>
-    </message>
-    <message>
         <source>&amp;SVG, for web pages and editors...</source>
         <translation>&amp;SVG, para páginas web e editores...</translation>
     </message>
@@ -12196,6 +12130,10 @@ antes: %2</translation>
     <message>
         <source>&amp;Report as HTML...</source>
         <translation>&amp;Relatório em HTML...</translation>
+    </message>
+    <message>
+        <source>E&amp;xport...</source>
+        <translation>E&amp;xportar...</translation>
     </message>
 </context>
 <context>
@@ -12305,8 +12243,8 @@ antes: %2</translation>
         <translation>Não definido</translation>
     </message>
     <message>
-        <source>If you enter a number, the servers permanently delete older events every night.</source>
-        <translation>Se você informar um número, os servidores excluem permanentemente os eventos mais antigos todas as noites.</translation>
+        <source>If you enter a number, the servers permanently delete older events and Spark results every night.</source>
+        <translation>Se você informar um número, os servidores excluem permanentemente, toda noite, os eventos e resultados do Spark mais antigos.</translation>
     </message>
 </context>
 <context>
@@ -12384,70 +12322,89 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::HistoryTarget</name>
+    <name>das::HistoryPage</name>
     <message>
-        <source>Backups</source>
-        <translation>Backups</translation>
+        <source>Nodes: %1</source>
+        <translation>Nós: %1</translation>
     </message>
     <message>
-        <source>Deployment</source>
-        <translation>Implantação</translation>
+        <source>The deployments that are in effect, newest first.</source>
+        <translation>As implantações em vigor, da mais recente à mais antiga.</translation>
     </message>
     <message>
-        <source>Nodes</source>
-        <translation>Nós</translation>
+        <source>&amp;Undo last deployment...</source>
+        <translation>&amp;Desfazer a última implantação...</translation>
     </message>
     <message>
-        <source>Changed settings</source>
-        <translation>Configurações alteradas</translation>
+        <source>Also restore files that were edited since</source>
+        <translation>Restaurar também os arquivos editados desde então</translation>
     </message>
     <message>
-        <source>Deployments</source>
-        <translation>Implantações</translation>
+        <source>The edited versions are kept in das-setup-backup.</source>
+        <translation>As versões editadas são mantidas em das-setup-backup.</translation>
+    </message>
+    <message>
+        <source>Each node keeps a backup of every deployment. An undo shows what it will do, and asks first. Repeat it to undo earlier deployments.</source>
+        <translation>Cada nó guarda um backup de cada implantação. Ao desfazer, o programa mostra o que fará e pergunta antes. Repita para desfazer implantações anteriores.</translation>
     </message>
     <message>
         <source>The nodes were not asked yet</source>
         <translation>Os nós ainda não foram consultados</translation>
     </message>
     <message>
+        <source>Enter the address and folder of each node first.</source>
+        <translation>Informe primeiro o endereço e a pasta de cada nó.</translation>
+    </message>
+    <message>
         <source>Each node keeps a backup of every deployment. Reading the list connects over SSH and changes nothing.</source>
         <translation>Cada nó mantém um backup de cada implantação. A leitura da lista é feita por SSH e não altera nada.</translation>
     </message>
     <message>
-        <source>&amp;Read backups</source>
-        <translation>Le&amp;r backups</translation>
-    </message>
-    <message>
-        <source>Reading the backups</source>
-        <translation>Lendo os backups</translation>
+        <source>S&amp;ign in to the nodes</source>
+        <translation>Entrar nos &amp;nós</translation>
     </message>
     <message>
         <source>Re&amp;fresh</source>
         <translation>Atuali&amp;zar</translation>
     </message>
     <message>
+        <source>Reading the backups</source>
+        <translation>Lendo os backups</translation>
+    </message>
+    <message>
         <source>No deployment to undo</source>
         <translation>Nenhuma implantação a desfazer</translation>
     </message>
-    <message>
-        <source>DAS Setup creates a backup before each deployment.</source>
-        <translation>O DAS Setup cria um backup antes de cada implantação.</translation>
+    <message numerus="yes">
+        <source>%n deployments can be undone</source>
+        <translation>
+            <numerusform>%n implantação pode ser desfeita</numerusform>
+            <numerusform>%n implantações podem ser desfeitas</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Last deployment: %1</source>
-        <translation>Última implantação: %1</translation>
+        <source>The list was read from the installation folders on this computer.</source>
+        <translation>A lista foi lida das pastas de instalação deste computador.</translation>
     </message>
     <message>
-        <source>Before an undo changes anything, it shows what it will do.</source>
-        <translation>Antes de alterar qualquer coisa, a ação de desfazer mostra o que fará.</translation>
+        <source>The list was read from the nodes.</source>
+        <translation>A lista foi lida dos nós.</translation>
     </message>
     <message>
-        <source>&amp;Undo deployment...</source>
-        <translation>Des&amp;fazer implantação...</translation>
+        <source>Close the event ports while a receiver restarts</source>
+        <translation>Fechar as portas de eventos enquanto um receptor reinicia</translation>
     </message>
     <message>
-        <source>&amp;Next</source>
-        <translation>&amp;Avançar</translation>
+        <source>View</source>
+        <translation>Exibição</translation>
+    </message>
+    <message>
+        <source>Over SSH</source>
+        <translation>Via SSH</translation>
+    </message>
+    <message>
+        <source>Into DAS_HOME folders</source>
+        <translation>Em pastas DAS_HOME</translation>
     </message>
 </context>
 <context>
@@ -12503,18 +12460,6 @@ antes: %2</translation>
         <translation>Nomes de host</translation>
     </message>
     <message>
-        <source>No host names</source>
-        <translation>Nenhum nome de host</translation>
-    </message>
-    <message>
-        <source>Every node must resolve every Hadoop host, through DNS or its hosts file.</source>
-        <translation>Cada nó deve resolver todos os hosts do Hadoop, pelo DNS ou pelo seu arquivo hosts.</translation>
-    </message>
-    <message>
-        <source>Every node must resolve these names. The runbook lists them for its hosts file.</source>
-        <translation>Cada nó deve resolver estes nomes. O runbook os lista para o arquivo hosts do nó.</translation>
-    </message>
-    <message>
         <source>&amp;Add host</source>
         <translation>Ad&amp;icionar host</translation>
     </message>
@@ -12530,12 +12475,9 @@ antes: %2</translation>
         <source>&amp;Remove</source>
         <translation>&amp;Remover</translation>
     </message>
-    <message numerus="yes">
-        <source>Add %n &amp;missing names</source>
-        <translation>
-            <numerusform>Adicionar %n &amp;nome ausente</numerusform>
-            <numerusform>Adicionar %n &amp;nomes ausentes</numerusform>
-        </translation>
+    <message>
+        <source>Enter an address for each name that the nodes cannot resolve through DNS.</source>
+        <translation>Informe um endereço para cada nome que os nós não conseguem resolver por DNS.</translation>
     </message>
 </context>
 <context>
@@ -12612,17 +12554,6 @@ antes: %2</translation>
             <numerusform>mais %n</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n issues</source>
-        <translation>
-            <numerusform>%n problema</numerusform>
-            <numerusform>%n problemas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Issues on this page</source>
-        <translation>Problemas nesta página</translation>
-    </message>
 </context>
 <context>
     <name>das::IssuesView</name>
@@ -12655,16 +12586,19 @@ antes: %2</translation>
         <translation>download de jars</translation>
     </message>
     <message>
-        <source>Cancel (%1 of %2 done)</source>
-        <translation>Cancelar (%1 de %2)</translation>
-    </message>
-    <message>
         <source>Downloads the missing JDBC drivers and SVN client libraries.</source>
         <translation>Baixa os drivers JDBC e as bibliotecas cliente do SVN que faltam.</translation>
     </message>
     <message>
-        <source>Download</source>
-        <translation>Baixar</translation>
+        <source>Downloading jars: %1 of %2</source>
+        <translation>Baixando jars: %1 de %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Download %n missing jars first</source>
+        <translation>
+            <numerusform>Baixar primeiro %n jar ausente</numerusform>
+            <numerusform>Baixar primeiro %n jars ausentes</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -12821,10 +12755,6 @@ antes: %2</translation>
         <source>&amp;Deploy</source>
         <translation>Impla&amp;ntar</translation>
     </message>
-    <message>
-        <source>&amp;Restore...</source>
-        <translation>Resta&amp;urar...</translation>
-    </message>
     <message numerus="yes">
         <source>%n nodes cannot be changed</source>
         <translation>
@@ -12871,10 +12801,6 @@ antes: %2</translation>
         <translation>Pasta neste computador</translation>
     </message>
     <message>
-        <source>In&amp;to DAS_HOME folders</source>
-        <translation>Em pastas &amp;DAS_HOME</translation>
-    </message>
-    <message>
         <source>Choose the folders</source>
         <translation>Escolha as pastas</translation>
     </message>
@@ -12903,14 +12829,6 @@ antes: %2</translation>
     <message>
         <source>No pending changes</source>
         <translation>Sem alterações pendentes</translation>
-    </message>
-    <message>
-        <source>&amp;Review changes</source>
-        <translation>R&amp;evisar alterações</translation>
-    </message>
-    <message>
-        <source>Choose &amp;parent folder...</source>
-        <translation>Escolher pas&amp;ta pai...</translation>
     </message>
     <message>
         <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
@@ -12962,6 +12880,34 @@ antes: %2</translation>
     <message>
         <source>Create bundles</source>
         <translation>Criar bundles</translation>
+    </message>
+    <message>
+        <source>&amp;Into DAS_HOME folders</source>
+        <translation>Em pastas DAS_&amp;HOME</translation>
+    </message>
+    <message>
+        <source>not compared</source>
+        <translation>não comparado</translation>
+    </message>
+    <message>
+        <source>The changes cannot be computed yet</source>
+        <translation>Ainda não é possível calcular as alterações</translation>
+    </message>
+    <message>
+        <source>Choose parent &amp;folder...</source>
+        <translation>Escolher pasta s&amp;uperior...</translation>
+    </message>
+    <message>
+        <source>Show the folder of each node</source>
+        <translation>Mostrar a pasta de cada nó</translation>
+    </message>
+    <message>
+        <source>Press Enter in a row to choose its folder.</source>
+        <translation>Pressione Enter em uma linha para escolher a pasta.</translation>
+    </message>
+    <message>
+        <source>Next, start each node on its host with &quot;sh das-setup/node.sh start&quot;. Nodes on this computer can also be started on the Cluster page.</source>
+        <translation>Em seguida, inicie cada nó no seu host com &quot;sh das-setup/node.sh start&quot;. Os nós deste computador também podem ser iniciados na página Cluster.</translation>
     </message>
 </context>
 <context>
@@ -13090,33 +13036,7 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::NodeCheckRun</name>
-    <message>
-        <source>Checking the nodes</source>
-        <translation>Verificando os nós</translation>
-    </message>
-    <message>
-        <source>The nodes could not be checked</source>
-        <translation>Não foi possível verificar os nós</translation>
-    </message>
-    <message>
-        <source>Compare and trust the host keys</source>
-        <translation>Compare as chaves de host e confie nelas</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes cannot be reached</source>
-        <translation>
-            <numerusform>%n nó está inacessível</numerusform>
-            <numerusform>%n nós estão inacessíveis</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Checking %n nodes</source>
-        <translation>
-            <numerusform>Verificando %n nó</numerusform>
-            <numerusform>Verificando %n nós</numerusform>
-        </translation>
-    </message>
+    <name>das::NodeCheck</name>
     <message>
         <source>Checks the requirements and connections of each node. Nothing is changed.</source>
         <translation>Verifica os requisitos e as conexões de cada nó. Nada é alterado.</translation>
@@ -13124,6 +13044,18 @@ antes: %2</translation>
     <message>
         <source>Chec&amp;k again</source>
         <translation>Veri&amp;ficar de novo</translation>
+    </message>
+    <message>
+        <source>Nodes not checked yet</source>
+        <translation>Nós ainda não verificados</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k hosts</source>
+        <translation>Verificar &amp;hosts</translation>
+    </message>
+    <message>
+        <source>Checking the nodes</source>
+        <translation>Verificando os nós</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys</source>
@@ -13133,64 +13065,12 @@ antes: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Compare the fingerprints in the table with those of the hosts.</source>
-        <translation>Compare as impressões digitais da tabela com as dos hosts.</translation>
+        <source>Compare the fingerprints with those of the hosts.</source>
+        <translation>Compare as impressões digitais com as dos hosts.</translation>
     </message>
     <message>
-        <source>Tr&amp;ust</source>
-        <translation>&amp;Confiar</translation>
-    </message>
-    <message>
-        <source>Skip th&amp;ose nodes</source>
-        <translation>&amp;Ignorar esses nós</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues</source>
-        <translation>
-            <numerusform>%n nó tem problemas</numerusform>
-            <numerusform>%n nós têm problemas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Select a node and press Enter for details.</source>
-        <translation>Selecione um nó e pressione Enter para ver os detalhes.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes are ready</source>
-        <translation>
-            <numerusform>%n nó está pronto</numerusform>
-            <numerusform>%n nós estão prontos</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Servers start in groups. Each group starts when the one before has joined.</source>
-        <translation>Os servidores iniciam em grupos. Cada grupo inicia depois que o anterior ingressa.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This takes about %n minutes.</source>
-        <translation>
-            <numerusform>Isso leva cerca de %n minuto.</numerusform>
-            <numerusform>Isso leva cerca de %n minutos.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Check the nodes to continue</source>
-        <translation>Verifique os nós para continuar</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k nodes</source>
-        <translation>Veri&amp;ficar nós</translation>
-    </message>
-    <message>
-        <source>Nodes not checked yet</source>
-        <translation>Nós ainda não verificados</translation>
-    </message>
-    <message numerus="yes">
-        <source>This affects %n nodes.</source>
-        <translation>
-            <numerusform>Isso afeta %n nó.</numerusform>
-            <numerusform>Isso afeta %n nós.</numerusform>
-        </translation>
+        <source>T&amp;rust</source>
+        <translation>Con&amp;fiar</translation>
     </message>
     <message numerus="yes">
         <source>Cannot sign in to %n nodes</source>
@@ -13198,17 +13078,6 @@ antes: %2</translation>
             <numerusform>Não é possível fazer login em %n nó</numerusform>
             <numerusform>Não é possível fazer login em %n nós</numerusform>
         </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have warnings.</source>
-        <translation>
-            <numerusform>%n nó tem avisos.</numerusform>
-            <numerusform>%n nós têm avisos.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Choose another Java folder</source>
-        <translation>Escolha outra pasta do Java</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes would start with a Java that does not fit</source>
@@ -13225,64 +13094,27 @@ antes: %2</translation>
         <source>Use that JD&amp;K</source>
         <translation>Usar esse JD&amp;K</translation>
     </message>
-</context>
-<context>
-    <name>das::NodeProgressModel</name>
-    <message>
-        <source>yes</source>
-        <translation>sim</translation>
+    <message numerus="yes">
+        <source>%n nodes have issues</source>
+        <translation>
+            <numerusform>%n nó tem problemas</numerusform>
+            <numerusform>%n nós têm problemas</numerusform>
+        </translation>
     </message>
     <message>
-        <source>failed</source>
-        <translation>falhou</translation>
+        <source>The nodes could not be checked</source>
+        <translation>Não foi possível verificar os nós</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes are ready</source>
+        <translation>
+            <numerusform>%n nó está pronto</numerusform>
+            <numerusform>%n nós estão prontos</numerusform>
+        </translation>
     </message>
     <message>
-        <source>in progress</source>
-        <translation>em andamento</translation>
-    </message>
-    <message>
-        <source>no</source>
-        <translation>não</translation>
-    </message>
-    <message>
-        <source>restored</source>
-        <translation>restaurado</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>Nó</translation>
-    </message>
-    <message>
-        <source>Reached</source>
-        <translation>Acessado</translation>
-    </message>
-    <message>
-        <source>Configured</source>
-        <translation>Configurado</translation>
-    </message>
-    <message>
-        <source>Started</source>
-        <translation>Iniciado</translation>
-    </message>
-    <message>
-        <source>Joined</source>
-        <translation>Ingressou</translation>
-    </message>
-    <message>
-        <source>Latest message</source>
-        <translation>Última mensagem</translation>
-    </message>
-    <message>
-        <source>new key: %1</source>
-        <translation>nova chave: %1</translation>
-    </message>
-    <message>
-        <source>removed from the cluster</source>
-        <translation>removido do cluster</translation>
-    </message>
-    <message>
-        <source>waits for other nodes</source>
-        <translation>aguarda outros nós</translation>
+        <source>change of the Java folder</source>
+        <translation>alteração da pasta do Java</translation>
     </message>
 </context>
 <context>
@@ -13323,22 +13155,6 @@ antes: %2</translation>
     <message>
         <source>The table has one row per server. Enter addresses that all nodes can reach, not localhost. The cluster port is Hazelcast&apos;s; nodes on one host need different ones. The port offset is added to the server&apos;s ports, such as HTTPS 9443. The installation folder (DAS_HOME) contains the unpacked product pack. To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
         <translation>A tabela tem uma linha por servidor. Informe endereços que todos os nós consigam acessar, não localhost. A porta do cluster é a do Hazelcast; nós no mesmo host precisam de portas diferentes. O offset de porta é somado às portas do servidor, como a 9443 do HTTPS. A pasta de instalação (DAS_HOME) contém o pacote do produto descompactado. Para alterar vários nós de uma vez, selecione as linhas deles e digite. Você também pode colar linhas de uma planilha.</translation>
-    </message>
-    <message>
-        <source>Roles and ports</source>
-        <translation>Funções</translation>
-    </message>
-    <message>
-        <source>Names and paths</source>
-        <translation>Nomes</translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>Exibição</translation>
-    </message>
-    <message>
-        <source>Advanced</source>
-        <translation>Avançado</translation>
     </message>
     <message numerus="yes">
         <source>of %n analyzers</source>
@@ -13390,6 +13206,46 @@ antes: %2</translation>
     <message>
         <source>If a host stops responding, the other nodes take over after this time.</source>
         <translation>Se um host parar de responder, os outros nós assumem após este tempo.</translation>
+    </message>
+    <message>
+        <source>Repeat the first value</source>
+        <translation>Repetir o primeiro valor</translation>
+    </message>
+    <message>
+        <source>Edit rows</source>
+        <translation>Editar linhas</translation>
+    </message>
+    <message>
+        <source>Show names and folders</source>
+        <translation>Mostrar nomes e pastas</translation>
+    </message>
+    <message>
+        <source>Show roles and ports</source>
+        <translation>Mostrar funções e portas</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>Acesso</translation>
+    </message>
+    <message>
+        <source>Bundles and folders on this computer need none of these settings.</source>
+        <translation>Deixe em branco se quiser apenas bundles ou pastas neste computador.</translation>
+    </message>
+    <message>
+        <source>from your SSH configuration</source>
+        <translation>da sua configuração SSH</translation>
+    </message>
+    <message>
+        <source>owner of the folder</source>
+        <translation>proprietário da pasta</translation>
+    </message>
+    <message>
+        <source>the Java of that user</source>
+        <translation>o Java desse usuário</translation>
+    </message>
+    <message>
+        <source>Not set</source>
+        <translation>Não definido</translation>
     </message>
 </context>
 <context>
@@ -13698,10 +13554,6 @@ antes: %2</translation>
         </translation>
     </message>
     <message>
-        <source>%1 Password missing: %2.</source>
-        <translation>%1 Falta a senha: %2.</translation>
-    </message>
-    <message>
         <source>&amp;Go to node</source>
         <translation>&amp;Ir para o nó</translation>
     </message>
@@ -13748,6 +13600,10 @@ antes: %2</translation>
     <message>
         <source>Publishes the dashboards on port 443. DAS Setup does not test it.</source>
         <translation>Publica os dashboards na porta 443. O DAS Setup não o testa.</translation>
+    </message>
+    <message>
+        <source>Not tested without the password: %1.</source>
+        <translation>Não testado por falta de senha: %1.</translation>
     </message>
 </context>
 <context>
@@ -13816,28 +13672,8 @@ antes: %2</translation>
         <translation>Novo plano</translation>
     </message>
     <message>
-        <source>Unsaved changes</source>
-        <translation>Alterações não salvas</translation>
-    </message>
-    <message>
-        <source>Saved %1</source>
-        <translation>Salvo às %1</translation>
-    </message>
-    <message>
-        <source>Not saved</source>
-        <translation>Não salvo</translation>
-    </message>
-    <message>
-        <source>Saved</source>
-        <translation>Salvo</translation>
-    </message>
-    <message>
         <source>domain named after the plan</source>
         <translation>domínio com o nome do plano</translation>
-    </message>
-    <message>
-        <source>Click Download on the Review page</source>
-        <translation>Clique em Baixar na página Revisão</translation>
     </message>
     <message>
         <source>change of the cluster name</source>
@@ -13870,6 +13706,10 @@ antes: %2</translation>
     <message>
         <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
         <translation>Com o keystore no plano, clique em Converter em JKS na página Segurança</translation>
+    </message>
+    <message>
+        <source>Generate a password</source>
+        <translation>Gerar uma senha</translation>
     </message>
 </context>
 <context>
@@ -14010,6 +13850,10 @@ antes: %2</translation>
     <message>
         <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Another pattern does not overwrite the values that you have entered.</source>
         <translation>Escolha o produto dos nós e como as funções são distribuídas entre eles. Você pode alterar tudo depois. Um plano é um único arquivo, sem senhas. Escolher outro modelo não sobrescreve os valores que você informou.</translation>
+    </message>
+    <message>
+        <source>If the network between them fails, both become active.</source>
+        <translation>Se a rede entre eles falhar, ambos ficam ativos.</translation>
     </message>
 </context>
 <context>
@@ -14177,62 +14021,16 @@ antes: %2</translation>
         <source>&amp;Hide changes</source>
         <translation>&amp;Ocultar alterações</translation>
     </message>
-</context>
-<context>
-    <name>das::ReviewPage</name>
     <message>
-        <source>Check what the next deployment will change.</source>
-        <translation>Confira o que a próxima implantação vai alterar.</translation>
-    </message>
-    <message>
-        <source>Comparing</source>
-        <translation>Comparando</translation>
+        <source>%1. Stop them first: a running server would use old and new values at once.</source>
+        <translation>%1. Pare-os primeiro: um servidor em execução usaria valores antigos e novos ao mesmo tempo.</translation>
     </message>
     <message numerus="yes">
-        <source>%n files will change</source>
+        <source>%n servers are running</source>
         <translation>
-            <numerusform>%n arquivo a alterar</numerusform>
-            <numerusform>%n arquivos a alterar</numerusform>
+            <numerusform>%n servidor está em execução</numerusform>
+            <numerusform>%n servidores estão em execução</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
-        <translation>O diagrama mostra o plano, e as setas mostram o fluxo de eventos. Selecione um cartão com o mouse ou as teclas de seta para ver seus problemas. Para alterar os valores dele, pressione Enter ou clique duas vezes. Testar tudo testa as conexões com todos os serviços e não altera nada. Exportar cria uma imagem SVG ou PNG, ou um relatório HTML.</translation>
-    </message>
-    <message>
-        <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
-        <translation>Mostrar alterações lista cada linha que será alterada, com o motivo. Pressione F8 para ir à próxima alteração, Shift+F8 para a anterior e Ctrl+F para pesquisar. Os nós mantêm suas senhas, a menos que você escolha Alterar senha.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Drivers: %n files are missing.</source>
-        <translation>
-            <numerusform>Drivers: falta %n arquivo.</numerusform>
-            <numerusform>Drivers: faltam %n arquivos.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Show drawing</source>
-        <translation>Mostrar &amp;diagrama</translation>
-    </message>
-    <message>
-        <source>&amp;Show changes</source>
-        <translation>M&amp;ostrar alterações</translation>
-    </message>
-    <message>
-        <source>Nodes not compared</source>
-        <translation>Nós não comparados</translation>
-    </message>
-    <message>
-        <source>Pending changes</source>
-        <translation>Alterações pendentes</translation>
-    </message>
-    <message>
-        <source>If the cluster is deployed, the page signs in to the nodes and compares the plan with them. Otherwise, click Compare with nodes. The comparison changes nothing.</source>
-        <translation>Se o cluster estiver implantado, a página faz login nos nós e compara o plano com eles. Caso contrário, clique em Comparar com os nós. A comparação não altera nada.</translation>
-    </message>
-    <message>
-        <source>Deploy over SSH</source>
-        <translation>Implantar via SSH</translation>
     </message>
 </context>
 <context>
@@ -14244,6 +14042,17 @@ antes: %2</translation>
     <message>
         <source>What will change on the nodes, and which servers will restart.</source>
         <translation>O que será alterado nos nós e quais servidores serão reiniciados.</translation>
+    </message>
+</context>
+<context>
+    <name>das::ReviewView</name>
+    <message>
+        <source>&amp;Show drawing</source>
+        <translation>Mostrar &amp;diagrama</translation>
+    </message>
+    <message>
+        <source>&amp;Show changes</source>
+        <translation>M&amp;ostrar alterações</translation>
     </message>
 </context>
 <context>
@@ -14265,16 +14074,16 @@ antes: %2</translation>
         <translation>Abrir a sandbox</translation>
     </message>
     <message>
-        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
-        <translation>Esta sandbox é executada neste computador. Implante o plano e depois inicie os nós na última página.</translation>
-    </message>
-    <message>
         <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
         <translation>Esta sandbox executa o MariaDB e o Subversion neste computador. O pacote de exemplo dela não contém um servidor, por isso os nós não precisam de jars e não podem ser iniciados.</translation>
     </message>
     <message>
         <source>Set up my own cluster</source>
         <translation>Configurar meu próprio cluster</translation>
+    </message>
+    <message>
+        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the Cluster page.</source>
+        <translation>Esta sandbox é executada neste computador. Implante o plano e depois inicie os nós na página Cluster.</translation>
     </message>
 </context>
 <context>
@@ -14393,16 +14202,12 @@ antes: %2</translation>
         <translation>Driver: %1</translation>
     </message>
     <message>
-        <source>No JDBC driver yet</source>
-        <translation>Ainda sem driver JDBC</translation>
+        <source>The deployment can download the JDBC driver</source>
+        <translation>A implantação pode baixar o driver JDBC</translation>
     </message>
 </context>
 <context>
     <name>das::SetupWizard</name>
-    <message>
-        <source>%1[*] - DAS Setup</source>
-        <translation>%1[*] - DAS Setup</translation>
-    </message>
     <message>
         <source>DAS Setup %1</source>
         <translation>DAS Setup %1</translation>
@@ -14422,10 +14227,6 @@ antes: %2</translation>
     <message>
         <source>Open &amp;recent plan</source>
         <translation>Abrir plano &amp;recente</translation>
-    </message>
-    <message>
-        <source>&amp;Save plan</source>
-        <translation>Salvar plan&amp;o</translation>
     </message>
     <message>
         <source>Save plan &amp;as...</source>
@@ -14475,16 +14276,27 @@ antes: %2</translation>
         <source>Redo</source>
         <translation>Refazer</translation>
     </message>
+    <message>
+        <source>Not saved</source>
+        <translation>Não salvo</translation>
+    </message>
+    <message>
+        <source>%1 - DAS Setup</source>
+        <translation>%1 - DAS Setup</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation>
+            <numerusform>%n nó</numerusform>
+            <numerusform>%n nós</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::SidePanel</name>
     <message>
         <source>Plan %1</source>
         <translation>Plano %1</translation>
-    </message>
-    <message>
-        <source>All issues</source>
-        <translation>Todos os problemas</translation>
     </message>
     <message>
         <source>errors: %1, warnings: %2, hints: %3</source>
@@ -14497,6 +14309,10 @@ antes: %2</translation>
     <message>
         <source>Help</source>
         <translation>Ajuda</translation>
+    </message>
+    <message>
+        <source>Plan issues</source>
+        <translation>Problemas do plano</translation>
     </message>
 </context>
 <context>
@@ -14529,35 +14345,12 @@ antes: %2</translation>
         <translation>Via SSH</translation>
     </message>
     <message>
-        <source>Nodes</source>
-        <translation>Nós</translation>
-    </message>
-    <message>
-        <source>Add nodes to the plan</source>
-        <translation>Adicione nós ao plano</translation>
-    </message>
-    <message>
-        <source>Not available with Secure Vault</source>
-        <translation>Indisponível com o Secure Vault</translation>
-    </message>
-    <message>
         <source>This plan cannot be deployed over SSH</source>
         <translation>Não é possível implantar este plano via SSH</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
         <translation>Veri&amp;ficar de novo</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes will be configured and started</source>
-        <translation>
-            <numerusform>%n nó será configurado e iniciado</numerusform>
-            <numerusform>%n nós serão configurados e iniciados</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
@@ -14571,47 +14364,12 @@ antes: %2</translation>
         <translation>R&amp;etomar a partir de %1</translation>
     </message>
     <message>
-        <source>Stopping after the current step</source>
-        <translation>Parando após a etapa atual</translation>
-    </message>
-    <message>
-        <source>Starting group %1 of %2</source>
-        <translation>Iniciando o grupo %1 de %2</translation>
-    </message>
-    <message>
         <source>Stops after the current step. Running servers keep running.</source>
         <translation>Interrompe após a etapa atual. Os servidores em execução continuam em execução.</translation>
     </message>
     <message>
-        <source>SSH us&amp;er</source>
-        <translation>Usuári&amp;o SSH</translation>
-    </message>
-    <message>
-        <source>from your SSH configuration</source>
-        <translation>da sua configuração SSH</translation>
-    </message>
-    <message>
-        <source>Run ser&amp;vers as</source>
-        <translation>E&amp;xecutar como</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues. Deploy anyway?</source>
-        <translation>
-            <numerusform>%n nó tem problemas. Implantar mesmo assim?</numerusform>
-            <numerusform>%n nós têm problemas. Implantar mesmo assim?</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Servers may fail to start or to join.</source>
         <translation>Os servidores podem falhar ao iniciar ou ao ingressar.</translation>
-    </message>
-    <message>
-        <source>&amp;Deploy</source>
-        <translation>Impla&amp;ntar</translation>
-    </message>
-    <message>
-        <source>Changing %1: %2 of %3</source>
-        <translation>Alterando %1: %2 de %3</translation>
     </message>
     <message>
         <source>Creates missing databases and tables before the first start. This computer must reach the database server.</source>
@@ -14625,64 +14383,8 @@ antes: %2</translation>
         </translation>
     </message>
     <message>
-        <source>owner of the folder</source>
-        <translation>proprietário da pasta</translation>
-    </message>
-    <message>
-        <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
-        <translation>O usuário que é proprietário das pastas de instalação e executa os servidores. O DAS Setup alterna para este usuário com o sudo. Deixe em branco se o usuário SSH for o proprietário das pastas ou for root: nesse caso, cada servidor é executado como o proprietário da sua pasta.</translation>
-    </message>
-    <message>
-        <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
-        <translation>O usuário que faz login nos hosts. Deixe em branco para usar sua configuração SSH.</translation>
-    </message>
-    <message>
-        <source>Key &amp;file</source>
-        <translation>Arquivo de &amp;chave</translation>
-    </message>
-    <message>
-        <source>The path of your private SSH key. It may be relative to the plan file. Leave it empty to use your SSH agent and configuration.</source>
-        <translation>O caminho da sua chave SSH privada. Pode ser relativo ao arquivo do plano. Deixe em branco para usar seu agente e sua configuração SSH.</translation>
-    </message>
-    <message>
-        <source>SSH pass&amp;word</source>
-        <translation>Sen&amp;ha SSH</translation>
-    </message>
-    <message>
-        <source>if SSH or sudo needs one</source>
-        <translation>se o SSH ou o sudo exigir</translation>
-    </message>
-    <message>
-        <source>The password of the SSH user, for signing in and for sudo. It is not saved.</source>
-        <translation>A senha do usuário SSH, para o login e para o sudo. Ela não é salva.</translation>
-    </message>
-    <message>
-        <source>&amp;Jump host</source>
-        <translation>&amp;Jump host</translation>
-    </message>
-    <message>
-        <source>optional</source>
-        <translation>opcional</translation>
-    </message>
-    <message>
-        <source>The host through which this computer reaches the nodes, such as admin@gateway:2222. Leave it empty to use your SSH configuration.</source>
-        <translation>O host pelo qual este computador acessa os nós, como admin@gateway:2222. Deixe em branco para usar sua configuração SSH.</translation>
-    </message>
-    <message>
-        <source>SS&amp;H port</source>
-        <translation>&amp;Porta SSH</translation>
-    </message>
-    <message>
-        <source>The SSH port of the nodes&apos; hosts. Leave it empty to use your SSH configuration.</source>
-        <translation>A porta SSH dos hosts dos nós. Deixe em branco para usar sua configuração SSH.</translation>
-    </message>
-    <message>
         <source>Create d&amp;atabases and tables</source>
         <translation>Criar bancos &amp;de dados e tabelas</translation>
-    </message>
-    <message>
-        <source>change of the SSH settings</source>
-        <translation>alteração das configurações SSH</translation>
     </message>
     <message>
         <source>Show lo&amp;g</source>
@@ -14693,44 +14395,40 @@ antes: %2</translation>
         <translation>Configura os nós e inicia seus servidores.</translation>
     </message>
     <message>
-        <source>Starting the deployment</source>
-        <translation>Iniciando a implantação</translation>
-    </message>
-    <message>
-        <source>Starting the servers</source>
-        <translation>Iniciando os servidores</translation>
-    </message>
-    <message>
-        <source>change of the Java folder</source>
-        <translation>alteração da pasta do Java</translation>
-    </message>
-    <message>
-        <source>Java ho&amp;me</source>
-        <translation>Pas&amp;ta do Java</translation>
-    </message>
-    <message>
-        <source>the Java of that user</source>
-        <translation>o Java desse usuário</translation>
-    </message>
-    <message>
-        <source>The folder of the JDK on the hosts, which contains bin/java. Leave it empty to use the Java of the user who runs the servers.</source>
-        <translation>A pasta do JDK nos hosts, que contém bin/java. Deixe em branco para usar o Java do usuário que executa os servidores.</translation>
-    </message>
-    <message>
-        <source>Close the event &amp;ports while a receiver restarts</source>
-        <translation>Fechar as portas de eventos enquanto u&amp;m receptor reinicia</translation>
-    </message>
-    <message>
         <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
         <translation>Um receptor em reinicialização aceita eventos e os perde. Uma regra de firewall temporária bloqueia os clientes até que ele volte a armazenar eventos. Requer root e nft ou iptables no host.</translation>
     </message>
     <message>
-        <source>&amp;Undo deployment...</source>
-        <translation>Des&amp;fazer implantação...</translation>
-    </message>
-    <message>
         <source>The sample pack contains no server to start.</source>
         <translation>O pacote de exemplo não contém nenhum servidor para iniciar.</translation>
+    </message>
+    <message>
+        <source>Keep publishers away from a restarting receiver with a temporary firewall rule</source>
+        <translation>Afastar os publicadores de um receptor que reinicia com uma regra temporária de firewall</translation>
+    </message>
+    <message>
+        <source>Change SSH settings</source>
+        <translation>Alterar config. SSH</translation>
+    </message>
+    <message>
+        <source>Enter the address and folder of each node first.</source>
+        <translation>Informe primeiro o endereço e a pasta de cada nó.</translation>
+    </message>
+    <message>
+        <source>Skip th&amp;ose nodes</source>
+        <translation>&amp;Ignorar esses nós</translation>
+    </message>
+    <message>
+        <source>Skip the host check</source>
+        <translation>Ignorar a verificação</translation>
+    </message>
+    <message>
+        <source>The host check is skipped</source>
+        <translation>A verificação dos hosts é ignorada</translation>
+    </message>
+    <message>
+        <source>Next, send a test event on the Cluster page.</source>
+        <translation>Em seguida, envie um evento de teste na página Cluster.</translation>
     </message>
 </context>
 <context>
@@ -14813,16 +14511,8 @@ antes: %2</translation>
         <translation>Armazenamento</translation>
     </message>
     <message>
-        <source>Deploy</source>
-        <translation>Implantação</translation>
-    </message>
-    <message>
         <source>the %1 page</source>
         <translation>a página %1</translation>
-    </message>
-    <message>
-        <source>Review</source>
-        <translation>Revisão</translation>
     </message>
     <message>
         <source>Product</source>
@@ -14843,6 +14533,14 @@ antes: %2</translation>
     <message>
         <source>Security</source>
         <translation>Segurança</translation>
+    </message>
+    <message>
+        <source>Review and deploy</source>
+        <translation>Revisar e implantar</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Histórico</translation>
     </message>
 </context>
 <context>

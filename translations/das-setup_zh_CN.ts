@@ -6206,14 +6206,6 @@
         <translation>未访问</translation>
     </message>
     <message>
-        <source>today, %1</source>
-        <translation>今天 %1</translation>
-    </message>
-    <message>
-        <source>yesterday, %1</source>
-        <translation>昨天 %1</translation>
-    </message>
-    <message>
         <source>%1 (custom URL)</source>
         <translation>%1（自定义 URL）</translation>
     </message>
@@ -6375,18 +6367,6 @@
     <message>
         <source>-Xms is not a number here; change the heap size in this file</source>
         <translation>此处的 -Xms 不是数字；请在此文件中更改堆大小</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>这不是文本文件，将被整体替换。</translation>
-    </message>
-    <message>
-        <source>Changes in the file</source>
-        <translation>文件中的更改</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>文件</translation>
     </message>
     <message>
         <source>Cannot read the pack</source>
@@ -8048,14 +8028,6 @@
     <message>
         <source>Add a second analyzer node</source>
         <translation>添加第二个分析器节点</translation>
-    </message>
-    <message>
-        <source>Only one dashboard node</source>
-        <translation>只有一个仪表板节点</translation>
-    </message>
-    <message>
-        <source>Add a second dashboard node</source>
-        <translation>添加第二个仪表板节点</translation>
     </message>
     <message>
         <source>Checks the plan, the product pack, the keystore and the installation folders</source>
@@ -10790,148 +10762,88 @@
         <source>Its start waits for %1, whose server has ended</source>
         <translation>它的启动正在等待 %1，而该节点的服务器已结束</translation>
     </message>
+    <message>
+        <source>The cluster was not started yet</source>
+        <translation>集群尚未启动</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes were not started yet</source>
+        <translation>
+            <numerusform>%n 个节点尚未启动</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>未启动</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stop and remove %n nodes.</source>
+        <translation>
+            <numerusform>停止并移除 %n 个节点。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stop all servers at the same time.</source>
+        <translation>同时停止所有服务器。</translation>
+    </message>
+    <message>
+        <source>Change files that were edited on the nodes.</source>
+        <translation>更改在节点上编辑过的文件。</translation>
+    </message>
+    <message>
+        <source>The folder of the JDK on the hosts, which contains bin/java. Leave it empty to use the Java of the user who runs the servers.</source>
+        <translation>主机上包含 bin/java 的 JDK 目录。留空则使用服务器运行用户的 Java。</translation>
+    </message>
+    <message>
+        <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
+        <translation>用于登录主机的用户。留空则使用您的 SSH 配置。</translation>
+    </message>
+    <message>
+        <source>SSH port</source>
+        <translation>SSH 端口</translation>
+    </message>
+    <message>
+        <source>The SSH port of the nodes&apos; hosts. With 0, your SSH configuration applies.</source>
+        <translation>节点主机的 SSH 端口。为 0 时使用您的 SSH 配置。</translation>
+    </message>
+    <message>
+        <source>Key file</source>
+        <translation>密钥文件</translation>
+    </message>
+    <message>
+        <source>The path of your private SSH key. It may be relative to the plan file. Leave it empty to use your SSH agent and configuration.</source>
+        <translation>SSH 私钥的路径，可以是相对于方案文件的路径。留空则使用您的 SSH 代理和配置。</translation>
+    </message>
+    <message>
+        <source>Jump host</source>
+        <translation>跳板机</translation>
+    </message>
+    <message>
+        <source>The host through which this computer reaches the nodes, such as admin@gateway:2222. Leave it empty to use your SSH configuration.</source>
+        <translation>本机访问节点时经过的主机，例如 admin@gateway:2222。留空则使用您的 SSH 配置。</translation>
+    </message>
+    <message>
+        <source>Run servers as</source>
+        <translation>服务器运行用户</translation>
+    </message>
+    <message>
+        <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
+        <translation>拥有安装目录并运行服务器的用户。DAS Setup 通过 sudo 切换到此用户。如果 SSH 用户是目录的所有者或 root，请留空：此时各服务器以其目录所有者的身份运行。</translation>
+    </message>
+    <message>
+        <source>Click &quot;Start and stop&quot;, and choose &quot;Start all&quot;.</source>
+        <translation>点击“启动和停止”，然后选择“全部启动”。</translation>
+    </message>
+    <message>
+        <source>SSH user</source>
+        <translation>SSH 用户</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
     <message>
-        <source>All issues</source>
-        <translation>所有问题</translation>
-    </message>
-</context>
-<context>
-    <name>das::BackupsModel</name>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1，%2</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>Files to restore</source>
-        <translation>要还原的文件</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>文件</translation>
-    </message>
-    <message>
-        <source>No</source>
-        <translation>否</translation>
-    </message>
-    <message>
-        <source>Modified since</source>
-        <translation>此后有修改</translation>
-    </message>
-</context>
-<context>
-    <name>das::BackupsTarget</name>
-    <message>
-        <source>Backups</source>
-        <translation>备份</translation>
-    </message>
-    <message>
-        <source>Nodes to restore</source>
-        <translation>要还原的节点</translation>
-    </message>
-    <message>
-        <source>Show &amp;changes</source>
-        <translation>显示更改(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Reading the backups</source>
-        <translation>正在读取备份</translation>
-    </message>
-    <message>
-        <source>Cannot read the backups</source>
-        <translation>无法读取备份</translation>
-    </message>
-    <message>
-        <source>Select the nodes to restore</source>
-        <translation>请选择要还原的节点</translation>
-    </message>
-    <message>
-        <source>Re&amp;fresh</source>
-        <translation>刷新(&amp;F)</translation>
-    </message>
-    <message>
-        <source>DAS Setup creates a backup before each deployment.</source>
-        <translation>DAS Setup 会在每次部署前创建备份。</translation>
-    </message>
-    <message>
-        <source>%1 has edited files: %2. They are restored too; the edited versions are kept in das-setup-backup.</source>
-        <translation>%1 有被编辑过的文件：%2。它们也会被还原；编辑后的版本保留在 das-setup-backup 中。</translation>
-    </message>
-    <message>
-        <source>&amp;Skip %1</source>
-        <translation>跳过 %1(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Skip edited nodes</source>
-        <translation>跳过编辑过的节点(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Files to restore: %1</source>
-        <translation>要还原的文件：%1</translation>
-    </message>
-    <message>
-        <source>Last deployment: %1</source>
-        <translation>上次部署：%1</translation>
-    </message>
-    <message>
-        <source>No deployment to undo</source>
-        <translation>没有可撤销的部署</translation>
-    </message>
-    <message>
-        <source>Undo the last deployment</source>
-        <translation>撤销上次部署</translation>
-    </message>
-    <message>
-        <source>The selected nodes get their previous files. Repeat this to undo earlier deployments.</source>
-        <translation>所选节点将还原为之前的文件。重复此操作可撤销更早的部署。</translation>
-    </message>
-    <message>
-        <source>&amp;Restore nodes...</source>
-        <translation>还原节点(&amp;R)...</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Restore %n nodes...</source>
-        <translation>
-            <numerusform>还原 %n 个节点(&amp;R)...</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restoring %n nodes</source>
-        <translation>
-            <numerusform>正在还原 %n 个节点</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes are restored in one step, which cannot be stopped.</source>
-        <translation>节点的还原一次性完成，无法中途停止。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %n nodes?</source>
-        <translation>
-            <numerusform>是否还原 %n 个节点？</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes get the files that they had before the last deployment (%1).</source>
-        <translation>节点将还原为上次部署（%1）之前的文件。</translation>
-    </message>
-    <message>
-        <source>&amp;Restore</source>
-        <translation>还原(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>Choose a product pack</source>
-        <translation>请选择产品包</translation>
+        <source>Plan issues</source>
+        <translation>方案问题</translation>
     </message>
 </context>
 <context>
@@ -10972,12 +10884,6 @@
         <source>&amp;Create %n bundles</source>
         <translation>
             <numerusform>创建 %n 个节点包(&amp;C)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n bundles</source>
-        <translation>
-            <numerusform>%n 个节点包</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -11037,10 +10943,6 @@
         <translation>节点包根据原始文件创建。</translation>
     </message>
     <message>
-        <source>&amp;Show</source>
-        <translation>显示(&amp;S)</translation>
-    </message>
-    <message>
         <source>Cannot open the runbook</source>
         <translation>无法打开操作手册</translation>
     </message>
@@ -11071,10 +10973,6 @@
     <message>
         <source>The files are created here, on this computer. They are not copied to the nodes.</source>
         <translation>文件创建在本机的此位置，不会复制到节点。</translation>
-    </message>
-    <message>
-        <source>Choos&amp;e...</source>
-        <translation>选择(&amp;E)...</translation>
     </message>
     <message>
         <source>&amp;Folder</source>
@@ -11113,6 +11011,18 @@
     <message>
         <source>Replace the key of deployed nodes</source>
         <translation>替换已部署节点的密钥</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>显示</translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation>选择...</translation>
+    </message>
+    <message>
+        <source>Next, give each zip to the administrator of its node. The runbook lists the steps in order.</source>
+        <translation>接下来，请将每个 zip 交给相应节点的管理员。操作手册按顺序列出了各个步骤。</translation>
     </message>
 </context>
 <context>
@@ -11162,28 +11072,12 @@
         </translation>
     </message>
     <message>
-        <source>Comparing with the nodes...</source>
-        <translation>正在与节点比较...</translation>
-    </message>
-    <message>
-        <source>Compare with n&amp;odes</source>
-        <translation>与节点比较(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Compare &amp;again</source>
-        <translation>重新比较(&amp;A)</translation>
-    </message>
-    <message>
         <source>The plan differs from the nodes</source>
         <translation>方案与节点不一致</translation>
     </message>
     <message>
         <source>Compared with the nodes at %1.</source>
         <translation>已于 %1 与节点比较。</translation>
-    </message>
-    <message>
-        <source>The nodes could not be compared. %1</source>
-        <translation>无法与节点比较。%1</translation>
     </message>
 </context>
 <context>
@@ -11341,10 +11235,6 @@ before: %2</source>
         <translation>%1（%2）</translation>
     </message>
     <message>
-        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Deploy page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
-        <translation>此页面打开期间，DAS Setup 每隔几秒查询一次各节点的状态。它使用“部署”页面的 SSH 设置，不做任何更改。用鼠标或方向键选择节点，可查看其问题、阅读其日志或启动它。按 F8 可选择下一个有问题的节点。</translation>
-    </message>
-    <message>
         <source>Send test event sends one event to each receiver, and reads it back from the event store and the index. The arrows show how far it has come.</source>
         <translation>“发送测试事件”会向每个接收器发送一个事件，再从事件存储和索引中读回。箭头显示事件到达了哪一步。</translation>
     </message>
@@ -11428,6 +11318,10 @@ before: %2</source>
         <source>Cancel after this step</source>
         <translation>此步骤后取消</translation>
     </message>
+    <message>
+        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Nodes page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
+        <translation>此页面打开时，DAS Setup 每隔几秒查询各节点的状态。它使用“节点”页面的 SSH 设置，不做任何更改。用鼠标或方向键选择节点，可查看其问题、阅读其日志或启动它。F8 选择下一个有问题的节点。</translation>
+    </message>
 </context>
 <context>
     <name>das::ClusterPanel</name>
@@ -11502,6 +11396,25 @@ before: %2</source>
     <message>
         <source>&amp;Open console</source>
         <translation>打开控制台(&amp;O)</translation>
+    </message>
+</context>
+<context>
+    <name>das::ClusterRun</name>
+    <message>
+        <source>Stopping after the current step</source>
+        <translation>将在当前步骤完成后停止</translation>
+    </message>
+    <message>
+        <source>Changing %1: %2 of %3</source>
+        <translation>正在更改 %1：%2/%3</translation>
+    </message>
+    <message>
+        <source>Starting the servers</source>
+        <translation>正在启动服务器</translation>
+    </message>
+    <message>
+        <source>Starting group %1 of %2</source>
+        <translation>正在启动第 %1 组，共 %2 组</translation>
     </message>
 </context>
 <context>
@@ -11857,20 +11770,8 @@ before: %2</source>
 <context>
     <name>das::DeployPage</name>
     <message>
-        <source>Deploy</source>
-        <translation>部署</translation>
-    </message>
-    <message>
-        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
-        <translation>部署到节点，或创建文件交由他人部署。</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1/%2</translation>
-    </message>
-    <message>
-        <source>%1, today %2</source>
-        <translation>%1，今天 %2</translation>
     </message>
     <message>
         <source>Failed</source>
@@ -11888,10 +11789,6 @@ before: %2</source>
         <source>S&amp;ubversion password</source>
         <translation>Subversion 密码(&amp;U)</translation>
     </message>
-    <message>
-        <source>&amp;Show</source>
-        <translation>显示(&amp;S)</translation>
-    </message>
     <message numerus="yes">
         <source>Fix %n errors in the plan</source>
         <translation>
@@ -11903,22 +11800,6 @@ before: %2</source>
         <translation>
             <numerusform>修复方案中的 %n 个错误后才能部署</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>视图</translation>
-    </message>
-    <message>
-        <source>Backups</source>
-        <translation>备份</translation>
-    </message>
-    <message>
-        <source>Up to date</source>
-        <translation>已是最新</translation>
-    </message>
-    <message>
-        <source>No pending changes</source>
-        <translation>没有待部署的更改</translation>
     </message>
     <message>
         <source>Comparing the files...</source>
@@ -11953,8 +11834,64 @@ before: %2</source>
         <translation>%1 密码</translation>
     </message>
     <message>
-        <source>Over SSH, DAS Setup configures all nodes or none, then starts them in order. It signs in with your SSH key or password. Before it changes a running cluster, it shows what it has found on the nodes, and asks. It also asks for any password that it needs. You can stop and resume at any time.</source>
-        <translation>通过 SSH 部署时，DAS Setup 要么配置所有节点，要么都不配置，然后按顺序启动它们。它使用您的 SSH 密钥或密码登录。在更改运行中的集群之前，它会显示在节点上发现的情况并征求确认。它还会询问所需的密码。您可以随时停止和继续。</translation>
+        <source>Done</source>
+        <translation>已完成</translation>
+    </message>
+    <message>
+        <source>Comparing</source>
+        <translation>正在比较</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files will change</source>
+        <translation>
+            <numerusform>将更改 %n 个文件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Pending changes</source>
+        <translation>待部署的更改</translation>
+    </message>
+    <message>
+        <source>Downloading the jars...</source>
+        <translation>正在下载 jar...</translation>
+    </message>
+    <message>
+        <source>Testing the connections...</source>
+        <translation>正在测试连接...</translation>
+    </message>
+    <message>
+        <source>Check what the next deployment will change.</source>
+        <translation>查看下次部署将更改的内容。</translation>
+    </message>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
+        <translation>拓扑图展示方案，箭头表示事件的流向。用鼠标或方向键选择卡片可查看其问题。若要更改其值，请按 Enter 或双击。“全部测试”会测试与所有服务的连接，不做任何更改。“导出”可创建 SVG 或 PNG 图片，或 HTML 报告。</translation>
+    </message>
+    <message>
+        <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
+        <translation>“显示更改”会列出将更改的每一行及其原因。按 F8 转到下一处更改，按 Shift+F8 转到上一处，按 Ctrl+F 搜索。除非选择“更改密码”，否则节点保留现有密码。</translation>
+    </message>
+    <message>
+        <source>Over SSH, the page first checks the hosts and compares them with the plan, which changes nothing. DAS Setup then configures all nodes or none, and starts them in order. You can stop and resume at any time.</source>
+        <translation>通过 SSH 部署时，此页面先检查主机并与方案比较，不做任何更改。随后 DAS Setup 要么配置全部节点，要么都不配置，并按顺序启动。您可以随时停止和继续。</translation>
+    </message>
+    <message>
+        <source>Show &amp;cluster</source>
+        <translation>显示集群(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>显示</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %n changes?</source>
+        <translation>
+            <numerusform>部署 %n 项更改？</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11978,18 +11915,20 @@ before: %2</source>
         <source>Select &quot;%1&quot; to continue</source>
         <translation>请选中“%1”以继续</translation>
     </message>
+    <message>
+        <source>Before you deploy</source>
+        <translation>部署前须知</translation>
+    </message>
+    <message>
+        <source>The summary above names the nodes and files.</source>
+        <translation>上方的摘要列出了节点和文件。</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployTarget</name>
     <message>
         <source>If you stop, no incomplete files remain.</source>
         <translation>即使停止，也不会留下不完整的文件。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n 个节点</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -12121,10 +12060,6 @@ before: %2</source>
         <translation>测试整个方案的连接（Ctrl+T）</translation>
     </message>
     <message>
-        <source>&amp;Export...</source>
-        <translation>导出(&amp;E)...</translation>
-    </message>
-    <message>
         <source>&amp;SVG, for web pages and editors...</source>
         <translation>SVG，用于网页和编辑器(&amp;S)...</translation>
     </message>
@@ -12139,6 +12074,10 @@ before: %2</source>
     <message>
         <source>&amp;Report as HTML...</source>
         <translation>HTML 报告(&amp;R)...</translation>
+    </message>
+    <message>
+        <source>E&amp;xport...</source>
+        <translation>导出(&amp;X)...</translation>
     </message>
 </context>
 <context>
@@ -12247,8 +12186,8 @@ before: %2</source>
         <translation>未设置</translation>
     </message>
     <message>
-        <source>If you enter a number, the servers permanently delete older events every night.</source>
-        <translation>如果输入天数，服务器每晚会永久删除更早的事件。</translation>
+        <source>If you enter a number, the servers permanently delete older events and Spark results every night.</source>
+        <translation>如果输入数字，服务器每晚会永久删除更早的事件和 Spark 结果。</translation>
     </message>
 </context>
 <context>
@@ -12325,70 +12264,88 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::HistoryTarget</name>
+    <name>das::HistoryPage</name>
     <message>
-        <source>Backups</source>
-        <translation>备份</translation>
+        <source>Nodes: %1</source>
+        <translation>节点：%1</translation>
     </message>
     <message>
-        <source>Deployment</source>
-        <translation>部署</translation>
+        <source>The deployments that are in effect, newest first.</source>
+        <translation>当前生效的部署，最新的在前。</translation>
     </message>
     <message>
-        <source>Nodes</source>
-        <translation>节点</translation>
+        <source>&amp;Undo last deployment...</source>
+        <translation>撤销上次部署(&amp;U)...</translation>
     </message>
     <message>
-        <source>Changed settings</source>
-        <translation>更改的设置</translation>
+        <source>Also restore files that were edited since</source>
+        <translation>同时恢复此后编辑过的文件</translation>
     </message>
     <message>
-        <source>Deployments</source>
-        <translation>部署记录</translation>
+        <source>The edited versions are kept in das-setup-backup.</source>
+        <translation>编辑过的版本保留在 das-setup-backup 中。</translation>
+    </message>
+    <message>
+        <source>Each node keeps a backup of every deployment. An undo shows what it will do, and asks first. Repeat it to undo earlier deployments.</source>
+        <translation>每个节点都会保留每次部署的备份。撤销前会显示将执行的操作并请求确认。重复此操作可撤销更早的部署。</translation>
     </message>
     <message>
         <source>The nodes were not asked yet</source>
         <translation>尚未查询节点</translation>
     </message>
     <message>
+        <source>Enter the address and folder of each node first.</source>
+        <translation>请先输入每个节点的地址和目录。</translation>
+    </message>
+    <message>
         <source>Each node keeps a backup of every deployment. Reading the list connects over SSH and changes nothing.</source>
         <translation>每个节点都会为每次部署保留备份。读取列表时会通过 SSH 连接，不做任何更改。</translation>
     </message>
     <message>
-        <source>&amp;Read backups</source>
-        <translation>读取备份(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Reading the backups</source>
-        <translation>正在读取备份</translation>
+        <source>S&amp;ign in to the nodes</source>
+        <translation>登录节点(&amp;I)</translation>
     </message>
     <message>
         <source>Re&amp;fresh</source>
         <translation>刷新(&amp;F)</translation>
     </message>
     <message>
+        <source>Reading the backups</source>
+        <translation>正在读取备份</translation>
+    </message>
+    <message>
         <source>No deployment to undo</source>
         <translation>没有可撤销的部署</translation>
     </message>
-    <message>
-        <source>DAS Setup creates a backup before each deployment.</source>
-        <translation>DAS Setup 会在每次部署前创建备份。</translation>
+    <message numerus="yes">
+        <source>%n deployments can be undone</source>
+        <translation>
+            <numerusform>可撤销 %n 次部署</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Last deployment: %1</source>
-        <translation>上次部署：%1</translation>
+        <source>The list was read from the installation folders on this computer.</source>
+        <translation>此列表读取自本机的安装文件夹。</translation>
     </message>
     <message>
-        <source>Before an undo changes anything, it shows what it will do.</source>
-        <translation>撤销操作在做出任何更改之前，会先显示将要执行的内容。</translation>
+        <source>The list was read from the nodes.</source>
+        <translation>此列表读取自节点。</translation>
     </message>
     <message>
-        <source>&amp;Undo deployment...</source>
-        <translation>撤销部署(&amp;U)...</translation>
+        <source>Close the event ports while a receiver restarts</source>
+        <translation>接收器重启期间关闭事件端口</translation>
     </message>
     <message>
-        <source>&amp;Next</source>
-        <translation>下一步(&amp;N)</translation>
+        <source>View</source>
+        <translation>视图</translation>
+    </message>
+    <message>
+        <source>Over SSH</source>
+        <translation>通过 SSH</translation>
+    </message>
+    <message>
+        <source>Into DAS_HOME folders</source>
+        <translation>写入 DAS_HOME 目录</translation>
     </message>
 </context>
 <context>
@@ -12443,18 +12400,6 @@ before: %2</source>
         <translation>主机名</translation>
     </message>
     <message>
-        <source>No host names</source>
-        <translation>没有主机名</translation>
-    </message>
-    <message>
-        <source>Every node must resolve every Hadoop host, through DNS or its hosts file.</source>
-        <translation>每个节点都必须能通过 DNS 或其 hosts 文件解析所有 Hadoop 主机。</translation>
-    </message>
-    <message>
-        <source>Every node must resolve these names. The runbook lists them for its hosts file.</source>
-        <translation>每个节点都必须能解析这些名称。操作手册会列出它们，供添加到节点的 hosts 文件。</translation>
-    </message>
-    <message>
         <source>&amp;Add host</source>
         <translation>添加主机(&amp;A)</translation>
     </message>
@@ -12470,11 +12415,9 @@ before: %2</source>
         <source>&amp;Remove</source>
         <translation>移除(&amp;R)</translation>
     </message>
-    <message numerus="yes">
-        <source>Add %n &amp;missing names</source>
-        <translation>
-            <numerusform>添加 %n 个缺少的名称(&amp;M)</numerusform>
-        </translation>
+    <message>
+        <source>Enter an address for each name that the nodes cannot resolve through DNS.</source>
+        <translation>请为节点无法通过 DNS 解析的每个名称输入地址。</translation>
     </message>
 </context>
 <context>
@@ -12548,16 +12491,6 @@ before: %2</source>
             <numerusform>另有 %n 个</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n issues</source>
-        <translation>
-            <numerusform>%n 个问题</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Issues on this page</source>
-        <translation>此页面的问题</translation>
-    </message>
 </context>
 <context>
     <name>das::IssuesView</name>
@@ -12590,16 +12523,18 @@ before: %2</source>
         <translation>下载 jar</translation>
     </message>
     <message>
-        <source>Cancel (%1 of %2 done)</source>
-        <translation>取消（已完成 %1/%2）</translation>
-    </message>
-    <message>
         <source>Downloads the missing JDBC drivers and SVN client libraries.</source>
         <translation>下载缺少的 JDBC 驱动和 SVN 客户端库。</translation>
     </message>
     <message>
-        <source>Download</source>
-        <translation>下载</translation>
+        <source>Downloading jars: %1 of %2</source>
+        <translation>正在下载 jar：%1/%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Download %n missing jars first</source>
+        <translation>
+            <numerusform>先下载缺少的 %n 个 jar</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -12754,10 +12689,6 @@ before: %2</source>
         <source>&amp;Deploy</source>
         <translation>部署(&amp;D)</translation>
     </message>
-    <message>
-        <source>&amp;Restore...</source>
-        <translation>还原(&amp;R)...</translation>
-    </message>
     <message numerus="yes">
         <source>%n nodes cannot be changed</source>
         <translation>
@@ -12801,10 +12732,6 @@ before: %2</source>
         <translation>本机上的目录</translation>
     </message>
     <message>
-        <source>In&amp;to DAS_HOME folders</source>
-        <translation>写入 DAS_HOME 目录(&amp;T)</translation>
-    </message>
-    <message>
         <source>Choose the folders</source>
         <translation>请选择目录</translation>
     </message>
@@ -12831,14 +12758,6 @@ before: %2</source>
     <message>
         <source>No pending changes</source>
         <translation>没有待部署的更改</translation>
-    </message>
-    <message>
-        <source>&amp;Review changes</source>
-        <translation>审阅更改(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Choose &amp;parent folder...</source>
-        <translation>选择上级目录(&amp;P)...</translation>
     </message>
     <message>
         <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
@@ -12889,6 +12808,34 @@ before: %2</source>
     <message>
         <source>Create bundles</source>
         <translation>创建节点包</translation>
+    </message>
+    <message>
+        <source>&amp;Into DAS_HOME folders</source>
+        <translation>写入 DAS_HOME 文件夹(&amp;I)</translation>
+    </message>
+    <message>
+        <source>not compared</source>
+        <translation>未比较</translation>
+    </message>
+    <message>
+        <source>The changes cannot be computed yet</source>
+        <translation>尚无法计算更改</translation>
+    </message>
+    <message>
+        <source>Choose parent &amp;folder...</source>
+        <translation>选择上级文件夹(&amp;F)...</translation>
+    </message>
+    <message>
+        <source>Show the folder of each node</source>
+        <translation>显示每个节点的文件夹</translation>
+    </message>
+    <message>
+        <source>Press Enter in a row to choose its folder.</source>
+        <translation>在某一行按 Enter 可选择其文件夹。</translation>
+    </message>
+    <message>
+        <source>Next, start each node on its host with &quot;sh das-setup/node.sh start&quot;. Nodes on this computer can also be started on the Cluster page.</source>
+        <translation>接下来，请在各主机上用 &quot;sh das-setup/node.sh start&quot; 启动节点。本机上的节点也可以在“集群”页面启动。</translation>
     </message>
 </context>
 <context>
@@ -13012,31 +12959,7 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::NodeCheckRun</name>
-    <message>
-        <source>Checking the nodes</source>
-        <translation>正在检查节点</translation>
-    </message>
-    <message>
-        <source>The nodes could not be checked</source>
-        <translation>无法检查节点</translation>
-    </message>
-    <message>
-        <source>Compare and trust the host keys</source>
-        <translation>请核对并信任主机密钥</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes cannot be reached</source>
-        <translation>
-            <numerusform>无法访问 %n 个节点</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Checking %n nodes</source>
-        <translation>
-            <numerusform>正在检查 %n 个节点</numerusform>
-        </translation>
-    </message>
+    <name>das::NodeCheck</name>
     <message>
         <source>Checks the requirements and connections of each node. Nothing is changed.</source>
         <translation>检查每个节点的运行条件和连接。不做任何更改。</translation>
@@ -13045,6 +12968,18 @@ before: %2</source>
         <source>Chec&amp;k again</source>
         <translation>重新检查(&amp;K)</translation>
     </message>
+    <message>
+        <source>Nodes not checked yet</source>
+        <translation>尚未检查节点</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k hosts</source>
+        <translation>检查主机(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Checking the nodes</source>
+        <translation>正在检查节点</translation>
+    </message>
     <message numerus="yes">
         <source>%n unknown host keys</source>
         <translation>
@@ -13052,76 +12987,18 @@ before: %2</source>
         </translation>
     </message>
     <message>
-        <source>Compare the fingerprints in the table with those of the hosts.</source>
-        <translation>请将表中的指纹与主机的指纹核对。</translation>
+        <source>Compare the fingerprints with those of the hosts.</source>
+        <translation>请将这些指纹与主机的指纹核对。</translation>
     </message>
     <message>
-        <source>Tr&amp;ust</source>
-        <translation>信任(&amp;U)</translation>
-    </message>
-    <message>
-        <source>Skip th&amp;ose nodes</source>
-        <translation>跳过这些节点(&amp;O)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues</source>
-        <translation>
-            <numerusform>%n 个节点有问题</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Select a node and press Enter for details.</source>
-        <translation>选择节点并按 Enter 可查看详细信息。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes are ready</source>
-        <translation>
-            <numerusform>%n 个节点已就绪</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Servers start in groups. Each group starts when the one before has joined.</source>
-        <translation>服务器分组启动。前一组加入后，下一组才会启动。</translation>
-    </message>
-    <message numerus="yes">
-        <source>This takes about %n minutes.</source>
-        <translation>
-            <numerusform>大约需要 %n 分钟。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Check the nodes to continue</source>
-        <translation>请检查节点以继续</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k nodes</source>
-        <translation>检查节点(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Nodes not checked yet</source>
-        <translation>尚未检查节点</translation>
-    </message>
-    <message numerus="yes">
-        <source>This affects %n nodes.</source>
-        <translation>
-            <numerusform>这会影响 %n 个节点。</numerusform>
-        </translation>
+        <source>T&amp;rust</source>
+        <translation>信任(&amp;R)</translation>
     </message>
     <message numerus="yes">
         <source>Cannot sign in to %n nodes</source>
         <translation>
             <numerusform>无法登录 %n 个节点</numerusform>
         </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have warnings.</source>
-        <translation>
-            <numerusform>%n 个节点有警告。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Choose another Java folder</source>
-        <translation>请选择其他 Java 目录</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes would start with a Java that does not fit</source>
@@ -13137,64 +13014,25 @@ before: %2</source>
         <source>Use that JD&amp;K</source>
         <translation>使用该 JDK(&amp;K)</translation>
     </message>
-</context>
-<context>
-    <name>das::NodeProgressModel</name>
-    <message>
-        <source>yes</source>
-        <translation>是</translation>
+    <message numerus="yes">
+        <source>%n nodes have issues</source>
+        <translation>
+            <numerusform>%n 个节点有问题</numerusform>
+        </translation>
     </message>
     <message>
-        <source>failed</source>
-        <translation>失败</translation>
+        <source>The nodes could not be checked</source>
+        <translation>无法检查节点</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes are ready</source>
+        <translation>
+            <numerusform>%n 个节点已就绪</numerusform>
+        </translation>
     </message>
     <message>
-        <source>in progress</source>
-        <translation>进行中</translation>
-    </message>
-    <message>
-        <source>no</source>
-        <translation>否</translation>
-    </message>
-    <message>
-        <source>restored</source>
-        <translation>已还原</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>Reached</source>
-        <translation>已连通</translation>
-    </message>
-    <message>
-        <source>Configured</source>
-        <translation>已配置</translation>
-    </message>
-    <message>
-        <source>Started</source>
-        <translation>已启动</translation>
-    </message>
-    <message>
-        <source>Joined</source>
-        <translation>已加入</translation>
-    </message>
-    <message>
-        <source>Latest message</source>
-        <translation>最新消息</translation>
-    </message>
-    <message>
-        <source>new key: %1</source>
-        <translation>新密钥：%1</translation>
-    </message>
-    <message>
-        <source>removed from the cluster</source>
-        <translation>已从集群中移除</translation>
-    </message>
-    <message>
-        <source>waits for other nodes</source>
-        <translation>正在等待其他节点</translation>
+        <source>change of the Java folder</source>
+        <translation>更改 Java 目录</translation>
     </message>
 </context>
 <context>
@@ -13234,22 +13072,6 @@ before: %2</source>
     <message>
         <source>The table has one row per server. Enter addresses that all nodes can reach, not localhost. The cluster port is Hazelcast&apos;s; nodes on one host need different ones. The port offset is added to the server&apos;s ports, such as HTTPS 9443. The installation folder (DAS_HOME) contains the unpacked product pack. To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
         <translation>表格中每个服务器占一行。请输入所有节点都能访问的地址，不要使用 localhost。集群端口是 Hazelcast 的端口；同一主机上的节点须使用不同的端口。端口偏移量会加到服务器的各端口上，例如 HTTPS 9443。安装目录（DAS_HOME）存放已解压的产品包。若要同时更改多个节点，请选中这些行后直接输入。也可以从电子表格粘贴行。</translation>
-    </message>
-    <message>
-        <source>Roles and ports</source>
-        <translation>角色和端口</translation>
-    </message>
-    <message>
-        <source>Names and paths</source>
-        <translation>名称和路径</translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>视图</translation>
-    </message>
-    <message>
-        <source>Advanced</source>
-        <translation>高级</translation>
     </message>
     <message numerus="yes">
         <source>of %n analyzers</source>
@@ -13300,6 +13122,46 @@ before: %2</source>
     <message>
         <source>If a host stops responding, the other nodes take over after this time.</source>
         <translation>如果某台主机停止响应，其他节点将在此时间后接管。</translation>
+    </message>
+    <message>
+        <source>Repeat the first value</source>
+        <translation>重复第一个值</translation>
+    </message>
+    <message>
+        <source>Edit rows</source>
+        <translation>编辑行</translation>
+    </message>
+    <message>
+        <source>Show names and folders</source>
+        <translation>显示名称和文件夹</translation>
+    </message>
+    <message>
+        <source>Show roles and ports</source>
+        <translation>显示角色和端口</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>访问</translation>
+    </message>
+    <message>
+        <source>Bundles and folders on this computer need none of these settings.</source>
+        <translation>如果只需要节点包或本机文件夹，请留空。</translation>
+    </message>
+    <message>
+        <source>from your SSH configuration</source>
+        <translation>取自您的 SSH 配置</translation>
+    </message>
+    <message>
+        <source>owner of the folder</source>
+        <translation>目录所有者</translation>
+    </message>
+    <message>
+        <source>the Java of that user</source>
+        <translation>该用户的 Java</translation>
+    </message>
+    <message>
+        <source>Not set</source>
+        <translation>未设置</translation>
     </message>
 </context>
 <context>
@@ -13602,10 +13464,6 @@ before: %2</source>
         </translation>
     </message>
     <message>
-        <source>%1 Password missing: %2.</source>
-        <translation>%1 缺少密码：%2。</translation>
-    </message>
-    <message>
         <source>&amp;Go to node</source>
         <translation>转到节点(&amp;G)</translation>
     </message>
@@ -13652,6 +13510,10 @@ before: %2</source>
     <message>
         <source>Publishes the dashboards on port 443. DAS Setup does not test it.</source>
         <translation>在端口 443 上发布仪表板。DAS Setup 不对其进行测试。</translation>
+    </message>
+    <message>
+        <source>Not tested without the password: %1.</source>
+        <translation>缺少密码，未测试：%1。</translation>
     </message>
 </context>
 <context>
@@ -13720,28 +13582,8 @@ before: %2</source>
         <translation>新方案</translation>
     </message>
     <message>
-        <source>Unsaved changes</source>
-        <translation>有未保存的更改</translation>
-    </message>
-    <message>
-        <source>Saved %1</source>
-        <translation>已于 %1 保存</translation>
-    </message>
-    <message>
-        <source>Not saved</source>
-        <translation>未保存</translation>
-    </message>
-    <message>
-        <source>Saved</source>
-        <translation>已保存</translation>
-    </message>
-    <message>
         <source>domain named after the plan</source>
         <translation>按方案命名集群域</translation>
-    </message>
-    <message>
-        <source>Click Download on the Review page</source>
-        <translation>请在“审阅”页面点击“下载”</translation>
     </message>
     <message>
         <source>change of the cluster name</source>
@@ -13774,6 +13616,10 @@ before: %2</source>
     <message>
         <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
         <translation>将密钥库填入方案后，在“安全”页面中点击“转换为 JKS”</translation>
+    </message>
+    <message>
+        <source>Generate a password</source>
+        <translation>生成密码</translation>
     </message>
 </context>
 <context>
@@ -13913,6 +13759,10 @@ before: %2</source>
     <message>
         <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Another pattern does not overwrite the values that you have entered.</source>
         <translation>请选择节点上的产品，以及角色在各节点间的分配方式。所有内容之后都可以更改。方案是一个不含密码的文件。改选其他模式不会覆盖您已输入的值。</translation>
+    </message>
+    <message>
+        <source>If the network between them fails, both become active.</source>
+        <translation>如果两者之间的网络中断，两个节点都会变为活动状态。</translation>
     </message>
 </context>
 <context>
@@ -14077,60 +13927,15 @@ before: %2</source>
         <source>&amp;Hide changes</source>
         <translation>隐藏更改(&amp;H)</translation>
     </message>
-</context>
-<context>
-    <name>das::ReviewPage</name>
     <message>
-        <source>Check what the next deployment will change.</source>
-        <translation>查看下次部署将更改的内容。</translation>
-    </message>
-    <message>
-        <source>Comparing</source>
-        <translation>正在比较</translation>
+        <source>%1. Stop them first: a running server would use old and new values at once.</source>
+        <translation>%1。请先将其停止：运行中的服务器会混用新旧值。</translation>
     </message>
     <message numerus="yes">
-        <source>%n files will change</source>
+        <source>%n servers are running</source>
         <translation>
-            <numerusform>将更改 %n 个文件</numerusform>
+            <numerusform>有 %n 个服务器正在运行</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
-        <translation>拓扑图展示方案，箭头表示事件的流向。用鼠标或方向键选择卡片可查看其问题。若要更改其值，请按 Enter 或双击。“全部测试”会测试与所有服务的连接，不做任何更改。“导出”可创建 SVG 或 PNG 图片，或 HTML 报告。</translation>
-    </message>
-    <message>
-        <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
-        <translation>“显示更改”会列出将更改的每一行及其原因。按 F8 转到下一处更改，按 Shift+F8 转到上一处，按 Ctrl+F 搜索。除非选择“更改密码”，否则节点保留现有密码。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Drivers: %n files are missing.</source>
-        <translation>
-            <numerusform>驱动：缺少 %n 个文件。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Show drawing</source>
-        <translation>显示拓扑图(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Show changes</source>
-        <translation>显示更改(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Nodes not compared</source>
-        <translation>未与节点比较</translation>
-    </message>
-    <message>
-        <source>Pending changes</source>
-        <translation>待部署的更改</translation>
-    </message>
-    <message>
-        <source>If the cluster is deployed, the page signs in to the nodes and compares the plan with them. Otherwise, click Compare with nodes. The comparison changes nothing.</source>
-        <translation>如果集群已部署，此页面会登录节点并将方案与其比较。否则，请点击“与节点比较”。比较不会做任何更改。</translation>
-    </message>
-    <message>
-        <source>Deploy over SSH</source>
-        <translation>通过 SSH 部署</translation>
     </message>
 </context>
 <context>
@@ -14142,6 +13947,17 @@ before: %2</source>
     <message>
         <source>What will change on the nodes, and which servers will restart.</source>
         <translation>节点上将更改的内容，以及将重启的服务器。</translation>
+    </message>
+</context>
+<context>
+    <name>das::ReviewView</name>
+    <message>
+        <source>&amp;Show drawing</source>
+        <translation>显示拓扑图(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Show changes</source>
+        <translation>显示更改(&amp;S)</translation>
     </message>
 </context>
 <context>
@@ -14163,16 +13979,16 @@ before: %2</source>
         <translation>打开沙盒</translation>
     </message>
     <message>
-        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
-        <translation>此沙盒运行在本机上。请部署方案，然后在最后一个页面启动节点。</translation>
-    </message>
-    <message>
         <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
         <translation>此沙盒在本机上运行 MariaDB 和 Subversion。其示例产品包不含服务器，因此节点不需要 jar，也无法启动。</translation>
     </message>
     <message>
         <source>Set up my own cluster</source>
         <translation>搭建我自己的集群</translation>
+    </message>
+    <message>
+        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the Cluster page.</source>
+        <translation>此沙箱在本机运行。请部署方案，然后在“集群”页面启动节点。</translation>
     </message>
 </context>
 <context>
@@ -14291,16 +14107,12 @@ before: %2</source>
         <translation>驱动：%1</translation>
     </message>
     <message>
-        <source>No JDBC driver yet</source>
-        <translation>尚无 JDBC 驱动</translation>
+        <source>The deployment can download the JDBC driver</source>
+        <translation>部署时可下载 JDBC 驱动</translation>
     </message>
 </context>
 <context>
     <name>das::SetupWizard</name>
-    <message>
-        <source>%1[*] - DAS Setup</source>
-        <translation>%1[*] - DAS Setup</translation>
-    </message>
     <message>
         <source>DAS Setup %1</source>
         <translation>DAS Setup %1</translation>
@@ -14320,10 +14132,6 @@ before: %2</source>
     <message>
         <source>Open &amp;recent plan</source>
         <translation>打开最近的方案(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Save plan</source>
-        <translation>保存方案(&amp;S)</translation>
     </message>
     <message>
         <source>Save plan &amp;as...</source>
@@ -14373,16 +14181,26 @@ before: %2</source>
         <source>Redo</source>
         <translation>重做</translation>
     </message>
+    <message>
+        <source>Not saved</source>
+        <translation>未保存</translation>
+    </message>
+    <message>
+        <source>%1 - DAS Setup</source>
+        <translation>%1 - DAS Setup</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation>
+            <numerusform>%n 个节点</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::SidePanel</name>
     <message>
         <source>Plan %1</source>
         <translation>方案 %1</translation>
-    </message>
-    <message>
-        <source>All issues</source>
-        <translation>所有问题</translation>
     </message>
     <message>
         <source>errors: %1, warnings: %2, hints: %3</source>
@@ -14395,6 +14213,10 @@ before: %2</source>
     <message>
         <source>Help</source>
         <translation>帮助</translation>
+    </message>
+    <message>
+        <source>Plan issues</source>
+        <translation>方案问题</translation>
     </message>
 </context>
 <context>
@@ -14427,34 +14249,12 @@ before: %2</source>
         <translation>通过 SSH</translation>
     </message>
     <message>
-        <source>Nodes</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>Add nodes to the plan</source>
-        <translation>请向方案添加节点</translation>
-    </message>
-    <message>
-        <source>Not available with Secure Vault</source>
-        <translation>使用 Secure Vault 时不可用</translation>
-    </message>
-    <message>
         <source>This plan cannot be deployed over SSH</source>
         <translation>此方案无法通过 SSH 部署</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
         <translation>重新检查(&amp;K)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes will be configured and started</source>
-        <translation>
-            <numerusform>将配置并启动 %n 个节点</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
@@ -14467,46 +14267,12 @@ before: %2</source>
         <translation>从 %1 继续(&amp;R)</translation>
     </message>
     <message>
-        <source>Stopping after the current step</source>
-        <translation>将在当前步骤完成后停止</translation>
-    </message>
-    <message>
-        <source>Starting group %1 of %2</source>
-        <translation>正在启动第 %1 组，共 %2 组</translation>
-    </message>
-    <message>
         <source>Stops after the current step. Running servers keep running.</source>
         <translation>在当前步骤完成后停止。正在运行的服务器继续运行。</translation>
     </message>
     <message>
-        <source>SSH us&amp;er</source>
-        <translation>SSH 用户(&amp;E)</translation>
-    </message>
-    <message>
-        <source>from your SSH configuration</source>
-        <translation>取自您的 SSH 配置</translation>
-    </message>
-    <message>
-        <source>Run ser&amp;vers as</source>
-        <translation>服务器运行用户(&amp;V)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues. Deploy anyway?</source>
-        <translation>
-            <numerusform>%n 个节点有问题。仍要部署吗？</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Servers may fail to start or to join.</source>
         <translation>服务器可能无法启动或加入。</translation>
-    </message>
-    <message>
-        <source>&amp;Deploy</source>
-        <translation>部署(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Changing %1: %2 of %3</source>
-        <translation>正在更改 %1：%2/%3</translation>
     </message>
     <message>
         <source>Creates missing databases and tables before the first start. This computer must reach the database server.</source>
@@ -14519,64 +14285,8 @@ before: %2</source>
         </translation>
     </message>
     <message>
-        <source>owner of the folder</source>
-        <translation>目录所有者</translation>
-    </message>
-    <message>
-        <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
-        <translation>拥有安装目录并运行服务器的用户。DAS Setup 通过 sudo 切换到此用户。如果 SSH 用户是目录的所有者或 root，请留空：此时各服务器以其目录所有者的身份运行。</translation>
-    </message>
-    <message>
-        <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
-        <translation>用于登录主机的用户。留空则使用您的 SSH 配置。</translation>
-    </message>
-    <message>
-        <source>Key &amp;file</source>
-        <translation>密钥文件(&amp;F)</translation>
-    </message>
-    <message>
-        <source>The path of your private SSH key. It may be relative to the plan file. Leave it empty to use your SSH agent and configuration.</source>
-        <translation>SSH 私钥的路径，可以是相对于方案文件的路径。留空则使用您的 SSH 代理和配置。</translation>
-    </message>
-    <message>
-        <source>SSH pass&amp;word</source>
-        <translation>SSH 密码(&amp;W)</translation>
-    </message>
-    <message>
-        <source>if SSH or sudo needs one</source>
-        <translation>SSH 或 sudo 需要时填写</translation>
-    </message>
-    <message>
-        <source>The password of the SSH user, for signing in and for sudo. It is not saved.</source>
-        <translation>SSH 用户的密码，用于登录和 sudo。不会保存。</translation>
-    </message>
-    <message>
-        <source>&amp;Jump host</source>
-        <translation>跳板机(&amp;J)</translation>
-    </message>
-    <message>
-        <source>optional</source>
-        <translation>可选</translation>
-    </message>
-    <message>
-        <source>The host through which this computer reaches the nodes, such as admin@gateway:2222. Leave it empty to use your SSH configuration.</source>
-        <translation>本机访问节点时经过的主机，例如 admin@gateway:2222。留空则使用您的 SSH 配置。</translation>
-    </message>
-    <message>
-        <source>SS&amp;H port</source>
-        <translation>SSH 端口(&amp;H)</translation>
-    </message>
-    <message>
-        <source>The SSH port of the nodes&apos; hosts. Leave it empty to use your SSH configuration.</source>
-        <translation>节点所在主机的 SSH 端口。留空则使用您的 SSH 配置。</translation>
-    </message>
-    <message>
         <source>Create d&amp;atabases and tables</source>
         <translation>创建数据库和表(&amp;A)</translation>
-    </message>
-    <message>
-        <source>change of the SSH settings</source>
-        <translation>更改 SSH 设置</translation>
     </message>
     <message>
         <source>Show lo&amp;g</source>
@@ -14587,44 +14297,40 @@ before: %2</source>
         <translation>配置节点并启动其服务器。</translation>
     </message>
     <message>
-        <source>Starting the deployment</source>
-        <translation>正在开始部署</translation>
-    </message>
-    <message>
-        <source>Starting the servers</source>
-        <translation>正在启动服务器</translation>
-    </message>
-    <message>
-        <source>change of the Java folder</source>
-        <translation>更改 Java 目录</translation>
-    </message>
-    <message>
-        <source>Java ho&amp;me</source>
-        <translation>Java 目录(&amp;M)</translation>
-    </message>
-    <message>
-        <source>the Java of that user</source>
-        <translation>该用户的 Java</translation>
-    </message>
-    <message>
-        <source>The folder of the JDK on the hosts, which contains bin/java. Leave it empty to use the Java of the user who runs the servers.</source>
-        <translation>主机上包含 bin/java 的 JDK 目录。留空则使用服务器运行用户的 Java。</translation>
-    </message>
-    <message>
-        <source>Close the event &amp;ports while a receiver restarts</source>
-        <translation>接收器重启期间关闭事件端口(&amp;P)</translation>
-    </message>
-    <message>
         <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
         <translation>正在重启的接收器会接受事件却将其丢失。一条临时防火墙规则会阻止客户端连接，直到它恢复存储事件。需要 root 权限，且主机上须有 nft 或 iptables。</translation>
     </message>
     <message>
-        <source>&amp;Undo deployment...</source>
-        <translation>撤销部署(&amp;U)...</translation>
-    </message>
-    <message>
         <source>The sample pack contains no server to start.</source>
         <translation>示例产品包不含可启动的服务器。</translation>
+    </message>
+    <message>
+        <source>Keep publishers away from a restarting receiver with a temporary firewall rule</source>
+        <translation>使用临时防火墙规则阻止发布方连接正在重启的接收节点</translation>
+    </message>
+    <message>
+        <source>Change SSH settings</source>
+        <translation>更改 SSH 设置</translation>
+    </message>
+    <message>
+        <source>Enter the address and folder of each node first.</source>
+        <translation>请先输入每个节点的地址和目录。</translation>
+    </message>
+    <message>
+        <source>Skip th&amp;ose nodes</source>
+        <translation>跳过这些节点(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Skip the host check</source>
+        <translation>跳过主机检查</translation>
+    </message>
+    <message>
+        <source>The host check is skipped</source>
+        <translation>已跳过主机检查</translation>
+    </message>
+    <message>
+        <source>Next, send a test event on the Cluster page.</source>
+        <translation>接下来，请在“集群”页面发送测试事件。</translation>
     </message>
 </context>
 <context>
@@ -14707,16 +14413,8 @@ before: %2</source>
         <translation>事件存储</translation>
     </message>
     <message>
-        <source>Deploy</source>
-        <translation>部署</translation>
-    </message>
-    <message>
         <source>the %1 page</source>
         <translation>“%1”页面</translation>
-    </message>
-    <message>
-        <source>Review</source>
-        <translation>审阅</translation>
     </message>
     <message>
         <source>Product</source>
@@ -14737,6 +14435,14 @@ before: %2</source>
     <message>
         <source>Security</source>
         <translation>安全</translation>
+    </message>
+    <message>
+        <source>Review and deploy</source>
+        <translation>审阅并部署</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史记录</translation>
     </message>
 </context>
 <context>
