@@ -79,7 +79,8 @@ void ChangeSummary::updateButtons()
     const bool isOffline = !m_nodeCheck.result().review;
     m_goToErrorButton->setVisible(isOffline &&
                                   m_changes.state() == PlannedChanges::State::NotPossible);
-    m_goToErrorButton->setText(tr("Go to %1").arg(stepTitle(m_changes.stepIdForFixingError())));
+    if (!m_goToErrorButton->isHidden())
+        m_goToErrorButton->setText(tr("Go to %1").arg(stepTitle(m_changes.stepIdForFixingError())));
     const bool isComputing = isOffline && (m_changes.state() == PlannedChanges::State::Outdated ||
                                            m_changes.state() == PlannedChanges::State::Running);
     if (isComputing) // The button stays as it is, because it may have the focus.
