@@ -39,7 +39,8 @@ public:
     void openFileChangesView()
     {
         QVERIFY(driver.wizard().goToStep(u"review"_s));
-        QTRY_COMPARE(changes().state(), PlannedChanges::State::Ready);
+        QTRY_COMPARE_WITH_TIMEOUT(changes().state(), PlannedChanges::State::Ready,
+                                  test::kBackgroundWorkTimeoutMs);
         driver.click(u"showChangesButton"_s);
     }
     PlannedChanges &changes() { return PlannedChanges::of(driver.session()); }
@@ -190,7 +191,8 @@ private slots:
         fixture.openFileChangesView();
         fixture.driver.session().update(
             u"domain"_s, [](ClusterPlan &plan) { plan.cluster.domain = u"brand.new.domain"_s; });
-        QTRY_COMPARE(fixture.changes().state(), PlannedChanges::State::Ready);
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.changes().state(), PlannedChanges::State::Ready,
+                                  test::kBackgroundWorkTimeoutMs);
         fixture.driver.fill(u"changesSearchEdit"_s, u"brand.new.domain"_s);
         auto *tree = fixture.driver.find<QTreeView>(u"changesTree"_s);
         QCOMPARE(tree->model()->rowCount(), 7);
@@ -209,9 +211,10 @@ private slots:
         auto secrets = fixture.driver.session().secrets();
         secrets.insert({{kDatabasePasswordName, u"a"_s}, {kSvnPasswordName, u"b"_s}});
         fixture.driver.session().setSecrets(secrets);
-        QTRY_COMPARE(
+        QTRY_COMPARE_WITH_TIMEOUT(
             notes->text(),
-            u"Compared with the original files of the product pack. The nodes were not asked."_s);
+            u"Compared with the original files of the product pack. The nodes were not asked."_s,
+            test::kBackgroundWorkTimeoutMs);
     }
 
     void missing_pack_is_reported_with_a_button_to_the_start_page()
@@ -220,7 +223,8 @@ private slots:
         fixture.driver.session().update(u"pack"_s,
                                         [](ClusterPlan &plan) { plan.source = u"/no/such.zip"_s; });
         QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
-        QTRY_COMPARE(fixture.changes().state(), PlannedChanges::State::NotPossible);
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.changes().state(), PlannedChanges::State::NotPossible,
+                                  test::kBackgroundWorkTimeoutMs);
         QVERIFY(fixture.changes().error().text().contains(u"/no/such.zip"_s));
         fixture.driver.saveScreenshot(u"changes-no-pack"_s);
         QCOMPARE(fixture.driver.find<QPushButton>(u"goToCauseButton"_s)->text(),

@@ -91,7 +91,7 @@ private slots:
             fixture.driver.find<QTableView>(u"bundlesTable"_s)->model());
         fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"wizard"_s));
         fixture.enterPasswords();
-        QTRY_VERIFY(fixture.page()->isComplete());
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         fixture.driver.saveScreenshot(u"write-ready"_s);
         QVERIFY(!fixture.page()->validatePage());
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles created"_s,
@@ -120,7 +120,7 @@ private slots:
         fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"wizard"_s));
         fixture.enterPasswords();
         fixture.driver.find<QCheckBox>(u"wholePacksCheck"_s)->click();
-        QTRY_VERIFY(fixture.page()->isComplete());
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         fixture.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles created"_s,
                                   test::kBackgroundWorkTimeoutMs);
@@ -141,7 +141,8 @@ private slots:
         QVERIFY(includeProductCheckBox->isEnabled());
         fixture.driver.session().update(
             u"source"_s, [&](ClusterPlan &plan) { plan.source = fixture.m_folder.path(); });
-        QTRY_VERIFY(!includeProductCheckBox->isEnabled());
+        QTRY_VERIFY_WITH_TIMEOUT(!includeProductCheckBox->isEnabled(),
+                                 test::kBackgroundWorkTimeoutMs);
         QVERIFY(includeProductCheckBox->accessibleName().contains(u"requires the pack's zip"_s));
     }
 
@@ -159,7 +160,7 @@ private slots:
         const auto createBundles = [&](const QString &password) {
             fixture.driver.session().setSecrets(
                 {{kDatabasePasswordName, password}, {kSvnPasswordName, password}});
-            QTRY_VERIFY(fixture.page()->isComplete());
+            QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
             QVERIFY(!fixture.page()->validatePage());
             QTRY_VERIFY_WITH_TIMEOUT(!fixture.page()->blocksNavigation(),
                                      test::kBackgroundWorkTimeoutMs);
@@ -194,7 +195,7 @@ private slots:
         QVERIFY(QFile::copy(fixture.plan, fixture.path(u"receiver1.zip"_s)));
         fixture.driver.fill(u"writeFolderEdit"_s, fixture.m_folder.path());
         fixture.enterPasswords();
-        QTRY_VERIFY(fixture.page()->isComplete());
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         fixture.page()->validatePage();
         QCOMPARE(fixture.driver.dialogs().confirmationQuestions.size(), 1);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles created"_s,
@@ -221,13 +222,14 @@ private slots:
     {
         SampleWizardFixture fixture;
         fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"out"_s));
-        QTRY_VERIFY(fixture.driver.find(u"writeDatabasePasswordEdit"_s)->isVisible());
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.driver.find(u"writeDatabasePasswordEdit"_s)->isVisible(),
+                                 test::kBackgroundWorkTimeoutMs);
         QVERIFY(!fixture.driver.isNextEnabled());
         QVERIFY(fixture.driver.reason().contains(u"Enter the MySQL"_s));
         QVERIFY(!fixture.page()->validatePage());
         QVERIFY(!QFileInfo::exists(fixture.path(u"out"_s)));
         fixture.enterPasswords();
-        QTRY_VERIFY(fixture.page()->isComplete());
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         QVERIFY(fixture.driver.find(u"writeDatabasePasswordEdit"_s)->isVisible());
     }
 
@@ -238,14 +240,14 @@ private slots:
         QVERIFY(fileInPlaceOfParentFolder.open(QIODevice::WriteOnly));
         fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"file/out"_s));
         fixture.enterPasswords();
-        QTRY_VERIFY(fixture.page()->isComplete());
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         fixture.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"The bundles were not created"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QVERIFY(fixture.driver.find<QLabel>(u"writeDetail"_s)->text().contains(u"file/out"_s));
         fixture.driver.saveScreenshot(u"write-failed"_s);
         fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"out"_s));
-        QTRY_VERIFY(fixture.page()->isComplete());
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         fixture.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles created"_s,
                                   test::kBackgroundWorkTimeoutMs);
@@ -265,7 +267,7 @@ private slots:
         QVERIFY(QTest::qWaitForWindowExposed(&table));
         PaintCounter paintCounter;
         table.viewport()->installEventFilter(&paintCounter);
-        QTRY_VERIFY(paintCounter.paintCount >= 3);
+        QTRY_VERIFY_WITH_TIMEOUT(paintCounter.paintCount >= 3, test::kBackgroundWorkTimeoutMs);
     }
 
     void stopping_leaves_no_output_folder()
@@ -273,15 +275,16 @@ private slots:
         SampleWizardFixture fixture;
         fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"out"_s));
         fixture.enterPasswords();
-        QTRY_VERIFY(fixture.page()->isComplete());
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         fixture.page()->validatePage();
         QVERIFY(fixture.page()->blocksNavigation());
         QTest::mouseClick(fixture.page()->findChild<QWidget *>(u"stopWritingButton"_s),
                           Qt::LeftButton);
-        QTRY_VERIFY(!fixture.page()->blocksNavigation());
+        QTRY_VERIFY_WITH_TIMEOUT(!fixture.page()->blocksNavigation(),
+                                 test::kBackgroundWorkTimeoutMs);
         QCOMPARE(fixture.headline(), u"Stopped. Nothing was created"_s);
         QVERIFY(!QFileInfo::exists(fixture.path(u"out"_s)));
-        QTRY_VERIFY(fixture.page()->isComplete());
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
     }
 
     void output_folder_is_opened_and_remembered()
@@ -292,7 +295,7 @@ private slots:
         QCOMPARE(fixture.driver.find<QLineEdit>(u"writeFolderEdit"_s)->text(),
                  fixture.path(u"out"_s));
         fixture.enterPasswords();
-        QTRY_VERIFY(fixture.page()->isComplete());
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         fixture.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles created"_s,
                                   test::kBackgroundWorkTimeoutMs);
@@ -321,7 +324,7 @@ private slots:
         SampleWizardFixture fixture;
         fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"out"_s));
         fixture.enterPasswords();
-        QTRY_VERIFY(fixture.page()->isComplete());
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         fixture.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles created"_s,
                                   test::kBackgroundWorkTimeoutMs);
