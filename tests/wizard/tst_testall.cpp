@@ -284,7 +284,7 @@ private slots:
         tests.setTaskFactory([](const ProbeInput &) { return sampleConnectionTests(); });
         QVERIFY(driver.wizard().goToStep(u"review"_s));
         QCOMPARE(tests.counts({u"hbase"_s}).runningCount, 1);
-        QCOMPARE(tests.counts({u"databases"_s}).runningCount, 0); // Its password is missing.
+        QCOMPARE(tests.counts({u"databases"_s}).runningCount, 0); // The session has no password.
         QTRY_COMPARE(tests.counts().runningCount, 0);
 
         QVERIFY(driver.wizard().goToStep(u"nodes"_s));
