@@ -9,6 +9,7 @@ class QLineEdit;
 
 namespace das {
 
+class PlanTable;
 class WrappingCheckBox;
 
 /// The deployment method that creates a zip file (bundle) for each node, and a "cluster" folder

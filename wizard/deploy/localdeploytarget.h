@@ -8,6 +8,7 @@ class QCheckBox;
 
 namespace das {
 
+class PlanTable;
 class FolderRun;
 struct DeploymentResult;
 
