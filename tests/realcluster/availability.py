@@ -1,6 +1,9 @@
 """A benchmark that measures lost events and downtime during restarts and failures."""
+import collections
 import contextlib
+import os
 import re
+import signal
 import threading
 import time
 
@@ -10,10 +13,10 @@ from hosts import SERVER_USER, Host, read_log, run
 
 RECEIVERS = ('node1', 'node2')
 EVENT_PORTS = {'thrift': 7611, 'binary': 9611}
-EVENTS_PER_SECOND = 20
+EVENTS_PER_SECOND = 10
 INDEXED_EVENT_COUNT = 300
-# The time limit for a failover in seconds. With Carbon's default settings, a failover takes longer than TIME_LIMIT.
-FAILOVER_LIMIT_SECONDS = 900
+BURST_EVENT_COUNT = 20000
+INDEX_PATIENCE_SECONDS = 45
 SHARD_MAPPING_PATTERN = re.compile(r'\[(\d{4}-[^]]*)].*(?:Indexing Initialized: CLUSTERED|current shard mapping:) (.*)')
 
 
@@ -21,7 +24,7 @@ class Availability(EventPair):
     """Runs two nodes that receive and index, and one analyzer and dashboard node. With three members, the product can drop indexers from their group."""
 
     STEPS = ('deploy_to_empty_hosts', 'restart_with_open_ports', *['restart_with_closed_ports'] * 4, 'replace_indexer', 'remove_indexer',
-             'silence_active_receiver')
+             'restart_busy_indexer', 'start_with_queued_events', 'silence_active_receiver')
     REST_NODE = 'node3'
 
     def __init__(self, program, store, pack, folder):
@@ -52,8 +55,7 @@ class Availability(EventPair):
     def restart_with_closed_ports(self):
         """Measures a rolling restart with closed event ports."""
         self.measure_rolling_restart('--close-event-ports')
-        rules = ''.join(self.hosts[node].run('nft list ruleset') for node in RECEIVERS)
-        expect('no firewall rule is left', not rules, rules)
+        self.expect_no_firewall_rule()
 
     def replace_indexer(self):
         """Adds an indexer, and then replaces it with one that has another name and another host."""
@@ -69,20 +71,51 @@ class Availability(EventPair):
         self.deploy()
         self.measure_index('the removal of an indexer')
 
+    def restart_busy_indexer(self):
+        """Stops the standby receiver while its indexer still has a backlog, and starts it again."""
+        active, standby = self.receivers_by_role()
+        goal = self.event_count() + BURST_EVENT_COUNT
+        with self.publisher('thrift', f'tcp://{self.hosts[active].address}:7611') as send:
+            send('burst', BURST_EVENT_COUNT)
+            wait_for('the events are stored', lambda: self.event_count() >= goal)
+            self.stop_servers(standby)
+        self.deploy()
+        self.measure_searches('the restart of a busy indexer')
+
+    def start_with_queued_events(self):
+        """Counts only the events that are sent after both receivers have stopped."""
+        with self.steady_publishers('queued') as sent_by_protocol:
+            # A member that is left alone can prevent the others from starting (facts: clustering, lost leader flag).
+            self.stop_servers(self.REST_NODE, *reversed(self.receivers_by_role()))
+            earlier_counts = {protocol: len(batches) for protocol, batches in sent_by_protocol.items()}
+            self.deploy('--close-event-ports')
+        self.report_lost_events({protocol: batches[earlier_counts[protocol]:] for protocol, batches in sent_by_protocol.items()},
+                                'start of stopped receivers with --close-event-ports')
+        self.expect_no_firewall_rule()
+
     def silence_active_receiver(self):
-        active, = (node for node in RECEIVERS if re.findall(r'Became CEP HA (\w+)', read_log(self.hosts[node].log))[-1] == 'Active')
-        with self.steady_events('thrift', 'failover'):
+        """One publisher of each protocol is connected to the active receiver, and one to the standby."""
+        active, standby = self.receivers_by_role()
+        with (self.steady_publishers('active', (active, standby)) as sent_to_active,
+              self.steady_publishers('standby', (standby, active)) as sent_to_standby):
             run('ip', 'netns', 'exec', active, 'nft', 'table inet silence { chain i { type filter hook input priority 0; policy drop; }; '
                 'chain o { type filter hook output priority 0; policy drop; }; }')
             start_time = time.monotonic()
-            time.sleep(2)  # The database finishes the writes that it has received.
-            count = self.event_count()
-            while self.event_count() == count and time.monotonic() < start_time + FAILOVER_LIMIT_SECONDS:
-                time.sleep(1)
-            seconds = time.monotonic() - start_time
-        report(f'  RESULT  after the host of {active} fell silent, no event was stored for {"more than " * (seconds > FAILOVER_LIMIT_SECONDS)}{seconds:.0f} s')
+            wait_for('the standby becomes active', lambda: self.role_of(standby) == 'Active')
+            report(f'  RESULT  the standby became active {time.monotonic() - start_time:.0f} s after the host of {active} fell silent')
+            time.sleep(20)  # The publishers give up on the silent host.
+        self.report_lost_events(sent_to_active, 'publisher on the silent receiver')
+        self.report_lost_events(sent_to_standby, 'publisher on the standby')
 
     # The following methods are helpers that the scenario's steps call.
+
+    def deploy(self, *options):
+        """Deploys the plan. The final diagnosis may complain about Spark, which this benchmark has turned off."""
+        outcome = self.try_das_setup(*self.deploy_arguments('deploy'), *options)
+        if outcome.exit_code != 0 and 'All changes were made' not in outcome.output:
+            raise Failure(f'Expected: the deployment makes all changes\nObserved: {outcome}')
+        for error in re.findall(r'(?m)^error +(.*\[(?!spark).*)', outcome.output):
+            report(f'  RESULT  the deployment reports: {error}')
 
     def admin_password(self):
         """Returns the administrator's password. Earlier versions of das-setup keep the product's default password."""
@@ -98,17 +131,50 @@ class Availability(EventPair):
         self.restart_count += 1
         name = f'restart{self.restart_count}'
         self.use_new_database_user(name, 'password')
-        with contextlib.ExitStack() as publishers:
-            sent_by_protocol = {protocol: publishers.enter_context(self.steady_events(protocol, f'{name}{protocol}', is_drained=True)) for protocol in EVENT_PORTS}
+        with self.steady_publishers(name) as sent_by_protocol:
             self.deploy(*options)
             incomplete_shards = self.incomplete_shard_count()
             time.sleep(35)  # Publishers return to the first receiver within 30 s.
-        stored = [record['batch'] for record in self.records('ORDERS')]
+        self.report_lost_events(sent_by_protocol, f'rolling restart with {" ".join(options) or "open ports"}')
+        report(f'  RESULT  {incomplete_shards} shards without all their owners after the restart')
+        self.measure_searches('the restart')
+
+    def role_of(self, receiver):
+        return re.findall(r'Became CEP HA (\w+)', read_log(self.hosts[receiver].log))[-1]
+
+    def receivers_by_role(self):
+        """Returns the IDs of the active receiver and of the standby."""
+        return sorted(RECEIVERS, key=lambda node: self.role_of(node) != 'Active')
+
+    def stop_servers(self, *nodes):
+        """Stops the servers with a signal, because version 2.0 has no command for that."""
+        for node in nodes:
+            os.kill(self.hosts[node].server_process(), signal.SIGTERM)
+            wait_for(f'{node} stops', lambda: not self.hosts[node].server_process())
+
+    def expect_no_firewall_rule(self):
+        rules = ''.join(self.hosts[node].run('nft list ruleset') for node in RECEIVERS)
+        expect('no firewall rule is left', not rules, rules)
+
+    def report_lost_events(self, sent_by_protocol, occasion):
+        copy_counts = collections.Counter(record['batch'] for record in self.records('ORDERS'))
         for protocol, batches in sent_by_protocol.items():
-            stored_batches = [batch for batch in stored if batch.startswith(f'{name}{protocol}-')]
-            report(f'  RESULT  {protocol}, {" ".join(options) or "open ports"}: {len(set(batches) - set(stored_batches))} of {len(batches)} events lost, '
-                   f'{len(stored_batches) - len(set(stored_batches))} stored twice')
-        report(f'  RESULT  {incomplete_shards} shards without all their owners after the restart; searches find {self.search_counts()} of {INDEXED_EVENT_COUNT} events')
+            report(f'  RESULT  {protocol}, {occasion}: {sum(copy_counts[batch] == 0 for batch in batches)} of {len(batches)} events lost, '
+                   f'{sum(copy_counts[batch] > 1 for batch in batches)} stored twice')
+
+    def measure_searches(self, occasion):
+        """Reports how many of all stored events the index finds, once it has found all or has stopped catching up."""
+        stored_count, best_count, last_progress = self.event_count(), 0, time.monotonic()
+        while best_count < stored_count and time.monotonic() < last_progress + INDEX_PATIENCE_SECONDS:
+            time.sleep(5)
+            try:
+                counts = [self.call_rest_api('search_count', {'tableName': 'ORDERS', 'query': '*:*'}) for _ in range(10)]
+            except Failure as failure:
+                report(f'  RESULT  after {occasion}, searches fail: {failure}')
+                return
+            if min(counts) > best_count:
+                best_count, last_progress = min(counts), time.monotonic()
+        report(f'  RESULT  after {occasion}, searches find {min(counts)} to {max(counts)} of {stored_count} stored events')
 
     def measure_index(self, occasion):
         report(f'  RESULT  {self.incomplete_shard_count()} shards without all their owners after {occasion}')
@@ -122,12 +188,18 @@ class Availability(EventPair):
             return {'an error'}  # Searches can fail for some seconds after a member has left.
 
     @contextlib.contextmanager
-    def steady_events(self, protocol, name, is_drained=False):
-        """Sends events to the first receiver that responds, each as a batch of its own. Yields the growing list of these batches.
+    def steady_publishers(self, name, receivers=RECEIVERS):
+        """Runs steady_events() with each protocol, and yields the lists of batches by protocol."""
+        with contextlib.ExitStack() as publishers:
+            yield {protocol: publishers.enter_context(self.steady_events(protocol, name + protocol, receivers)) for protocol in EVENT_PORTS}
 
-        If `is_drained` is true, the publisher ends only after it has emptied its queue.
+    @contextlib.contextmanager
+    def steady_events(self, protocol, name, receivers):
+        """Sends events to the first of the receivers that responds, each as a batch of its own. Yields the growing list of these batches.
+
+        The publisher ends after it has emptied its queue.
         """
-        url = '{' + '|'.join(f'tcp://{self.hosts[node].address}:{EVENT_PORTS[protocol]}' for node in RECEIVERS) + '}'
+        url = '{' + '|'.join(f'tcp://{self.hosts[node].address}:{EVENT_PORTS[protocol]}' for node in receivers) + '}'
         batches, is_finished = [], threading.Event()
         with self.publisher(protocol, url) as send:
             def send_steadily():
@@ -148,8 +220,7 @@ class Availability(EventPair):
             finally:
                 is_finished.set()
                 thread.join()
-            if is_drained:
-                wait_for('the publisher empties its queue', lambda: send_and_read_back(f'{name}last'), interval=4)
+            wait_for('the publisher empties its queue', lambda: send_and_read_back(f'{name}last'), interval=4)
 
     def event_count(self):
         """Returns the size of the largest table of records. It asks MySQL, because no server may respond during a failover."""
