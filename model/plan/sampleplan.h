@@ -5,8 +5,9 @@
 namespace das {
 
 /// The value of ClusterSettings::failoverSeconds in a new plan. The cluster removes a member that
-/// has not responded for this many seconds (facts: clustering, heartbeat).
-inline constexpr int kRecommendedFailoverSeconds = 30;
+/// has not responded for this many seconds. The standby receiver is then active before the
+/// publishers turn to it, which they do after 30 seconds (facts: clustering, heartbeat).
+inline constexpr int kRecommendedFailoverSeconds = 20;
 
 /// Returns a complete plan with the given deployment pattern and product. The fully distributed
 /// plan has the seven nodes of WSO2's guide "DAS fully distributed".

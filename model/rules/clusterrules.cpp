@@ -365,6 +365,8 @@ void checkLoadBalancerNamePointsToNode(const RuleInput &input, Issues &issues)
                    manualFix(Text::tr("Use the name and address of the load balancer")));
 }
 
+constexpr int kWso2DefaultFailoverSeconds = 600;
+
 Fix makeFailoverTimeFix()
 {
     return {Text::tr("Fail over after %1 seconds").arg(kRecommendedFailoverSeconds),
@@ -383,7 +385,6 @@ void checkNegativeFailoverTime(const RuleInput &input, Issues &issues)
 /// default of WSO2's Carbon kernel (facts: clustering, heartbeat).
 void checkTooLongFailoverTime(const RuleInput &input, Issues &issues)
 {
-    constexpr int kWso2DefaultFailoverSeconds = 600;
     const int seconds = input.plan.cluster.failoverSeconds;
     if (input.plan.nodes.size() < 2 || (seconds != 0 && seconds < kWso2DefaultFailoverSeconds))
         return;
@@ -393,6 +394,20 @@ void checkTooLongFailoverTime(const RuleInput &input, Issues &issues)
                Text::tr("If the host of the active receiver fails, no events are stored for that "
                         "long."),
                makeFailoverTimeFix());
+}
+
+/// Reports a failover that may not be complete when the publishers turn to the standby receiver.
+void checkFailoverLaterThanPublishers(const RuleInput &input, Issues &issues)
+{
+    const int seconds = input.plan.cluster.failoverSeconds;
+    if (input.plan.nodesWith(Role::Receiver).size() >= 2 && seconds > kRecommendedFailoverSeconds &&
+        seconds < kWso2DefaultFailoverSeconds)
+        issues.add(u"cluster/failoverSeconds"_s,
+                   Text::tr("A failover time of %1 seconds can lose all events of a failover")
+                       .arg(seconds),
+                   Text::tr("After 30 seconds, publishers send their whole queue to the standby "
+                            "receiver, which discards it unless it is active by then."),
+                   makeFailoverTimeFix());
 }
 
 void checkTooShortFailoverTime(const RuleInput &input, Issues &issues)
@@ -444,6 +459,8 @@ constexpr Rule kClusterRules[] = {
     {"cluster.failover.invalid", Severity::Error, checkNegativeFailoverTime,
      "clustering, heartbeat"},
     {"cluster.failover.slow", Severity::Warning, checkTooLongFailoverTime, "clustering, heartbeat"},
+    {"cluster.failover.late", Severity::Warning, checkFailoverLaterThanPublishers,
+     "clustering, heartbeat"},
     {"cluster.failover.short", Severity::Warning, checkTooShortFailoverTime,
      "clustering, heartbeat"},
 };

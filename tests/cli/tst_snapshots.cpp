@@ -194,7 +194,7 @@ class TestSnapshots : public QObject {
         QCOMPARE(readFile(newNodeHome + kConfFolder + u"etc/jmx.xml"_s).value(),
                  "<HostName>192.0.2.99</HostName>");
         QCOMPARE(readFile(newNodeHome + kConfFolder + u"hazelcast.properties"_s).value(),
-                 "a=192.0.2.99\nhazelcast.max.no.heartbeat.seconds=30\n");
+                 "a=192.0.2.99\nhazelcast.max.no.heartbeat.seconds=20\n");
         // The mounts of the template node would delete the local registry of the new node.
         QCOMPARE(readFile(newNodeHome + kConfFolder + u"registry.xml"_s)
                      .value()

@@ -100,14 +100,14 @@ private slots:
             changesForNode(plan, u"node1"_s, *samplePack()).value();
         QVERIFY(findFileChange(changesWithNewFile, path)->isNew);
         QCOMPARE(findFileChange(changesWithNewFile, path)->after,
-                 "hazelcast.max.no.heartbeat.seconds=30\n"_ba);
+                 "hazelcast.max.no.heartbeat.seconds=20\n"_ba);
 
         const PackWithOverrides edited(
             {{path, "a=b\nhazelcast.max.no.heartbeat.seconds = 90\n"_ba}});
         const NodeChanges changed = changesForNode(plan, u"node1"_s, edited).value();
         QVERIFY(!findFileChange(changed, path)->isNew);
         QCOMPARE(findFileChange(changed, path)->after,
-                 "a=b\nhazelcast.max.no.heartbeat.seconds = 30\n"_ba);
+                 "a=b\nhazelcast.max.no.heartbeat.seconds = 20\n"_ba);
 
         plan.cluster.failoverSeconds = 0;
         QVERIFY(findFileChange(changesForNode(plan, u"node1"_s, edited).value(), path) == nullptr);

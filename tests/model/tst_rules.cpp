@@ -270,6 +270,8 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.cluster.failoverSeconds = -1; });
     addRow("warning cluster.failover.slow cluster/failoverSeconds",
            [](ClusterPlan &plan) { plan.cluster.failoverSeconds = 0; });
+    addRow("warning cluster.failover.late cluster/failoverSeconds",
+           [](ClusterPlan &plan) { plan.cluster.failoverSeconds = 30; });
     addRow("warning cluster.failover.short cluster/failoverSeconds",
            [](ClusterPlan &plan) { plan.cluster.failoverSeconds = 3; });
 
