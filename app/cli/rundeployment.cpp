@@ -151,17 +151,17 @@ bool confirmSignIn(const QStringList &nodes, DeploymentKind kind, CommandContext
     return false;
 }
 
-bool confirmClosingEventPorts(DeploymentKind kind, const CommandContext &context)
+/// Tells the user how to consent to closed event ports, or how to make that consent last.
+void printEventPortsHint(const Review &review, const ClusterPlan &plan,
+                         const CommandContext &context)
 {
-    if (context.hasFlag(u"--close-event-ports"_s))
-        return true;
-    if (kind != DeploymentKind::DryRun && !context.hasFlag(u"--yes"_s) &&
-        context.askYesNo(Text::tr("A restarting receiver loses events. Close its event ports with "
-                                  "a temporary firewall rule until it stores events again?")))
-        return true;
-    context.printMessage(Text::tr(
-        "The event ports stay open during restarts. To close them, use --close-event-ports."));
-    return false;
+    if (!review.startsReceiver || plan.cluster.closesEventPorts)
+        return;
+    context.printMessage(context.hasFlag(u"--close-event-ports"_s)
+                             ? Text::tr("To close the event ports in later runs too, set "
+                                        "cluster/closeEventPorts in the plan.")
+                             : Text::tr("To close the event ports, use --close-event-ports, or set "
+                                        "cluster/closeEventPorts in the plan."));
 }
 
 /// Prints the review that precedes a change. A new node gets no diffs, because they would show its
@@ -289,7 +289,7 @@ CommandOption takeOverOption()
 CommandOption closeEventPortsOption()
 {
     return {u"--close-event-ports"_s, OptionKind::Flag,
-            Text::tr("Keeps clients away from each restarting receiver with a temporary firewall "
+            Text::tr("Keeps clients away from each starting receiver with a temporary firewall "
                      "rule. This needs root on the hosts")};
 }
 
@@ -340,13 +340,14 @@ std::optional<DeploymentResult> askNodes(DeploymentInput work, DeploymentOptions
     options.confirmTakeOver = [&](const QString &holder) {
         return confirmTakeOver(holder, context);
     };
-    options.confirmClosingEventPorts = [&] {
-        return confirmClosingEventPorts(options.kind, context);
-    };
+    options.closesEventPorts = context.hasFlag(u"--close-event-ports"_s);
     options.acceptRisks = [&](const QList<Risk> &risks) { return acceptRisks(risks, context); };
     options.confirmChanges = [&](const Review &review) { return confirmChanges(review, context); };
     if (!options.reportReview)
-        options.reportReview = [&](const Review &review) { printReview(review, context); };
+        options.reportReview = [&](const Review &review) {
+            printReview(review, context);
+            printEventPortsHint(review, work.plan, context);
+        };
     const bool onlyReads =
         options.kind == DeploymentKind::Compare || options.kind == DeploymentKind::History;
     options.reportProgress = ProgressPrinter(context, !changesOnlyFiles(options) && !onlyReads);

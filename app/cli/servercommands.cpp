@@ -57,7 +57,7 @@ Command startCommand()
             "from starting. Exit code 1: a node failed, or the cluster is not working afterwards."),
         {u"das-setup start orders.dasplan --user admin"_s,
          u"das-setup start orders.dasplan --user admin --node receiver2"_s},
-        serverCommandOptions({}),
+        serverCommandOptions({closeEventPortsOption()}),
         [](CommandContext &context) { controlServers(DeploymentKind::Start, context); }};
 }
 

@@ -39,7 +39,7 @@ const QString kScriptHeader =
 
 /// The names of the shell files in resources/node/ that every variant of node.sh includes.
 const QString kCommonShellFileNames =
-    u"output owner common server links hosts backups history pack move check undo units service job events subversion status"_s;
+    u"output owner common server links hosts backups history pack move check undo units service job events portguard subversion status"_s;
 
 /// The names of the further shell files for the steps of DAS Setup that install no files.
 const QString kControlShellFileNames = u"deployment inspect keystore observe standby stream"_s;
@@ -166,14 +166,18 @@ QStringList pathsChangedByDeployment(const ProductProfile &profile, const Cluste
     return paths;
 }
 
+QString serverPathVariables(const ProductProfile &profile)
+{
+    return shellAssignment("analytics_folder"_L1, profile.analyticsFolder()) +
+           shellAssignment("configuration"_L1, profile.configuration) +
+           shellAssignment("log"_L1, logFile(profile));
+}
+
 QString productShellVariables(const ProductProfile &profile)
 {
     return shellAssignment("product"_L1, profile.title) +
            shellAssignment("version_line"_L1, profile.versionLine) +
-           shellAssignment("analytics_folder"_L1, profile.analyticsFolder()) +
-           shellAssignment("configuration"_L1, profile.configuration) +
-           shellAssignment("launcher"_L1, profile.launcher) +
-           shellAssignment("log"_L1, logFile(profile)) +
+           shellAssignment("launcher"_L1, profile.launcher) + serverPathVariables(profile) +
            shellAssignment("java_versions"_L1,
                            profile.traits.needsJava8 ? u"1.8"_s : u"1.7 1.8"_s) +
            shellAssignment("index_id_files"_L1, profile.traits.indexNodeIdPaths.join(u'\n'));
@@ -206,6 +210,7 @@ QString clusterShellVariables(const ClusterPlan &plan)
     return shellAssignment("domain"_L1, plan.cluster.domain) +
            shellAssignment("plan_timeout"_L1, QString::number(plan.ssh.timeoutSeconds)) +
            shellAssignment("hosts_lines"_L1, QString::fromUtf8(hostsFileLines(plan)).trimmed()) +
+           shellFlagAssignment("plan_closes_event_ports"_L1, plan.cluster.closesEventPorts) +
            shellFlagAssignment("synchronizes"_L1,
                                plan.deploymentSync.kind == DeploymentSyncKind::Svn) +
            shellFlagAssignment("mounts_registry"_L1, plan.databases.registry.isPlanned());
@@ -336,7 +341,8 @@ QString NodeScripts::preamble(const NodePlan &node, const NodeChanges &changes) 
     return kScriptHeader +
            u"# Created by DAS Setup. To see the commands, run: sh node.sh --help\n"_s +
            nodeShellVariables(node, changes) + m_clusterShellVariables +
-           symlinkListShellFunction(m_plan, node) + portListShellFunctions(node);
+           symlinkListShellFunction(m_plan, node) + portListShellFunctions(node) +
+           portGuardShellFunction(node);
 }
 
 QString NodeScripts::controlVariables() const
@@ -375,11 +381,6 @@ QString NodeScripts::nodeShellVariables(const NodePlan &node, const NodeChanges 
             endpointsOfEarlierStartingNodes.append(other.ip + u' ' + QString::number(other.port) +
                                                    u' ' + other.id);
     }
-    QStringList eventReceiverPorts;
-    for (const EffectivePort &port : m_ports.portsOpenedBy(node)) {
-        if (port.peerKind == "clients"_L1)
-            eventReceiverPorts.append(QString::number(port.number));
-    }
     const QString &heapSize = node.heapSize.isEmpty() ? m_profile.traits.heapSize : node.heapSize;
     // During a product update, node.sh searches for the node's old installation folder by its
     // cluster port. An empty cluster_port disables that search. Set the port only if the plan still
@@ -401,12 +402,52 @@ QString NodeScripts::nodeShellVariables(const NodePlan &node, const NodeChanges 
            shellAssignment("start_command"_L1,
                            startCommandLine(m_profile, node, changes.areRolesSetInStartScript)) +
            shellAssignment("roleless_command"_L1, startCommandLine(m_profile, NodePlan(), false)) +
-           shellAssignment("event_ports"_L1, eventReceiverPorts.join(u',')) +
+           eventPortVariables(node) +
            shellAssignment(
                "earlier_members"_L1,
                endpointsOfEarlierStartingNodes.mid(0, kMaxEarlierNodesToWaitFor).join(u'\n')) +
            shellFlagAssignment("runs_spark"_L1, runsSparkWorker(m_plan, node)) +
            shellAssignment("heap"_L1, QString::number(heapSizeInMegabytes(heapSize)));
+}
+
+/// Returns the numbers of the ports on which `node` receives events.
+QStringList NodeScripts::eventPorts(const NodePlan &node) const
+{
+    QStringList numbers;
+    for (const EffectivePort &port : m_ports.portsOpenedBy(node)) {
+        if (port.peerKind == "clients"_L1)
+            numbers.append(QString::number(port.number));
+    }
+    return numbers;
+}
+
+QString NodeScripts::eventPortVariables(const NodePlan &node) const
+{
+    QString otherReceiver;
+    if (isHaWorker(m_plan, node)) {
+        for (const NodePlan &other : m_plan.nodesWith(Role::Receiver)) {
+            if (other.id != node.id && isHaWorker(m_plan, other))
+                otherReceiver = other.ip + u':' + eventPorts(other).value(0);
+        }
+    }
+    return shellAssignment("event_ports"_L1, eventPorts(node).join(u',')) +
+           shellAssignment("other_receiver"_L1, otherReceiver);
+}
+
+/// Returns the shell function that prints the script with which a receiver's systemd unit closes
+/// the event ports. That script is the same for all variants of node.sh.
+QString NodeScripts::portGuardShellFunction(const NodePlan &node) const
+{
+    static const QString code =
+        ShellLibrary(concatenateShellFiles(u"output owner common server job events portguard"_s))
+            .scriptFor(u"run_port_guard"_s);
+    if (eventPorts(node).isEmpty())
+        return {};
+    return u"print_port_guard() {\n    cat <<'PORT_GUARD'\n"_s + kScriptHeader +
+           u"# Written by DAS Setup. It closes the event ports while the server starts.\n"_s +
+           eventPortVariables(node) +
+           shellAssignment("timeout"_L1, QString::number(m_plan.ssh.timeoutSeconds)) +
+           serverPathVariables(m_profile) + code + u"run_port_guard \"$@\"\nPORT_GUARD\n}\n"_s;
 }
 
 QString NodeScripts::portListShellFunctions(const NodePlan &node) const

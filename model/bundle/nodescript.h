@@ -50,6 +50,9 @@ private:
     QString controlVariables() const;
     QString installationParts(const NodeChanges &changes) const;
     QString nodeShellVariables(const NodePlan &node, const NodeChanges &changes) const;
+    QStringList eventPorts(const NodePlan &node) const;
+    QString eventPortVariables(const NodePlan &node) const;
+    QString portGuardShellFunction(const NodePlan &node) const;
     QString portListShellFunctions(const NodePlan &node) const;
 
     const ProductProfile &m_profile;

@@ -262,6 +262,8 @@ QStringList ClusterInspector::commonArguments(const QString &name) const
         arguments += {u"--from"_s, m_previousFolderByNode[name]};
     if (m_access.scope == HostScope::Files)
         arguments.append(u"--files-only"_s);
+    if (m_access.closesEventPorts)
+        arguments.append(u"--close-event-ports"_s);
     const SshPlan &ssh = m_work.plan.ssh;
     if (m_access.scope == HostScope::Host && ssh.managesHostsFile)
         arguments += {u"--hosts-file"_s, u"/etc/hosts"_s};

@@ -43,6 +43,8 @@ struct NodeAccess {
     SignInCallbacks signIn = {};
     /// Returns true to stop. Any thread may call it.
     CancelCheck isCancelled = [] { return false; };
+    /// True if the user consents to closed event ports, even if the plan does not say so.
+    bool closesEventPorts = false;
 };
 
 /// One invocation of the helper script node.sh: the node to run it on, and its arguments.

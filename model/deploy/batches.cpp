@@ -210,10 +210,9 @@ QList<NodeOutput> runStepsInParallel(DeploymentRun &run, const StepBatch &batch)
         partners.append(run.inspector.node(node).endpoint());
     if (!partners.isEmpty())
         steps.first().arguments += {u"--partners"_s, partners.join(u' ')};
-    if (run.closesEventPorts && steps.first().arguments.first() == "restart"_L1) {
-        steps.first().arguments.insert(1, u"--close-event-ports"_s);
+    if (steps.first().arguments.first() == "restart"_L1) {
         if (const QString partner = findPartnerReceiver(run, batch.first().node);
-            !partner.isEmpty())
+            run.guardedReceivers.contains(partner))
             steps.append(commandForStep(
                 run, partner, actionDetails({partner, HoldClientsUntilReceiverIsActive{}})));
     }

@@ -26,12 +26,9 @@ constexpr const char *kUpdatingSnapshots = QT_TRANSLATE_NOOP("das", "Updating th
 
 QList<Phase> dryRunPhases()
 {
-    return {{kInspecting, inspectNodes},
-            {kInspecting, inspectFormerNodes},
-            {kComparing, scheduleChanges},
-            {kCheckingHosts, checkHosts},
-            {kCheckingHosts, offerToCloseEventPorts},
-            {kReviewing, reviewChanges}};
+    return {{kInspecting, inspectNodes},      {kInspecting, inspectFormerNodes},
+            {kComparing, scheduleChanges},    {kCheckingHosts, checkHosts},
+            {kCheckingHosts, checkFirewalls}, {kReviewing, reviewChanges}};
 }
 
 QList<Phase> deploymentPhases()
@@ -55,7 +52,7 @@ QList<Phase> undoPhases()
             {kComparing, scheduleUndoOfLastDeployment},
             {kCheckingHosts, checkHosts},
             {kComparing, readFilesToRestore},
-            {kCheckingHosts, offerToCloseEventPorts},
+            {kCheckingHosts, checkFirewalls},
             {kReviewing, reviewChanges},
             {kConfiguring, changeNodes},
             {kRecording, recordDeploymentAndUnlockNodes},
@@ -88,12 +85,9 @@ QList<Phase> folderUndoPhases()
 
 QList<Phase> serverPhases()
 {
-    return {{kInspecting, inspectServers},
-            {kReviewing, scheduleServers},
-            {kCheckingHosts, offerToCloseEventPorts},
-            {kReviewing, reviewChanges},
-            {kConfiguring, changeNodes},
-            {kCheckingCluster, judgeServers}};
+    return {{kInspecting, inspectServers},    {kReviewing, scheduleServers},
+            {kCheckingHosts, checkFirewalls}, {kReviewing, reviewChanges},
+            {kConfiguring, changeNodes},      {kCheckingCluster, judgeServers}};
 }
 
 QList<Phase> phasesOf(const DeploymentOptions &options)
@@ -105,6 +99,7 @@ QList<Phase> phasesOf(const DeploymentOptions &options)
         return {{kInspecting, inspectNodes},
                 {kInspecting, inspectFormerNodes},
                 {kComparing, scheduleChanges},
+                {kCheckingHosts, checkFirewalls},
                 {kReviewing, reviewChanges}};
     case DeploymentKind::History:
         return {{kInspecting, readHistory}};

@@ -46,6 +46,8 @@ struct DeploymentOptions {
     bool allowsMissingDriver = false;
     /// True to let an undo also replace files that were edited since. Their backup keeps a copy.
     bool restoresEditedFiles = false;
+    /// Has the effect of ClusterSettings::closesEventPorts for this run.
+    bool closesEventPorts = false;
     /// The IDs of the nodes that the user has excluded from this deployment.
     QStringList skippedNodes = {};
     /// The only node to start, stop or restart. If it is empty, all nodes are meant.
@@ -66,10 +68,6 @@ struct DeploymentOptions {
     /// Asks the user whether to take over the locks of another, unfinished deployment. `holder`
     /// describes who started it. If the callback is empty, the answer is no.
     std::function<bool(const QString &holder)> confirmTakeOver = {};
-    /// Asks the user whether a temporary firewall rule may block a receiver's event ports while it
-    /// restarts. It is called only if a receiver will restart. If the callback is empty, the answer
-    /// is no.
-    std::function<bool()> confirmClosingEventPorts = {};
     /// Receives the review before the user is asked about the lock, the risks and the changes.
     std::function<void(const Review &review)> reportReview = {};
     /// Asks the user to accept all of `risks` before anything is changed. It is called only if

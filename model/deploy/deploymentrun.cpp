@@ -128,7 +128,8 @@ NodeAccess DeploymentRun::nodeAccess()
     HostScope scope = isControllingServers() ? HostScope::Servers : HostScope::Host;
     if (isFilesOnly())
         scope = HostScope::Files;
-    return {options.access, options.isLocal, scope, signInCallbacks(), isCancelled};
+    return {options.access,    options.isLocal, scope,
+            signInCallbacks(), isCancelled,     options.closesEventPorts};
 }
 
 SignInCallbacks DeploymentRun::signInCallbacks()

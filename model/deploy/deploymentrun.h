@@ -43,8 +43,8 @@ struct DeploymentRun {
     QStringList lockedNodes;         ///< The nodes on which this run has tried to take the lock.
     QStringList unreachableNodes;
     bool hasReleasedLocks = false;
-    /// True if the user allows a firewall rule to block a receiver's event ports while it restarts.
-    bool closesEventPorts = false;
+    /// The receivers whose hosts can close the event ports. Empty without the consent of the user.
+    QStringList guardedReceivers;
     int batchCount = 0; ///< The number of batches so far, which makes job IDs unique.
     DeploymentResult result;
 
@@ -56,6 +56,10 @@ struct DeploymentRun {
                options.kind == DeploymentKind::Restart;
     }
     bool isFilesOnly() const { return changesOnlyFiles(options); }
+    bool mayCloseEventPorts() const
+    {
+        return options.closesEventPorts || work.plan.cluster.closesEventPorts;
+    }
     /// Returns true if the schedule has an `Action`, such as RestartServer, for a receiver.
     template <typename Action>
     bool isReceiverScheduledFor() const

@@ -25,10 +25,9 @@ Result<> readFilesToRestore(DeploymentRun &run);
 Result<> readHistory(DeploymentRun &run);
 /// Checks that each host can carry out its scheduled actions, and changes nothing.
 Result<> checkHosts(DeploymentRun &run);
-/// If a receiver will restart, asks the user whether a firewall rule may block its event ports
-/// during the restart. Blocking them reduces event loss. If the user agrees, checks that the
-/// receivers' hosts support the rule.
-Result<> offerToCloseEventPorts(DeploymentRun &run);
+/// Finds the receivers whose hosts can close the event ports, if the user consents to that. The
+/// others get a warning.
+Result<> checkFirewalls(DeploymentRun &run);
 /// Shows the scheduled actions, and asks the user for each confirmation that they need.
 Result<> reviewChanges(DeploymentRun &run);
 

@@ -10,30 +10,53 @@ namespace das {
 
 namespace {
 
-/// Returns a warning about the events that may be lost while the deployment stops servers
-/// (facts: event processing, lost events).
+/// Returns the receivers that the run starts or restarts. A first deployment has none, because no
+/// publisher waits for its servers yet.
+QStringList startingReceivers(const DeploymentRun &run)
+{
+    const bool isNewCluster = std::ranges::none_of(run.state.nodes, [](const NodeState &node) {
+        return node.isRunning() || node.history.isDeployed() || !node.indexId.isEmpty();
+    });
+    QStringList receivers;
+    for (const StepBatch &batch : isNewCluster ? QList<StepBatch>() : run.schedule.batches) {
+        for (const auto &[node, action] : batch) {
+            const bool starts = std::holds_alternative<StartServer>(action) &&
+                                (run.schedule.stopsServers || !run.state.find(node)->isRunning());
+            if ((starts || std::holds_alternative<RestartServer>(action)) &&
+                run.inspector.node(node).roles.testFlag(Role::Receiver))
+                receivers.append(node);
+        }
+    }
+    receivers.removeDuplicates();
+    return receivers;
+}
+
+/// Returns a warning about the events that may be lost while the deployment stops and starts
+/// servers (facts: event processing, lost events).
 QString eventLossWarning(const DeploymentRun &run)
 {
-    if (!run.schedule.stopsServers)
-        return {};
-    QStringList warningSentences;
-    if (run.closesEventPorts)
-        warningSentences.append(
-            Text::tr("A temporary firewall rule keeps Thrift and binary clients away from "
-                     "each restarting receiver. Events can still be lost if a client's "
-                     "queue fills up, or if they arrive in another way."));
-    else if (run.isReceiverScheduledFor<RestartServer>())
-        warningSentences.append(
-            Text::tr("While a receiver restarts, the events of up to a minute can be lost "
-                     "without an error. Closing the event ports prevents most of that."));
-    else if (run.isReceiverScheduledFor<StopServer>())
-        warningSentences.append(
-            Text::tr("Events can be lost until the receivers run again. Stop the clients "
-                     "first if every event counts."));
-    warningSentences.append(
-        Text::tr("Searches can miss events for a while, and a running Spark script can "
-                 "fail."));
-    return warningSentences.join(u' ');
+    QStringList sentences;
+    QStringList openReceivers = startingReceivers(run);
+    const qsizetype guardedCount = openReceivers.removeIf(
+        [&run](const QString &node) { return run.guardedReceivers.contains(node); });
+    if (!openReceivers.isEmpty())
+        sentences +=
+            {Text::tr("While a receiver starts, the events that reach it can be lost without an "
+                      "error, including all that the publishers have queued."),
+             run.mayCloseEventPorts() ? Text::tr("The event ports cannot be closed on %1.")
+                                            .arg(openReceivers.join(u", "_s))
+                                      : Text::tr("Closing the event ports prevents most of that.")};
+    else if (guardedCount > 0)
+        sentences.append(Text::tr("A temporary firewall rule keeps Thrift and binary clients away "
+                                  "from each starting receiver. Events can still be lost if a "
+                                  "client's queue fills up, or if they arrive in another way."));
+    if (run.schedule.stopsServers && run.isReceiverScheduledFor<StopServer>())
+        sentences.append(Text::tr("Events can be lost until the receivers run again. Stop the "
+                                  "clients first if every event counts."));
+    if (run.schedule.stopsServers)
+        sentences.append(
+            Text::tr("Searches can miss events for a while, and a running Spark script can fail."));
+    return sentences.join(u' ');
 }
 
 /// Returns true if an undo gives a node that stays in use its previous keystore. The key in a
@@ -230,7 +253,7 @@ Review reviewOfRun(const DeploymentRun &run)
                   .notes = run.notes,
                   .stopsServers = run.schedule.stopsServers,
                   .stopsAllServers = run.schedule.stopsAllServers,
-                  .restartsReceiver = run.isReceiverScheduledFor<RestartServer>(),
+                  .startsReceiver = !startingReceivers(run).isEmpty(),
                   .eventLossWarning = eventLossWarning(run)};
     ClusterState members = run.state;
     members.nodes.removeIf(

@@ -51,10 +51,10 @@ struct Review {
     QStringList notes = {}; ///< Translated sentences about what stays as it is.
     /// The number of nodes that stop because they are no longer in the plan.
     int removedNodeCount = 0;
-    bool stopsServers = false;     ///< True if a running server stops, even for a restart.
-    bool stopsAllServers = false;  ///< True if the whole cluster is down for a while.
-    bool restartsReceiver = false; ///< True if closing the event ports would have an effect.
-    /// A warning about the events that may be lost. It is empty if no server stops.
+    bool stopsServers = false;    ///< True if a running server stops, even for a restart.
+    bool stopsAllServers = false; ///< True if the whole cluster is down for a while.
+    bool startsReceiver = false;  ///< True if closing the event ports would have an effect.
+    /// A warning about the events that may be lost. It is empty if no events are at risk.
     QString eventLossWarning = {};
     /// The nodes whose files change under a running server that the run does not restart.
     QStringList unmanagedServers = {};

@@ -288,11 +288,10 @@ Result<> checkHosts(DeploymentRun &run)
     return {};
 }
 
-Result<> offerToCloseEventPorts(DeploymentRun &run)
+Result<> checkFirewalls(DeploymentRun &run)
 {
-    const std::function<bool()> &confirm = run.options.confirmClosingEventPorts;
-    run.closesEventPorts = run.isReceiverScheduledFor<RestartServer>() && confirm && confirm();
-    if (!run.closesEventPorts)
+    if (!run.mayCloseEventPorts() || run.options.kind == DeploymentKind::Stop ||
+        run.schedule.batches.isEmpty())
         return {};
     QList<NodeCommandLine> checks;
     for (const NodePlan &node : run.work.plan.nodesWith(Role::Receiver)) {
@@ -302,7 +301,9 @@ Result<> offerToCloseEventPorts(DeploymentRun &run)
     const QList<NodeOutput> outputs = run.inspector.run(checks);
     for (qsizetype i = 0; i < checks.size(); ++i) {
         if (const std::optional<NodeFailure> &failure = outputs[i].failure)
-            run.fail(checks[i].node, *failure);
+            run.progressForNode(checks[i].node).warnings.append(failure->cause);
+        else
+            run.guardedReceivers.append(checks[i].node);
     }
     return {};
 }

@@ -229,6 +229,9 @@ struct ClusterSettings {
     /// The time in seconds after which the cluster removes a member that no longer responds. With
     /// 0, a deployment does not change this timeout.
     int failoverSeconds = 0;
+    /// True if the user allows a firewall rule to keep publishers away from each starting receiver
+    /// (facts: event processing, closed event ports).
+    bool closesEventPorts = false;
     /// The folder of the JDK that runs the servers. If it is empty, each server uses the Java of
     /// the user who runs it.
     QString javaHome;

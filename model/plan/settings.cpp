@@ -323,6 +323,14 @@ constexpr Setting kClusterSettings[]{
                 "the longest pause of Java. With 0, DAS Setup sets no time."),
      .minimum = 0,
      .maximum = 3600},
+    {.key = "closeEventPorts"_L1,
+     .accessor = kStructMemberAccessor<&ClusterSettings::closesEventPorts>,
+     .presence = OmittedIfDefault,
+     .label = QT_TRANSLATE_NOOP("das", "Close the event ports while a receiver starts"),
+     .help =
+         QT_TRANSLATE_NOOP("das", "A starting receiver accepts events and loses them. A temporary "
+                                  "firewall rule keeps publishers away until it stores events. "
+                                  "This needs root, and nft or iptables on the host.")},
     {.key = "javaHome"_L1,
      .accessor = kStructMemberAccessor<&ClusterSettings::javaHome>,
      .presence = OmittedIfDefault,

@@ -1,25 +1,41 @@
-# At times during a restart, a receiver node acknowledges events but drops them (facts: event processing, lost events). These
+# While it starts or stops, a receiver node acknowledges events but drops them (facts: event processing, lost events). These
 # functions keep clients from sending events to it during that time.
 #
-# With --close-event-ports, a firewall rule blocks the ports on which the server receives events. Three safeguards keep the ports
+# With the user's consent, a firewall rule blocks the ports on which the server receives events. Three safeguards keep the ports
 # from staying blocked. A watchdog process removes the rule when the job ends for any reason. The rule expires after a minute
 # unless the watchdog renews it. The rule is never saved, so a reboot removes it too.
 
 rule_seconds=60
 rule_name=das_setup_${event_ports%%,*}
+start_rule_name=${rule_name}_start # The rule of portguard.sh, which belongs to no job.
 
-# Sets `firewall` to nft or iptables, whichever can block the event ports on this host. Exits with an error if neither works, or
-# if the script does not run as root.
-require_firewall() {
-    [ "$user" = 0 ] || refuse "only root can close the event ports: enter the user who runs the servers, so that sudo is used, or leave the ports open"
+# Sets `firewall` to nft or iptables, whichever can block the event ports on this host. Fails and sets `firewall_problem` if
+# neither works, or if the script does not run as root.
+find_firewall() {
     PATH=$PATH:/usr/sbin:/sbin
-    if print_nft_rule reject | nft -c -f - >/dev/null 2>&1; then
+    if [ "$user" != 0 ]; then
+        firewall_problem="only root can close the event ports: enter the user who runs the servers, so that sudo is used" && return 1
+    elif print_nft_rule reject | nft -c -f - >/dev/null 2>&1; then
         firewall=nft
     elif iptables -n -L INPUT >/dev/null 2>&1; then
         firewall=iptables
     else
-        refuse "the event ports cannot be closed, because neither nft nor iptables works on this host: install one, or leave the ports open"
+        firewall_problem="the event ports cannot be closed, because neither nft nor iptables works on this host: install one" && return 1
     fi
+}
+
+require_firewall() {
+    find_firewall || refuse "$firewall_problem"
+}
+
+# Succeeds if the user has consented to the firewall rule, and this host can set it.
+may_close_event_ports() {
+    [ -n "$closes_event_ports" ] || return 1
+    find_firewall || { note "Events can be lost while $node starts, as $firewall_problem." && return 1; }
+}
+
+has_rule() { # NAME
+    if [ "$firewall" = nft ]; then nft list table ip "$1"; else iptables -S "$1"; fi >/dev/null 2>&1
 }
 
 # Prints the nftables script that closes the event ports. Its first two lines make it replace an earlier rule atomically.
@@ -124,5 +140,16 @@ wait_until_events_are_stored() {
             print_error "the server has started, but its log does not show that it stores events: check its event stores, then deploy again"
             return 1
         fi
+    done
+}
+
+# Waits until the other receiver accepts events, if this one is the standby. The standby only passes its events on, so they would be
+# lost while the active receiver is still starting. The wait is limited, because another firewall may be what refuses this host.
+wait_for_active_receiver() {
+    [ -n "$other_receiver" ] || return 0
+    deadline=$(($(date +%s) + 120))
+    while print_new_log | grep -a -o 'Became CEP HA [A-Za-z]*' | tail -n 1 | grep -q Passive && [ "$(date +%s)" -lt "$deadline" ] &&
+        [ "$(connect "${other_receiver%:*}" "${other_receiver##*:}")" = refused ]; do
+        sleep 1
     done
 }

@@ -149,7 +149,7 @@ watch_start() {
         esac
         if [ "$repeat_count" -lt 5 ] && is_waiting_for_task_servers; then
             # Another restart cannot replace a missing server. The deployment starts that one, and then awaits this start again.
-            has_partner_ended && report awaits_partner yes && exit 0
+            has_partner_ended && report awaits_partner yes && hand_over_event_ports && exit 0
             repeat_count=$((repeat_count + 1))
             report repeated_start yes
             note "$node was restarted once more, because it kept waiting for the other task servers."
@@ -235,6 +235,18 @@ remove_from_host() {
     fi
 }
 
+# Opens the event ports of a server that stores events. If it is still starting, they stay closed after the job has ended.
+admit_publishers() {
+    [ -n "$closes_event_ports" ] && find_firewall || return 0
+    if [ "$start_goal" = cluster ]; then
+        hand_over_event_ports
+    elif [ -n "${rule_guard:-}" ] || has_rule "$start_rule_name"; then
+        wait_for_active_receiver
+        open_event_ports
+        wait_for_port_guard
+    fi
+}
+
 end_job() {
     code=$?
     open_event_ports
@@ -254,8 +266,9 @@ PROCESS
     for step; do
         case $step in
         close)
+            { [ -n "$closes_event_ports" ] && find_firewall; } || continue
             close_event_ports reject
-            sleep 3 # Clients turn to the other receiver, and the server stores the events that it has accepted.
+            sleep 3 # Clients turn to the other receiver, and the server stores what it has accepted.
             ;;
         release) release_shards || exit 3 ;;
         stop)
@@ -273,10 +286,12 @@ PROCESS
         service) refresh_service || recover_from_failure ;;
         synchronizer) find_first_synchronization ;;
         start)
+            [ -n "${rule_guard:-}$(server_process)" ] || ! may_close_event_ports || close_event_ports reject
             hold_back_applications
             start_server || { show_log_end && recover_from_failure; }
             wait_for_first_checkout
             [ -z "$log_offset" ] || wait_until_events_are_stored || { show_log_end && exit 3; }
+            admit_publishers
             wait_for_first_commit || { show_log_end && exit 3; }
             ;;
         esac
@@ -457,6 +472,6 @@ run_restart() {
     find_units
     require_usable_unit restart
     require_server_outlasts_session
-    run_job ${closes_event_ports:+close} stop ${file_action:+"$file_action"} hosts service synchronizer start
+    run_job close stop ${file_action:+"$file_action"} hosts service synchronizer start
     [ -n "$porcelain" ] || say "$node is running."
 }

@@ -22,7 +22,8 @@ Options:
   --yes            Does not ask for confirmation.
   --no-host-check  With check or install: checks only Java and the installation folder.
   --close-event-ports
-                   With restart: a firewall rule keeps clients away until the receiver stores events. Only root can do this.
+                   With start, restart or service: a firewall rule keeps clients away until the receiver stores events.
+                   Only root can do this.
   --from FOLDER    For an update: the node's current installation folder, unless it is in the same parent folder as DAS_HOME.
   --java-home FOLDER
                    The JDK that runs the server, in place of the plan's and of JAVA_HOME.
@@ -79,7 +80,8 @@ read_options() {
         eval "$variable="
     done
     timeout=$plan_timeout needs_restart=yes service_action=install is_confirmed='' is_finished='' only_folder='' folder_argument=''
-    closes_event_ports='' releases_shards=''
+    releases_shards=''
+    [ "$plan_closes_event_ports" = 0 ] || closes_event_ports=${event_ports:+1}
     while [ $# -gt 0 ]; do
         word_count=1
         case $1 in

@@ -442,6 +442,7 @@ retarget_unit() (
     [ -n "$own_unit" ] || exit 0
     unit_lines=$(while IFS= read -r line; do
         case $line in
+        Exec*=-+*) print_port_guard_settings "$own_unit" "$next_home" | grep "^${line%%=*}=" ;;
         ExecStartPre=*) print_guard_setting "$next_home" ;;
         ExecStart=*) say "$(print_start_setting "$next_home")${line##*\"}" ;;
         *) say "$line" ;;

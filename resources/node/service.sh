@@ -28,6 +28,31 @@ if [ "${path%/*}/cwd" -ef "$0" ]; then echo "A server already runs in $0"; exit 
     say "ExecStartPre=/bin/sh -c $(unit_argument "$guard") $(unit_argument "$1${analytics_folder:+/$analytics_folder}")"
 }
 
+has_port_guard() {
+    [ -n "$own_unit" ] && [ -e "$(print_port_guard_path "$own_unit")" ]
+}
+
+# Succeeds if the own unit should close the event ports at each start. Only a caller that asks for a service withdraws an earlier
+# consent. Single commands can run as root from systemd 231 on. They also get the variables of an EnvironmentFile, which the
+# server's user may be able to change, so a unit with such a file gets no guard.
+wants_port_guard() {
+    [ -n "$event_ports" ] && { [ -n "$closes_event_ports" ] || { [ -z "$wants_service" ] && has_port_guard; }; } || return 1
+    [ -z "$own_unit" ] || ! print_unit_lines "$own_unit" | grep -q '^[[:space:]]*EnvironmentFile' || return 1
+    systemctl --version 2>/dev/null | awk 'NR == 1 { is_new = $2 + 0 >= 231 } END { exit !is_new }'
+}
+
+print_port_guard_path() { # UNIT
+    say "$unit_folder/${1%.service}.ports.sh"
+}
+
+# Prints the settings of UNIT that run portguard.sh for the server in FOLDER. With "+" they run as root, and with "-" their failure
+# does not prevent the start.
+print_port_guard_settings() { # UNIT FOLDER
+    for guard_step in ExecStartPre:close ExecStartPost:watch ExecStopPost:open; do
+        say "${guard_step%:*}=-+/usr/bin/env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin /bin/sh $(unit_argument "$(print_port_guard_path "$1")") ${guard_step#*:} $(unit_argument "$2")"
+    done
+}
+
 # Extracts the options and the SPARK_LOCAL_IP assignment from a start command, for use in the systemd unit. Special characters are
 # dropped, because an unprivileged user can edit that command.
 read_start_command() { # COMMAND
@@ -57,7 +82,7 @@ After=network-online.target remote-fs.target time-sync.target
 [Service]
 User=$account
 Environment=$(unit_word "JAVA_HOME=$java_home")${spark_setting:+ $(unit_word "$spark_setting")}
-$(print_guard_setting "$home")
+$(print_guard_setting "$home" && { ! wants_port_guard || print_port_guard_settings "$1" "$home"; })
 $(print_start_setting "$home")$launcher_options
 Restart=always
 RestartSec=10
@@ -89,24 +114,32 @@ print_unit_name() {
 # Succeeds if the own unit needs no change. It must be enabled only if the caller has asked for a service.
 is_unit_current() {
     [ -n "$own_unit" ] && print_unit "$own_unit" | cmp -s - "$unit_folder/$own_unit" &&
+        { ! wants_port_guard || print_port_guard | cmp -s - "$(print_port_guard_path "$own_unit")"; } &&
         { [ -z "$wants_service" ] || systemctl -q is-enabled -- "$own_unit"; }
 }
 
-# Replaces the own unit with the standard input. systemd applies the new settings to a running server without a restart.
-replace_unit_file() (
+# Replaces FILE with the standard input. Only root can change the new file.
+replace_root_file() ( # FILE
     umask 022
-    cat >"$unit_folder/$own_unit.new" && mv -- "$unit_folder/$own_unit.new" "$unit_folder/$own_unit" && systemctl daemon-reload
+    cat >"$1.new" && mv -- "$1.new" "$1"
 )
+
+# Replaces the own unit with the standard input. systemd applies the new settings to a running server without a restart.
+replace_unit_file() {
+    replace_root_file "$unit_folder/$own_unit" && systemctl daemon-reload
+}
 
 write_unit() {
     [ "$owner" != 0 ] || (require_root_owns "$home") || return
     own_unit=$(print_unit_name)
+    ! wants_port_guard || print_port_guard | replace_root_file "$(print_port_guard_path "$own_unit")" || return 3
     print_unit "$own_unit" | replace_unit_file && { [ -z "$wants_service" ] || systemctl -q enable -- "$own_unit"; } || return 3
+    wants_port_guard || rm -f -- "$(print_port_guard_path "$own_unit")"
     find_units
 }
 
 remove_unit() {
-    systemctl -q disable -- "$own_unit" && rm -f -- "$unit_folder/$own_unit" && systemctl daemon-reload
+    systemctl -q disable -- "$own_unit" && rm -f -- "$unit_folder/$own_unit" "$(print_port_guard_path "$own_unit")" && systemctl daemon-reload
 }
 
 # Succeeds if this run keeps the own unit up to date, and creates it if the caller has asked for a service. It does neither if the
@@ -156,6 +189,8 @@ run_service() {
     own_unit=$(print_own_unit)
     if [ "$service_action" = print ]; then
         require_java_for_unit
+        [ -z "$closes_event_ports" ] || has_port_guard ||
+            { closes_event_ports='' && say "# This unit leaves the event ports open. Only \"node.sh service\" installs the script that closes them."; }
         print_unit "$(print_unit_name)"
     elif ! has_systemd; then
         refuse "systemd is not running: start the server at boot like other services of this host"

@@ -212,5 +212,10 @@ check_unit() {
     elif [ -n "$wants_service" ] && ! systemctl -q is-enabled -- "$unit"; then
         warned "$unit is disabled, and a deployment enables it. To keep it disabled, set ssh.service to false in the plan"
     fi
+    if [ -n "$closes_event_ports" ] && [ -n "$unit" ] && ! is_unit_guarding_ports; then
+        warned "the event ports stay open when $unit starts the server by itself: only the unit of DAS Setup closes them, with systemd 231 or later and without an EnvironmentFile"
+    elif maintains_own_unit && has_port_guard && ! wants_port_guard; then
+        warned "$unit will no longer close the event ports while the server starts: to keep that, set cluster.closeEventPorts in the plan"
+    fi
     ! is_unit_forbidden || warned "$account may not use $unit, and so cannot start, stop or restart this server: use sudo for that"
 }

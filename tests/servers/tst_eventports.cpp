@@ -232,14 +232,36 @@ private slots:
         verifyExitWithOpenPorts(0);
     }
 
-    void restart_is_refused_if_no_firewall_works()
+    void server_starts_with_a_warning_if_no_firewall_works()
     {
         for (const QString &program : {u"bin/nft"_s, u"bin/iptables"_s})
             BundleScriptFixture::createFile(m_fixture->folder.filePath(program),
                                             "#!/bin/sh\nexit 1\n", 0755);
         startNodeCommand(u"restart"_s, {u"--close-event-ports"_s});
-        verifyExitWithOpenPorts(2);
-        QCOMPARE(serverStartCount(), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(serverStartCount(), 1, kTimeoutMs);
+        appendEventStoreLogLines();
+        verifyExitWithOpenPorts(0, "Events can be lost");
+    }
+
+    void start_sets_no_rule_without_consent()
+    {
+        startNodeCommand(u"start"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(serverStartCount(), 1, kTimeoutMs);
+        QVERIFY(isPortOpen());
+        appendEventStoreLogLines();
+        verifyExitWithOpenPorts(0);
+    }
+
+    void ports_of_the_first_node_stay_closed_after_its_job_has_ended()
+    {
+        m_fixture->plan.cluster.closesEventPorts = true;
+        m_fixture->regenerateBundle();
+        startNodeCommand(u"start"_s, {u"--until"_s, u"cluster"_s});
+        QVERIFY(m_nodeScriptProcess.waitForFinished(kTimeoutMs));
+        QCOMPARE(m_nodeScriptProcess.exitCode(), 0);
+        QVERIFY(!isPortOpen());
+        appendEventStoreLogLines();
+        QTRY_COMPARE_WITH_TIMEOUT(firewallRules(), QByteArray(), kTimeoutMs);
     }
 };
 

@@ -165,6 +165,7 @@ private slots:
         DAS_RUN_STEP(stop_cancels_the_restart_of_a_crashed_server());
         DAS_RUN_STEP(server_outside_the_unit_is_reported_and_gets_no_second_one());
         DAS_RUN_STEP(failed_start_is_not_repeated());
+        DAS_RUN_STEP(unit_closes_the_event_ports_until_the_server_stores_events());
         DAS_RUN_STEP(node_of_another_cluster_gets_its_own_unit());
         DAS_RUN_STEP(systemd_unit_is_updated_when_the_installation_folder_changes());
         DAS_RUN_STEP(remove_option_deletes_all_unit_files());
@@ -344,6 +345,36 @@ private:
         QVERIFY(shell(u"$node start \"$0\""_s, 3).contains("the server has ended"_L1));
         QTRY_COMPARE(unitProperty(u"SubState"_s), u"dead"_s);
         shell(u"rm /srv/jdk/port-taken"_s);
+    }
+
+    void unit_closes_the_event_ports_until_the_server_stores_events()
+    {
+        constexpr int kTimeoutMs = 60'000;
+        const auto isClosed = [this] { return shell(u"nft list ruleset"_s).contains(u"7611"_s); };
+        const auto appendToLog = [this](const QString &lines) {
+            shell(u"echo '%1' >>\"$0\"/repository/logs/wso2carbon.log"_s.arg(lines));
+        };
+        const QString store =
+            kHomeWithSpecialCharacters + u"/repository/deployment/server/eventsink/ORDERS.xml"_s;
+        createExecutableFile(store, {});
+        runServiceCommand({u"--close-event-ports"_s}, 0);
+        QCOMPARE(shell(u"stat -c '%U %a' /etc/systemd/system/*.ports.sh"_s), u"root 644"_s);
+
+        m_container.powerOff();
+        QVERIFY(startsServer([this] { m_container.boot(); }));
+        QVERIFY(isClosed());
+        appendToLog(
+            u"Deploying analytics event store\nDeployed successfully analytics event store"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(!isClosed(), kTimeoutMs);
+
+        QVERIFY(startsServer([this] { shell(u"kill -9 "_s + serverProcessId()); }));
+        QVERIFY(isClosed());
+        shell(u"systemctl stop \"$1\""_s);
+        QVERIFY(!isClosed());
+
+        runServiceCommand({}, 0);
+        QCOMPARE(shell(u"find /etc/systemd/system -name '*.ports.sh'"_s), QString());
+        QVERIFY(QFile::remove(m_container.path(store)));
     }
 
     void node_of_another_cluster_gets_its_own_unit()

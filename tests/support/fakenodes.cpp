@@ -44,7 +44,7 @@ start | restart)
     echo started_in=49
     ;;
 stop) rm -f "$state.server" "$state.member" "$state.installed" ;;
-lock | unlock | undo) ;;
+lock | unlock | undo | standby) ;;
 *) exit 2 ;;
 esac
 )sh";

@@ -513,8 +513,13 @@ private slots:
         // Once the page has shown the restarts, no question follows.
         fixture.checkAgain();
         QVERIFY(test::reviewSummaryIn(*fixture.page()).contains(u"1. dashboard  restarts"_s));
-        const auto *firewall = fixture.driver.find<QCheckBox>(u"sshDeployEventPortsCheck"_s);
+        auto *firewall = fixture.driver.find<QCheckBox>(u"sshDeployEventPortsCheck"_s);
         QVERIFY(firewall->isVisible() && !firewall->isChecked());
+        firewall->click();
+        QVERIFY(fixture.plan().cluster.closesEventPorts);
+        const auto *explanation = fixture.driver.find<QLabel>(u"riskExplanation"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(explanation->text().contains(u"A temporary firewall rule"_s),
+                                 test::kBackgroundWorkTimeoutMs);
         fixture.driver.saveScreenshot(u"rollout-restarts"_s);
         fixture.page()->validatePage();
         fixture.waitForEndOfRun(u"Failed on indexer2"_s);

@@ -3,7 +3,6 @@
 #include "bundle/ansible.h"
 #include "deploy/clusterrun.h"
 #include "deploy/deploypanel.h"
-#include "deploy/sshdeploytarget.h"
 #include "review/interactiverun.h"
 #include "services/preparedatabases.h"
 #include "session/deploymentstate.h"
@@ -51,22 +50,15 @@ HistoryPage::HistoryPage(PlanSession &session)
       m_panel(new DeployPanel),
       m_undoButton(newButton(tr("&Undo last deployment..."), u"undoDeploymentButton"_s)),
       m_restoreEditedCheckBox(new QCheckBox(tr("Also restore files that were edited since"))),
-      m_closeEventPortsCheckBox(
-          new QCheckBox(tr("Close the event ports while a receiver restarts"))),
       m_placeTabs(
           newTabBar(u"historyTabs"_s, tr("View"), {tr("Over SSH"), tr("Into DAS_HOME folders")})),
       m_tasks(session, *this)
 {
-    m_closeEventPortsCheckBox->setObjectName(u"undoEventPortsCheck"_s);
-    setHelp(*m_closeEventPortsCheckBox,
-            SshDeployTarget::tr(
-                "Keep publishers away from a restarting receiver with a temporary firewall rule"));
     m_restoreEditedCheckBox->setObjectName(u"restoreEditedCheck"_s);
     setHelp(*m_restoreEditedCheckBox, tr("The edited versions are kept in das-setup-backup."));
     headerButtonLayout()->addWidget(m_undoButton, 0, Qt::AlignTop);
     body()->addWidget(m_placeTabs);
     body()->addWidget(m_panel);
-    body()->addWidget(m_closeEventPortsCheckBox, 0, Qt::AlignLeading);
     body()->addWidget(m_restoreEditedCheckBox, 0, Qt::AlignLeading);
     body()->addStretch(1);
 
@@ -155,11 +147,7 @@ DeploymentOptions HistoryPage::createOptions(DeploymentKind kind) const
                 .isLocal = true,
                 .restoresEditedFiles = m_restoreEditedCheckBox->isChecked(),
                 .skippedNodes = nodesWithoutFolder()};
-    return {.kind = kind,
-            .prepareDatabases = createDatabasesForDeployment,
-            .confirmClosingEventPorts = [isAllowed = m_closeEventPortsCheckBox->isChecked()] {
-                return isAllowed;
-            }};
+    return {.kind = kind, .prepareDatabases = createDatabasesForDeployment};
 }
 
 /// Starts reading the list. `resultOfUndo` stays on the page in place of the usual messages.
@@ -178,7 +166,6 @@ void HistoryPage::readHistory(const std::optional<DeployMessage> &resultOfUndo)
         showHistory(result.history, message);
         m_undoButton->setEnabled(result.outcome.isComplete() && !result.history.isEmpty());
         m_restoreEditedCheckBox->setVisible(isLocal && m_undoButton->isEnabled());
-        m_closeEventPortsCheckBox->setVisible(!isLocal && m_undoButton->isEnabled());
     };
     m_tasks.cancelAll();
     m_tasks.start([this, options, finish](ClusterTask &task, const DeploymentInput &work,
@@ -216,10 +203,8 @@ void HistoryPage::showHistory(const QList<PastDeployment> &history, const Deploy
     m_panel->showMessage(message);
     m_undoButton->setEnabled(false);
     m_placeTabs->setEnabled(true);
-    for (QCheckBox *option : {m_restoreEditedCheckBox, m_closeEventPortsCheckBox}) {
-        option->setChecked(false);
-        option->hide();
-    }
+    m_restoreEditedCheckBox->setChecked(false);
+    m_restoreEditedCheckBox->hide();
 }
 
 void HistoryPage::showProgress()

@@ -45,7 +45,6 @@ private:
     DeployPanel *m_panel;
     QPushButton *m_undoButton;
     QCheckBox *m_restoreEditedCheckBox;
-    QCheckBox *m_closeEventPortsCheckBox;
     QTabBar *m_placeTabs; ///< Chooses between the hosts and the folders, if the plan has both.
     QWidget *m_list = nullptr;
     std::optional<ClusterPlan> m_listedPlan; ///< The plan whose history the visible page shows.

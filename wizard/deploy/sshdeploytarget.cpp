@@ -8,11 +8,13 @@
 #include "diagram/diagramview.h"
 #include "drawing/topologylayout.h"
 #include "pack/jardownloads.h"
+#include "plan/planvalues.h"
 #include "product/jardownloadbox.h"
 #include "review/nodecheck.h"
 #include "services/preparedatabases.h"
 #include "session/clusterkeys.h"
 #include "session/deploymentstate.h"
+#include "support/text.h"
 #include "widgets/controls.h"
 #include "widgets/textviewer.h"
 #include "widgets/wrappingcheckbox.h"
@@ -63,12 +65,14 @@ void SshDeployTarget::addFields()
                              tr("Creates missing databases and tables before the first "
                                 "start. This computer must reach the database server."));
     m_createDatabasesCheckBox->setChecked(true);
+    const Setting &closing = *valueAt(plan(), u"cluster/closeEventPorts"_s).value().setting;
     m_closeEventPortsCheckBox = new WrappingCheckBox(
-        tr("Keep publishers away from a restarting receiver with a temporary firewall rule"),
-        u"sshDeployEventPortsCheck"_s,
-        tr("A restarting receiver accepts events and loses them. A temporary firewall rule "
-           "keeps clients away until it stores events again. It needs root, and nft or "
-           "iptables on the host."));
+        Text::tr(closing.label), u"sshDeployEventPortsCheck"_s, Text::tr(closing.help));
+    connect(m_closeEventPortsCheckBox, &QCheckBox::clicked, this, [this](bool isChecked) {
+        session().update(tr("change of the event ports"), [isChecked](ClusterPlan &changed) {
+            changed.cluster.closesEventPorts = isChecked;
+        });
+    });
     auto *column = newLayout<QVBoxLayout>(m_fields);
     column->addWidget(m_createDatabasesCheckBox);
     column->addWidget(m_closeEventPortsCheckBox);
@@ -79,10 +83,8 @@ void SshDeployTarget::addFields()
     column->addWidget(settingsButton, 0, Qt::AlignLeading);
     for (const QCheckBox *option : {m_createDatabasesCheckBox, m_closeEventPortsCheckBox})
         connect(option, &QCheckBox::clicked, &m_nodeCheck, &NodeCheck::invalidate);
-    connect(&session(), &PlanSession::planReplaced, this, [this] {
-        m_createDatabasesCheckBox->setChecked(true);
-        m_closeEventPortsCheckBox->setChecked(false);
-    });
+    connect(&session(), &PlanSession::planReplaced, this,
+            [this] { m_createDatabasesCheckBox->setChecked(true); });
 }
 
 void SshDeployTarget::reset()
@@ -101,10 +103,9 @@ void SshDeployTarget::refresh()
 {
     m_resumeAtNodeId.clear();
     m_failedNode.reset();
-    // A selected box stays visible, because the dry run fails on a host without a firewall.
+    m_closeEventPortsCheckBox->setChecked(plan().cluster.closesEventPorts);
     if (m_nodeCheck.state() > NodeCheck::State::Running)
-        m_closeEventPortsCheckBox->setVisible(review().restartsReceiver ||
-                                              m_closeEventPortsCheckBox->isChecked());
+        m_closeEventPortsCheckBox->setVisible(review().startsReceiver);
     if (m_nodeCheck.state() == NodeCheck::State::NotAsked && m_nodeCheck.canConnect() &&
         checkSshDeploymentSupport(plan()) && countIssues(session().issues()).errors == 0 &&
         ClusterKeys::of(session()).reasonNotReady().isEmpty())
@@ -181,9 +182,6 @@ DeploymentOptions SshDeployTarget::createOptions(DeploymentKind kind) const
         options.prepareDatabases = createDatabasesForDeployment;
     options.allowsMissingDriver = kind == DeploymentKind::DryRun && m_jarDownload.isDownloadDue();
     options.testDatabasePasswords = testDatabasePasswords;
-    options.confirmClosingEventPorts = [isAllowed = m_closeEventPortsCheckBox->isChecked()] {
-        return isAllowed;
-    };
     return options;
 }
 

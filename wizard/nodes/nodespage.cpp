@@ -225,6 +225,9 @@ void NodesPage::addAdvancedFields()
     row->setExplanation(tr("The host name of a load balancer in front of the dashboards."));
 
     row = m_form->addAdvancedRow();
+    row->addCheckBox(u"cluster/closeEventPorts"_s, u"closeEventPortsCheck"_s);
+
+    row = m_form->addAdvancedRow();
     row->addSpinBox(u"cluster/failoverSeconds"_s, u"failoverSecondsEdit"_s);
     row->addSecondaryLabel(u"failoverUnitLabel"_s)->setText(tr("seconds"));
     row->setExplanation(
