@@ -19,6 +19,7 @@
 
 #include <QDir>
 #include <QRegularExpression>
+#include <QUrl>
 
 #include <algorithm>
 
@@ -205,14 +206,29 @@ QString folderMoveShellVariables(const ProductProfile &profile, const ClusterPla
            shellAssignment("patch_folder"_L1, patchesFolder);
 }
 
+QString subversionShellVariables(const DeploymentSyncPlan &sync)
+{
+    static const QRegularExpression trailingSlashes(u"/+\\z"_s);
+    static const QHash<QString, int> defaultPorts{
+        {u"http"_s, 80}, {u"https"_s, 443}, {u"svn"_s, 3690}};
+    const bool synchronizes = sync.kind == DeploymentSyncKind::Svn;
+    const QString url = synchronizes ? sync.url.trimmed().remove(trailingSlashes) : QString();
+    QUrl canonicalUrl(url); // The command "svn info" prints a URL in this form.
+    if (canonicalUrl.port() == defaultPorts.value(canonicalUrl.scheme()))
+        canonicalUrl.setPort(-1);
+    return shellFlagAssignment("synchronizes"_L1, synchronizes) +
+           shellAssignment("svn_url"_L1, url) +
+           shellAssignment("canonical_svn_url"_L1, canonicalUrl.toString(QUrl::FullyEncoded)) +
+           shellFlagAssignment("appends_tenant"_L1, sync.appendTenantId);
+}
+
 QString clusterShellVariables(const ClusterPlan &plan)
 {
     return shellAssignment("domain"_L1, plan.cluster.domain) +
            shellAssignment("plan_timeout"_L1, QString::number(plan.ssh.timeoutSeconds)) +
            shellAssignment("hosts_lines"_L1, QString::fromUtf8(hostsFileLines(plan)).trimmed()) +
            shellFlagAssignment("plan_closes_event_ports"_L1, plan.cluster.closesEventPorts) +
-           shellFlagAssignment("synchronizes"_L1,
-                               plan.deploymentSync.kind == DeploymentSyncKind::Svn) +
+           subversionShellVariables(plan.deploymentSync) +
            shellFlagAssignment("mounts_registry"_L1, plan.databases.registry.isPlanned());
 }
 

@@ -372,7 +372,7 @@ print_checks() {
 
 # Prints the results of all host checks, and sets `failure_count`.
 check_host() {
-    results=$(print_checks)
+    results=$(print_checks; uses_planned_repository || failed "$repository_problem")
     failure_count=$(say "$results" | grep -c '^failed[ =]')
     say "$results"
 }

@@ -381,6 +381,7 @@ prepare_file_action() {
     case $file_action in
     install)
         open_bundle
+        uses_planned_repository || refuse "$repository_problem"
         verify_links_of_root
         install_preview=$(call_as_owner list_pending) || [ $? = 1 ] || { say "$install_preview" && exit 2; }
         [ -z "$planned_home" ] || prepare_move

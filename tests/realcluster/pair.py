@@ -12,7 +12,7 @@ import zipfile
 from pathlib import Path
 
 from checks import expect, wait_for
-from cluster import Cluster
+from cluster import SVN_PASSWORD, Cluster
 from hosts import DEFAULT_HOME, GATEWAY, INITIAL_HOSTS_FILE, SERVER_USER, SPARK_LINK, Host, changed_files, read_log, run
 from pack import ARTIFACT_FOLDER
 from spark import EXECUTOR_CLASS, LEADER_MESSAGE, run_queries
@@ -111,22 +111,48 @@ class DeployedPair(SmallCluster):
 
     STEPS = ('deploy_to_empty_hosts', 'synchronize_artifact', 'deploy_without_changes', 'control_servers', 'change_database_user',
              'lose_connection', 'add_node', 'deploy_wrong_password', 'remove_node', 'recover_from_power_cut', 'lose_task_server_count',
-             'turn_on_purging', 'undo_all_deployments')
+             'turn_on_purging', 'move_repository', 'undo_all_deployments')
 
     def deploy_to_empty_hosts(self):
         self.set_nodes(*PAIR)
-        self.use_subversion().delay_large_commits(COMMIT_DELAY_SECONDS)
+        self.subversion = self.use_subversion()
+        self.subversion.delay_large_commits(COMMIT_DELAY_SECONDS)
         self.deploy()
         self.expect_running(*PAIR)
 
-    def synchronize_artifact(self):
+    def synchronize_artifact(self, name='notes.txt'):
         """Adds a file to a folder that the pack already has, as an administrator does who deploys an application."""
         committer, other = self.pair
-        path = f'{ARTIFACT_FOLDER}/carbonapps/notes.txt'
+        path = f'{ARTIFACT_FOLDER}/carbonapps/{name}'
         committer.run(f'install -o {SERVER_USER} /etc/hosts {DEFAULT_HOME}/{path}')
         conflicts = lambda: re.findall('(?m)^.{6}C .*', run('svn', 'status', other.home / ARTIFACT_FOLDER))
         wait_for('node2 has the file or a conflict', lambda: (other.home / path).exists() or conflicts(), interval=2)
         expect('Subversion brings the file to node2 without a conflict', not conflicts(), conflicts())
+
+    def move_repository(self):
+        """Follows the steps of the guide to a copy of the repository, and then back again."""
+        old_url, copy = self.subversion.url, self.folder / 'copy'
+        new_url = self.plan['deploymentSync']['url'] = f'svn://{GATEWAY}:3691/das'
+        before = self.servers()
+        output = self.deploy(exit_code=1)
+        expect('the new URL is refused with the steps to take', 'svn relocate' in output and self.servers() == before, output)
+        self.deploy(command='stop')
+        run('sh', '-c', 'svnadmin create "$1" && svnadmin dump -q "$0" | svnadmin load -q "$1" && cp "$0"/conf/* "$1"/conf', self.subversion.repository, copy)
+        run('svnserve', '--daemon', '--root', copy, '--listen-host', GATEWAY, '--listen-port', 3691)
+        for host in self.pair:
+            host.run('umount /usr/bin/svn')
+        self.relocate(old_url, new_url)
+        self.deploy()
+        self.synchronize_artifact('moved.txt')
+        files = run('svnlook', 'tree', copy)
+        expect('the new repository has the old and the new artifact', 'notes.txt' in files and 'moved.txt' in files, files[:1000])
+        self.deploy(command='stop')
+        self.subversion.kill()
+        self.subversion.repository = copy
+        self.subversion.start()
+        self.relocate(new_url, old_url)
+        self.plan['deploymentSync']['url'] = old_url
+        self.deploy()
 
     def deploy_without_changes(self):
         before = self.servers()
@@ -235,7 +261,7 @@ class DeployedPair(SmallCluster):
         self.expect_running(*PAIR)
 
     def undo_all_deployments(self):
-        for _ in range(8):
+        for _ in range(10):
             if self.servers():
                 self.deploy(command='undo')
         expect('no server runs', not self.servers(), self.servers())
@@ -251,6 +277,12 @@ class DeployedPair(SmallCluster):
     def expect_original_files(self, home):
         changed = changed_files(self.pack, home)
         expect('its configuration and launchers are those of the pack', not changed, changed)
+
+    def relocate(self, old_url, new_url):
+        command = shlex.join(['svn', 'relocate', '--no-auth-cache', '--username', self.plan['deploymentSync']['user'], '--password', SVN_PASSWORD,
+                              old_url, new_url])
+        for host in self.pair:
+            host.run(f'cd {DEFAULT_HOME}/{ARTIFACT_FOLDER} && su -s /bin/sh {SERVER_USER} -c {shlex.quote(command)}')
 
     def cut_power(self):
         """Kills all servers. Their PID files remain, and name a process that runs, as can happen after a reboot."""
