@@ -45,6 +45,7 @@ set(sources
     document/xmlvalue.cpp
     profile/databasefacts.cpp
     profile/expand.cpp
+    profile/poolsettings.cpp
     profile/ports.cpp
     profile/productfacts.cpp
     profile/productprofile.cpp

@@ -2,6 +2,7 @@
 
 #include "change/clusterkey.h"
 #include "deploy/deploymentrun.h"
+#include "profile/poolsettings.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -166,6 +167,24 @@ void addSettings(Review &review, const ClusterPlan &before, const ClusterPlan &a
         review.newRetentionDays = days;
 }
 
+/// Names the settings that datasources get although the plan has not changed, because an earlier
+/// version of DAS Setup did not write them.
+void noteNewDatasourceSettings(Review &review, const QList<FileChange> &files)
+{
+    const auto gains = [&files](const char *text) {
+        return std::ranges::any_of(files, [text](const FileChange &file) {
+            return file.path.endsWith("-datasources.xml"_L1) &&
+                   file.after.count(text) > file.before.count(text);
+        });
+    };
+    if (gains("<maxAge>"))
+        review.notes.append(
+            Text::tr(
+                "The datasources get these pool settings, to survive failures of the database: %1")
+                .arg(poolSettingsAsXml(missingPoolSettings({}, {}))));
+    review.notes.removeDuplicates();
+}
+
 void addDeployedNodes(Review &review, const DeploymentRun &run)
 {
     QList<ClusterPlan> comparedPlans;
@@ -177,6 +196,8 @@ void addDeployedNodes(Review &review, const DeploymentRun &run)
         node.editedPaths = findEditedPaths(state);
         node.move = pending.move;
         node.isNew = !state.history.isDeployed() && !pending.bundle.unchangedFiles;
+        if (state.history.isDeployed())
+            noteNewDatasourceSettings(review, node.files);
         if (!node.isNew && !run.isFilesOnly())
             addChangedPasswords(review, node.files, run.work.secrets);
         const std::optional<ClusterPlan> stored = state.history.storedPlan();

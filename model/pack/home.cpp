@@ -2,6 +2,7 @@
 
 #include "document/ciphertext.h"
 #include "plan/databases.h"
+#include "profile/poolsettings.h"
 
 #include <QRegularExpression>
 
@@ -36,7 +37,8 @@ void readDatasources(PackFiles &files, Home &home)
                                       file.section(u'/', -1),
                                       datasourceProperty(u"username").text,
                                       password.alias,
-                                      variableReferencePattern.match(password.text).captured()};
+                                      variableReferencePattern.match(password.text).captured(),
+                                      readPoolSettings(element)};
             const QString type = element.value(u"/definition/@type"_s).text.trimmed();
             home.datasources.append({info, type, element.place(), datasourceProperty(u"url"),
                                      datasourceProperty(u"username"),
@@ -353,6 +355,15 @@ Home readHome(PackFiles &files, const ProductProfile &profile)
         files.document(cipherTextPath, DocumentKind::CipherText, true);
     home.names.areVaultPasswordsEncrypted = isEncrypted(cipherTextFile.source);
     return home;
+}
+
+PoolSettings readPoolSettings(const ConfigElement &datasource)
+{
+    PoolSettings settings;
+    for (const QLatin1StringView name : kPoolSettingNames)
+        settings.insert(name,
+                        datasource.value(u"/definition/configuration/"_s + name).text.trimmed());
+    return settings;
 }
 
 } // namespace das

@@ -77,4 +77,7 @@ QString recordStoreKind(const QString &implementation);
 /// file is treated as empty, so check PackFiles::error() afterwards.
 Home readHome(PackFiles &files, const ProductProfile &profile);
 
+/// Returns the settings of kPoolSettingNames in a <datasource> element. A missing one is empty.
+PoolSettings readPoolSettings(const ConfigElement &datasource);
+
 } // namespace das

@@ -1,8 +1,10 @@
 #include "pack/packinspection.h"
 
+#include "pack/home.h"
 #include "pack/packfiles.h"
 #include "pack/packproduct.h"
 #include "pack/snapshot.h"
+#include "profile/poolsettings.h"
 #include "profile/profilecatalog.h"
 #include "support/process.h"
 
@@ -119,6 +121,26 @@ void inspectCredentials(const PackSource &pack, const ProductProfile &profile, P
     inspection.keystore = inspectInstalledKeystore(pack, profile, files);
 }
 
+PoolSettings findMissingStorePoolSettings(PackFiles &files)
+{
+    PoolSettings missing;
+    for (const ConfigElement &datasource :
+         files.xmlDocument(u"datasources/analytics-datasources.xml"_s)
+             .findAll(u"/datasources-configuration/datasources/datasource"_s)) {
+        const DatabaseType *type =
+            databaseTypeOfUrl(datasource.value(u"/definition/configuration/url"_s).text.trimmed());
+        PoolSettings current = readPoolSettings(datasource);
+        // Unlike a deployment, the warning also questions the administrator's own values.
+        if (current[u"testOnBorrow"_s] != "true"_L1)
+            current.remove(u"testOnBorrow"_s);
+        if (current[u"validationInterval"_s] != "0"_L1)
+            current.remove(u"validationInterval"_s);
+        if (type != nullptr)
+            missing.insert(missingPoolSettings(current, type->validationQuery));
+    }
+    return missing;
+}
+
 /// Returns the process ID in wso2carbon.pid, 0 if it is not a number, or std::nullopt if the file
 /// cannot be read.
 std::optional<qint64> readPidFile(const PackSource &pack, const ProductProfile &profile)
@@ -156,6 +178,7 @@ PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfi
     inspection.databaseTypesLackingInsertQuery = findDatabaseTypesLackingInsertQuery(files);
     inspection.mailSenderAndHost = mailSenderAndHost(files);
     inspection.isQuorumEnabled = files.value(u"quorum.enabled"_s).text == "true"_L1;
+    inspection.missingStorePoolSettings = findMissingStorePoolSettings(files);
     inspection.isPurgingOff = files.value(u"purging.enabled"_s).text != "true"_L1;
     const QString configRegistryInstanceId = files.value(u"registry.config.instance"_s).text;
     inspection.mountsConfigRegistry = !configRegistryInstanceId.isEmpty();

@@ -7,6 +7,7 @@
 #include "pack/jars.h"
 #include "pack/keystoreinspection.h"
 #include "pack/packsource.h"
+#include "profile/poolsettings.h"
 #include "profile/productprofile.h"
 
 #include <QByteArray>
@@ -65,6 +66,9 @@ struct PackInspectionResult {
     QString hazelcastConfigPath;
     /// The datasource files that are invalid or repeat a datasource.
     QList<InvalidDatasourceFile> invalidDatasourceFiles;
+    /// The settings that the record stores on database servers lack to survive a restart of the
+    /// database.
+    PoolSettings missingStorePoolSettings;
     /// The database types for which the server's rdbms-config.xml defines no SQL statement to
     /// insert or merge records. The server cannot store events in such a database.
     QStringList databaseTypesLackingInsertQuery;

@@ -1,6 +1,7 @@
 #include "profile/templatevariables.h"
 
 #include "plan/databases.h"
+#include "profile/poolsettings.h"
 
 namespace das {
 
@@ -170,6 +171,31 @@ void addDatasourceVariables(TemplateVariables &variables, const NodeDatabaseSett
         isDatabaseTypeChanged && type.name == "postgresql"_L1 && holdsAnalyticsRecords;
 }
 
+/// Returns true if somebody else has pointed `datasource` to its database server. It then gets only
+/// what the plan says, and none of the settings that DAS Setup recommends.
+bool isImportedDatasource(const ClusterPlan &plan, const NodePlan &node,
+                          const NodeDatabaseSettings &nodeDatabase,
+                          const DatasourceInfo &datasource)
+{
+    if (node.startsFromDeployedFiles || datasource.url.isEmpty() || isEmbeddedUrl(datasource.url))
+        return false;
+    return plan.source.isEmpty() ||
+           !std::ranges::all_of(plan.nodes, &QString::isEmpty, &NodePlan::snapshot) ||
+           isSameUrl(withoutUrlPassword(datasource.url), nodeDatabase.url);
+}
+
+/// Adds the pool settings that `datasource` lacks to the list "`listKey`.poolSettings". The
+/// datasource leads to the database `databaseKey`.
+void addPoolSettings(TemplateVariables &variables, const QString &listKey,
+                     const QString &databaseKey, const DatasourceInfo &datasource)
+{
+    const PoolSettings settings = missingPoolSettings(
+        datasource.poolSettings, variables.texts.value(databaseKey + u".validationQuery"_s));
+    QList<TextMap> &list = variables.lists[listKey + u".poolSettings"_s];
+    for (const auto &[name, value] : settings.asKeyValueRange())
+        list.append({{u"item.name"_s, name}, {u"item.value"_s, value}});
+}
+
 /// Adds the template variables for a <remoteInstance> element of registry.xml. Its cacheId is built
 /// as "user@URL" from the datasource's user and JDBC URL (facts: registry, cacheid).
 void addRegistryInstanceVariables(TemplateVariables &variables, const QString &key,
@@ -213,11 +239,19 @@ void addDatabaseVariables(TemplateVariables &variables, const ClusterPlan &plan,
     for (const NodeDatabaseSettings &nodeDatabase : nodeDatabaseSettings(plan, node)) {
         const DatasourceInfo datasource =
             installedSettings.datasourcesByDatabaseKey.value(nodeDatabase.key);
+        const bool isImported = isImportedDatasource(plan, node, nodeDatabase, datasource);
         addPasswordVariables(variables, nodeDatabase, datasource,
                              passwordToWrite(nodeDatabase, plan, secrets, datasource));
         addDatasourceVariables(variables, nodeDatabase, datasource,
                                plan.connectionForDatabase(nodeDatabase.database));
+        variables.flags[nodeDatabase.key + u".isImported"_s] = isImported;
+        addPoolSettings(variables, nodeDatabase.key, nodeDatabase.key, datasource);
     }
+    const auto fileSystem = std::ranges::find(installedSettings.customDatasources,
+                                              u"WSO2_ANALYTICS_FS_DB"_s, &DatasourceInfo::name);
+    addPoolSettings(variables, u"fileSystem"_s, u"eventStore"_s,
+                    fileSystem == installedSettings.customDatasources.end() ? DatasourceInfo()
+                                                                            : *fileSystem);
     addRegistryInstanceVariables(variables, u"registry"_s, installedSettings.sharedRegistry);
     addRegistryInstanceVariables(variables, u"configRegistry"_s, installedSettings.configRegistry);
     const QString &path = plan.registry.configPath;

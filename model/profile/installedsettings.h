@@ -23,6 +23,7 @@ struct DatasourceInfo {
     QString alias = {};
     /// The "${name}" placeholder that supplies the password. Empty for a literal password.
     QString variable = {};
+    PoolSettings poolSettings = {};
 };
 
 /// Identifies a <remoteInstance> element of registry.xml, which connects to a shared registry.

@@ -352,7 +352,8 @@ private:
         if (edit.kind != DocumentKind::Xml)
             return;
         for (const QString &path : {edit.op.location, edit.op.precedingSiblingPath}) {
-            const Result<XmlPath> parsedPath = parseXmlPath(path);
+            const Result<XmlPath> parsedPath =
+                parseXmlPath(QString(path).replace(u"${item.name}"_s, u"name"_s));
             if (!path.isEmpty() && !parsedPath)
                 m_xml.recordError(element, parsedPath.error().message);
         }

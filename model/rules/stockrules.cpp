@@ -1,3 +1,4 @@
+#include "profile/poolsettings.h"
 #include "rules/rules.h"
 #include "rules/ruletools.h"
 #include "support/text.h"
@@ -75,9 +76,28 @@ void checkDefaultAdminPassword(const RuleInput &input, Issues &issues)
                  "Password"));
 }
 
+/// Reports the pools of imported nodes, which a deployment leaves as they are.
+void checkStorePools(const RuleInput &input, Issues &issues)
+{
+    PoolSettings missing;
+    for (const PackInspectionResult &home : input.packs.homes)
+        missing.insert(home.missingStorePoolSettings);
+    addIssueForAffectedNodes(
+        input, issues,
+        [](const PackInspectionResult &home) { return !home.missingStorePoolSettings.isEmpty(); },
+        Text::tr(
+            "The stores may not recover from restarts or a switchover of their database, on %1"),
+        Text::tr("Their pools keep broken connections. A deployment corrects only the datasources "
+                 "that DAS Setup has set up."),
+        Text::tr("Set these values for each database in analytics-datasources.xml, and restart the "
+                 "servers: %1")
+            .arg(poolSettingsAsXml(missing)));
+}
+
 constexpr Rule kInsecureDefaultsRules[] = {
     {"security.admin-password", Severity::Warning, checkPlanKeepsDefaultAdminPassword,
      "registry, administrator"},
+    {"pack.pools", Severity::Warning, checkStorePools, "databases, pools"},
     {"pack.administrator", Severity::Hint, checkDefaultAdminPassword, "registry, administrator"},
 };
 

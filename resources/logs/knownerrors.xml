@@ -103,7 +103,7 @@
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-iots#831 and wso2/product-is#15672. -->
     <error id="database.pool" until="database" kind="connection" signs="Pool empty. Unable to fetch a connection"
            means="All connections of a datasource are in use"
-           cure="Increase maxActive of the datasource and max_connections of the database"/>
+           cure="Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive"/>
     <error id="database.row-size" signs="Row size too large"
            means="The event store does not support the character sets utf8 and utf8mb4"
            cure="Drop the database and create it with CHARACTER SET latin1"/>
@@ -350,7 +350,7 @@
          causes the same message (facts: databases, refused writes). -->
     <error id="spark.meta-table" signs="SQL String can not be NULL|SQL String cannot be NULL"
            means="The database refused a write, and the record store does not log the reason"
-           cure="Run das-setup test, which checks the privileges and the server's settings. If it passes, compare rdbms-config.xml with the original file"/>
+           cure="Run das-setup test, which checks the privileges and the server's settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file"/>
     <error id="spark.mode" signs="Unknown mode for Spark Server start up|Unknown cluster mode for Spark|&quot;yarn-cluster&quot; mode is not supported"
            means="The value of carbon.spark.master is not valid in this version"
            cure="Set it to local in DAS 3.0.x, to carbon in later versions"/>

@@ -40,6 +40,8 @@
              value="${eventStore.password}" secret="true" when="eventStore.hasPassword eventStore.isDatabase eventStore.isPlanned fileSystem.isOpen" why="The password of the database"/>
         <set id="fileSystemDb.driver" at="/datasources-configuration/datasources/datasource[name='WSO2_ANALYTICS_FS_DB']/definition/configuration/driverClassName"
              value="${eventStore.driverClass}" when="eventStore.isDatabase eventStore.isPlanned fileSystem.isOpen" why="The class of the JDBC driver"/>
+        <uncomment id="fileSystemDb.pool" for-each="fileSystem.poolSettings" at="/datasources-configuration/datasources/datasource[name='WSO2_ANALYTICS_FS_DB']/definition/configuration/${item.name}"
+             value="${item.value}" when="!eventStore.isImported eventStore.isDatabase eventStore.isPlanned fileSystem.isOpen" why="The pool replaces connections that a failure of the database has broken"/>
     </file>
     <file path="${product.configuration}/analytics/analytics-config.xml" kind="xml">
         <set id="fileSystem.hdfs" at="/analytics-dataservice-configuration/analytics-file-system/implementation"

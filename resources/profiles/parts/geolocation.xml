@@ -13,6 +13,8 @@
              value="${geolocation.driverClass}" why="The class of the JDBC driver"/>
         <set id="geolocationDb.validationQuery" at="/datasources-configuration/datasources/datasource[name='${geolocation.source}']/definition/configuration/validationQuery"
              value="${geolocation.validationQuery}" when="geolocation.needsQuery" why="Test query for this type of database"/>
+        <uncomment id="geolocationDb.pool" for-each="geolocation.poolSettings" at="/datasources-configuration/datasources/datasource[name='${geolocation.source}']/definition/configuration/${item.name}"
+             value="${item.value}" when="!geolocation.isImported" why="The pool replaces connections that a failure of the database has broken"/>
         <set id="vault.geolocation.namespace" at="/datasources-configuration/@xmlns:svns" value="http://org.wso2.securevault/configuration"
              when="geolocation.getsAlias" why="Declares the prefix of the aliases"/>
         <set id="vault.geolocationDb" at="/datasources-configuration/datasources/datasource[name='${geolocation.source}']/definition/configuration/password/@svns:secretAlias"

@@ -14,6 +14,8 @@
              value="${processedData.driverClass}" when="processedData.isPlanned" why="The class of the JDBC driver"/>
         <set id="processedDb.validationQuery" at="/datasources-configuration/datasources/datasource[name='${processedData.source}']/definition/configuration/validationQuery"
              value="${processedData.validationQuery}" when="processedData.needsQuery processedData.isPlanned" why="Test query for this type of database"/>
+        <uncomment id="processedDb.pool" for-each="processedData.poolSettings" at="/datasources-configuration/datasources/datasource[name='${processedData.source}']/definition/configuration/${item.name}"
+             value="${item.value}" when="!processedData.isImported processedData.isPlanned" why="The pool replaces connections that a failure of the database has broken"/>
         <set id="eventDb.url" at="/datasources-configuration/datasources/datasource[name='${eventStore.source}']/definition/configuration/url"
              value="${eventStore.url}" when="eventStore.isPlanned eventStore.isDatabase" why="The JDBC URL" stock="jdbc:h2:*"/>
         <set id="eventDb.user" at="/datasources-configuration/datasources/datasource[name='${eventStore.source}']/definition/configuration/username"
@@ -24,6 +26,8 @@
              value="${eventStore.driverClass}" when="eventStore.isPlanned eventStore.isDatabase" why="The class of the JDBC driver"/>
         <set id="eventDb.validationQuery" at="/datasources-configuration/datasources/datasource[name='${eventStore.source}']/definition/configuration/validationQuery"
              value="${eventStore.validationQuery}" when="eventStore.needsQuery eventStore.isPlanned eventStore.isDatabase" why="Test query for this type of database"/>
+        <uncomment id="eventDb.pool" for-each="eventStore.poolSettings" at="/datasources-configuration/datasources/datasource[name='${eventStore.source}']/definition/configuration/${item.name}"
+             value="${item.value}" when="!eventStore.isImported eventStore.isPlanned eventStore.isDatabase" why="The pool replaces connections that a failure of the database has broken"/>
         <uncomment id="hbase.provider" at="/datasources-configuration/providers/provider[.='org.wso2.carbon.datasource.reader.hadoop.HBaseDataSourceReader']"
                    value="org.wso2.carbon.datasource.reader.hadoop.HBaseDataSourceReader"
                    when="eventStore.isHBase" why="Loads the HBase datasource" issue="import.provider.missing"/>

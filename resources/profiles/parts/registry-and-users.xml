@@ -2,8 +2,6 @@
      store. Existing datasources are edited rather than added again, because a duplicate name is a
      fatal error (facts: files, datasource files). -->
 <part>
-    <!-- validationInterval must be shorter than the time that MySQL takes to restart. Otherwise the
-         connection pool could reuse a broken connection without testing it. -->
     <file path="${product.configuration}/datasources/master-datasources.xml" kind="xml">
         <set id="carbonDb.user" at="/datasources-configuration/datasources/datasource[name='${local.source}']/definition/configuration/username"
              value="${local.user}" when="local.isPlanned" why="The user of the database"/>
@@ -13,6 +11,8 @@
              value="${local.driverClass}" when="local.isPlanned" why="The class of the JDBC driver"/>
         <set id="carbonDb.validationQuery" at="/datasources-configuration/datasources/datasource[name='${local.source}']/definition/configuration/validationQuery"
              value="${local.validationQuery}" when="local.needsQuery local.isPlanned" why="Test query for this type of database"/>
+        <uncomment id="carbonDb.pool" for-each="local.poolSettings" at="/datasources-configuration/datasources/datasource[name='${local.source}']/definition/configuration/${item.name}"
+             value="${item.value}" when="!local.isImported local.isPlanned" why="The pool replaces connections that a failure of the database has broken"/>
         <ensure id="userDb" at="/datasources-configuration/datasources/datasource[name='${users.source}']"
                 after="/datasources-configuration/datasources/datasource[name='${local.source}']" secret="true" once="true"
                 when="users.isPlanned" why="Shared users and roles">
@@ -30,9 +30,7 @@
             <password>${users.password}</password>
             <driverClassName>${users.driverClass}</driverClassName>
             <defaultAutoCommit>false</defaultAutoCommit>
-            <testOnBorrow>true</testOnBorrow>
             <validationQuery>${users.validationQuery}</validationQuery>
-            <validationInterval>1000</validationInterval>
             <maxActive>50</maxActive>
             <maxWait>60000</maxWait>
         </configuration>
@@ -50,6 +48,8 @@
              value="${users.driverClass}" when="users.isPlanned" why="The class of the JDBC driver"/>
         <set id="userDb.validationQuery" at="/datasources-configuration/datasources/datasource[name='${users.source}']/definition/configuration/validationQuery"
              value="${users.validationQuery}" when="users.needsQuery users.isPlanned" why="Test query for this type of database"/>
+        <uncomment id="userDb.pool" for-each="users.poolSettings" at="/datasources-configuration/datasources/datasource[name='${users.source}']/definition/configuration/${item.name}"
+             value="${item.value}" when="!users.isImported users.isPlanned" why="The pool replaces connections that a failure of the database has broken"/>
         <ensure id="registryDb" at="/datasources-configuration/datasources/datasource[name='${registry.source}']"
                 after="/datasources-configuration/datasources/datasource[name='${users.source}']" secret="true" once="true"
                 when="registry.isPlanned" why="The shared registry">
@@ -67,9 +67,7 @@
             <password>${registry.password}</password>
             <driverClassName>${registry.driverClass}</driverClassName>
             <defaultAutoCommit>false</defaultAutoCommit>
-            <testOnBorrow>true</testOnBorrow>
             <validationQuery>${registry.validationQuery}</validationQuery>
-            <validationInterval>1000</validationInterval>
             <maxActive>50</maxActive>
             <maxWait>60000</maxWait>
         </configuration>
@@ -87,6 +85,8 @@
              value="${registry.driverClass}" when="registry.isPlanned" why="The class of the JDBC driver"/>
         <set id="registryDb.validationQuery" at="/datasources-configuration/datasources/datasource[name='${registry.source}']/definition/configuration/validationQuery"
              value="${registry.validationQuery}" when="registry.needsQuery registry.isPlanned" why="Test query for this type of database"/>
+        <uncomment id="registryDb.pool" for-each="registry.poolSettings" at="/datasources-configuration/datasources/datasource[name='${registry.source}']/definition/configuration/${item.name}"
+             value="${item.value}" when="!registry.isImported registry.isPlanned" why="The pool replaces connections that a failure of the database has broken"/>
         <ensure id="configRegistryDb" at="/datasources-configuration/datasources/datasource[name='${configRegistry.source}']"
                 after="/datasources-configuration/datasources/datasource[name='${registry.source}']" secret="true" once="true"
                 when="configRegistry.isPlanned" why="The shared config registry">
@@ -104,9 +104,7 @@
             <password>${configRegistry.password}</password>
             <driverClassName>${configRegistry.driverClass}</driverClassName>
             <defaultAutoCommit>false</defaultAutoCommit>
-            <testOnBorrow>true</testOnBorrow>
             <validationQuery>${configRegistry.validationQuery}</validationQuery>
-            <validationInterval>1000</validationInterval>
             <maxActive>50</maxActive>
             <maxWait>60000</maxWait>
         </configuration>
@@ -124,6 +122,8 @@
              value="${configRegistry.driverClass}" when="configRegistry.isPlanned" why="The class of the JDBC driver"/>
         <set id="configRegistryDb.validationQuery" at="/datasources-configuration/datasources/datasource[name='${configRegistry.source}']/definition/configuration/validationQuery"
              value="${configRegistry.validationQuery}" when="configRegistry.needsQuery configRegistry.isPlanned" why="Test query for this type of database"/>
+        <uncomment id="configRegistryDb.pool" for-each="configRegistry.poolSettings" at="/datasources-configuration/datasources/datasource[name='${configRegistry.source}']/definition/configuration/${item.name}"
+             value="${item.value}" when="!configRegistry.isImported configRegistry.isPlanned" why="The pool replaces connections that a failure of the database has broken"/>
         <set id="carbonDb.url" at="/datasources-configuration/datasources/datasource[name='${local.source}']/definition/configuration/url"
              value="${local.url}" when="local.isPlanned" why="The JDBC URL" stock="jdbc:h2:*"/>
     </file>
@@ -138,6 +138,8 @@
              value="${metrics.driverClass}" when="metrics.isPlanned" why="The class of the JDBC driver"/>
         <set id="metricsDb.validationQuery" at="/datasources-configuration/datasources/datasource[name='${metrics.source}']/definition/configuration/validationQuery"
              value="${metrics.validationQuery}" when="metrics.needsQuery metrics.isPlanned" why="Test query for this type of database"/>
+        <uncomment id="metricsDb.pool" for-each="metrics.poolSettings" at="/datasources-configuration/datasources/datasource[name='${metrics.source}']/definition/configuration/${item.name}"
+             value="${item.value}" when="!metrics.isImported metrics.isPlanned" why="The pool replaces connections that a failure of the database has broken"/>
     </file>
     <file path="${product.configuration}/registry.xml" kind="xml">
         <ensure id="registry.dbConfig" at="/wso2registry/dbConfig[@name='${registry.configuration}']"

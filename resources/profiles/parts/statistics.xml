@@ -12,6 +12,8 @@
              value="${statistics.driverClass}" why="The class of the JDBC driver"/>
         <set id="statisticsDb.validationQuery" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/validationQuery"
              value="${statistics.validationQuery}" when="statistics.needsQuery" why="Test query for this type of database"/>
+        <uncomment id="statisticsDb.pool" for-each="statistics.poolSettings" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/${item.name}"
+             value="${item.value}" when="!statistics.isImported" why="The pool replaces connections that a failure of the database has broken"/>
         <set id="vault.statistics.namespace" at="/datasources-configuration/@xmlns:svns" value="http://org.wso2.securevault/configuration"
              when="statistics.getsAlias" why="Declares the prefix of the aliases"/>
         <set id="vault.statisticsDb" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/password/@svns:secretAlias"
