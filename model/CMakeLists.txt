@@ -22,6 +22,7 @@ set(sources
     plan/sampleplan.cpp
     plan/secrets.cpp
     plan/secretsfile.cpp
+    plan/serverlists.cpp
     plan/settings.cpp
     plan/sparklinks.cpp
     plan/sshvalues.cpp
@@ -106,6 +107,7 @@ set(sources
     rules/storerules.cpp
     rules/syncrules.cpp
     rules/textrules.cpp
+    rules/urlproblems.cpp
     rules/validate.cpp
     drawing/cards.cpp
     drawing/diagrampage.cpp

@@ -27,7 +27,7 @@ constexpr FunctionRule kFunctionRules[] = {
      "port.* users.*"_L1},
     {ClusterFunction::Storing, QT_TRANSLATE_NOOP("das", "Storing"),
      QT_TRANSLATE_NOOP("das", "Events are not being stored."), Role::Receiver,
-     "events.dispatcher events.not-processed events.no-store ha.disconnected ha.none-stores"_L1,
+     "events.dispatcher events.not-processed events.no-store events.on-standby ha.disconnected ha.none-stores"_L1,
      "store.* ha.two-active ha.missing"_L1},
     {ClusterFunction::Searching, QT_TRANSLATE_NOOP("das", "Searching"),
      QT_TRANSLATE_NOOP("das", "Searches miss events."), Role::Indexer,

@@ -182,6 +182,11 @@ void noteNewDatasourceSettings(Review &review, const QList<FileChange> &files)
             Text::tr(
                 "The datasources get these pool settings, to survive failures of the database: %1")
                 .arg(poolSettingsAsXml(missingPoolSettings({}, {}))));
+    for (const char *parameter : {"failOverReadOnly", "targetServerType", "connectTimeout"}) {
+        if (gains(parameter))
+            review.notes.append(
+                Text::tr("The JDBC URLs get the parameter %1.").arg(QLatin1StringView(parameter)));
+    }
     review.notes.removeDuplicates();
 }
 

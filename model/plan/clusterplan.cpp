@@ -132,4 +132,10 @@ bool needsProductPack(const ClusterPlan &plan)
            });
 }
 
+bool mayBeImported(const ClusterPlan &plan)
+{
+    return plan.source.isEmpty() ||
+           !std::ranges::all_of(plan.nodes, &QString::isEmpty, &NodePlan::snapshot);
+}
+
 } // namespace das

@@ -419,4 +419,8 @@ bool isSvnKitBundle(const QString &path);
 /// only when every node has a saved copy of its configuration files. A plan without nodes needs it.
 bool needsProductPack(const ClusterPlan &plan);
 
+/// Returns true if the plan has no product pack, or has a snapshot of a node, as the plan of an
+/// imported cluster does.
+bool mayBeImported(const ClusterPlan &plan);
+
 } // namespace das

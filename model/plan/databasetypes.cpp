@@ -178,7 +178,10 @@ constexpr std::array kDatabaseTypes{
                  buildMySqlStyleUrl,
                  readMySqlStyleUrl,
                  mySqlClientCommand,
-                 mySqlCreationSql},
+                 mySqlCreationSql,
+                 false,
+                 {},
+                 "failOverReadOnly=false&connectTimeout=3000"_L1},
     // PostgreSQL's connection test query ends with COMMIT, so that idle connections in the pool do
     // not keep a transaction open.
     DatabaseType{
@@ -208,7 +211,9 @@ constexpr std::array kDatabaseTypes{
         readPostgreSqlUrl,
         postgreSqlClientCommand,
         postgreSqlCreationSql,
-        true},
+        true,
+        {},
+        "targetServerType=master&connectTimeout=3"_L1},
     DatabaseType{"oracle"_L1,
                  "Oracle"_L1,
                  1521,

@@ -156,6 +156,8 @@ struct DatabaseType {
     /// The name of the JDBC URL parameter that specifies failover hosts, such as "failoverPartner".
     /// Empty if the URL accepts a comma-separated list of hosts.
     QLatin1StringView failoverUrlParameter = {};
+    /// The URL parameters that a comma-separated list of hosts needs to fail over.
+    QLatin1StringView serverListParameters = {};
 };
 
 /// Returns all supported server types. The first entry is the default type.

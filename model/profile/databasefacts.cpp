@@ -1,6 +1,7 @@
 #include "profile/templatevariables.h"
 
 #include "plan/databases.h"
+#include "plan/serverlists.h"
 #include "profile/poolsettings.h"
 
 namespace das {
@@ -179,9 +180,7 @@ bool isImportedDatasource(const ClusterPlan &plan, const NodePlan &node,
 {
     if (node.startsFromDeployedFiles || datasource.url.isEmpty() || isEmbeddedUrl(datasource.url))
         return false;
-    return plan.source.isEmpty() ||
-           !std::ranges::all_of(plan.nodes, &QString::isEmpty, &NodePlan::snapshot) ||
-           isSameUrl(withoutUrlPassword(datasource.url), nodeDatabase.url);
+    return mayBeImported(plan) || isSameUrl(withoutUrlPassword(datasource.url), nodeDatabase.url);
 }
 
 /// Adds the pool settings that `datasource` lacks to the list "`listKey`.poolSettings". The
@@ -236,10 +235,15 @@ void addDatabaseVariables(TemplateVariables &variables, const ClusterPlan &plan,
                           const NodePlan &node, const Secrets &secrets,
                           const InstalledSettings &installedSettings)
 {
-    for (const NodeDatabaseSettings &nodeDatabase : nodeDatabaseSettings(plan, node)) {
+    for (NodeDatabaseSettings &nodeDatabase : nodeDatabaseSettings(plan, node)) {
         const DatasourceInfo datasource =
             installedSettings.datasourcesByDatabaseKey.value(nodeDatabase.key);
         const bool isImported = isImportedDatasource(plan, node, nodeDatabase, datasource);
+        // deployedJdbcUrl() relies on this condition to warn of a list that keeps its URL.
+        const bool keepsUrl = isImported && mayBeImported(plan) &&
+                              isSameUrl(withoutUrlPassword(datasource.url), nodeDatabase.url);
+        if (!keepsUrl && !hasCompleteUrl(plan, nodeDatabase.database))
+            nodeDatabase.url = withFailoverParameters(nodeDatabase.url);
         addPasswordVariables(variables, nodeDatabase, datasource,
                              passwordToWrite(nodeDatabase, plan, secrets, datasource));
         addDatasourceVariables(variables, nodeDatabase, datasource,

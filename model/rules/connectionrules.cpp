@@ -1,7 +1,9 @@
 #include "plan/databases.h"
 #include "plan/databaseservers.h"
+#include "plan/serverlists.h"
 #include "rules/rules.h"
 #include "rules/ruletools.h"
+#include "rules/urlproblems.h"
 #include "support/text.h"
 
 #include <QRegularExpression>
@@ -161,6 +163,40 @@ void checkIgnoredFailoverHosts(const ConnectionRuleContext &context)
         context.addIssue("host"_L1, Text::tr("Only %1 would be used").arg(hosts.first().name), {},
                          manualFix(Text::tr("Enter one host, or a JDBC URL with %1")
                                        .arg(context.connection.type->failoverUrlParameter)));
+}
+
+Fix makeUrlParameterFix(const ConnectionRuleContext &context, const QString &parameter)
+{
+    return context.fix(Text::tr("Set %1 in the JDBC URL").arg(parameter),
+                       [parameter](DatabaseConnection &changed) {
+                           changed.urlOptions = withUrlOption(changed.urlOptions, parameter);
+                       });
+}
+
+void checkFailoverParameters(const ConnectionRuleContext &context)
+{
+    for (const UrlProblem &problem :
+         findUrlProblems(context.input.plan, context.connection, context.driver()))
+        context.addIssue("urlOptions"_L1, problem.message, {},
+                         problem.isInCompleteUrl || problem.parameter.isEmpty()
+                             ? manualFix(problem.remedy())
+                             : makeUrlParameterFix(context, problem.parameter));
+}
+
+/// Only offers socketTimeout, because it also ends every query that takes longer.
+void checkSocketTimeout(const ConnectionRuleContext &context)
+{
+    const QString url = jdbcUrl(context.connection, {});
+    if (context.connection.url.isEmpty() && isServerListUrl(url) &&
+        !urlParameter(url, u"socketTimeout"_s))
+        context.addIssue(
+            "urlOptions"_L1,
+            Text::tr("Open connections wait many minutes for a host that has fallen silent"),
+            Text::tr("A socketTimeout of two minutes ends that wait, but also every query that "
+                     "takes longer."),
+            makeUrlParameterFix(context, isMySql(*context.connection.type)
+                                             ? u"socketTimeout=120000"_s
+                                             : u"socketTimeout=120"_s));
 }
 
 /// Reports SQL Server URLs without an "encrypt" parameter. From version 10.2 on, Microsoft's driver
@@ -496,6 +532,10 @@ constexpr Rule kConnectionRules[] = {
     {"database.host.unused", Severity::Warning, checkEachConnection<checkUnusedDatabaseHost>,
      "databases, jdbc url"},
     {"database.host.several", Severity::Error, checkEachConnection<checkIgnoredFailoverHosts>,
+     "databases, several hosts"},
+    {"database.failover.parameters", Severity::Warning,
+     checkEachConnection<checkFailoverParameters>, "databases, several hosts"},
+    {"database.failover.socket-timeout", Severity::Hint, checkEachConnection<checkSocketTimeout>,
      "databases, several hosts"},
     {"database.encryption.unset", Severity::Warning, checkEachConnection<checkSqlServerEncryption>,
      "databases, sql server"},

@@ -143,6 +143,12 @@ QString urlOption(const QString &urlOptions, const QString &name)
     return value;
 }
 
+QString withUrlOption(const QString &urlOptions, const QString &parameter)
+{
+    const QString others = withoutUrlOption(urlOptions, parameter.section(u'=', 0, 0));
+    return others.isEmpty() ? parameter : others + u'&' + parameter;
+}
+
 QString withoutUrlOption(const QString &urlOptions, const QString &name)
 {
     QStringList options = urlOptions.split(u'&');

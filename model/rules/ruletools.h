@@ -56,6 +56,8 @@ bool hasWideEventTables(const ProductProfile &profile);
 /// Returns the value of the URL parameter `name` in `urlOptions` ("key=value&key=value"), or an
 /// empty string if it is absent. Parameter names are case-insensitive.
 QString urlOption(const QString &urlOptions, const QString &name);
+/// Returns `urlOptions` with `parameter` ("key=value") in place of any other value for its key.
+QString withUrlOption(const QString &urlOptions, const QString &parameter);
 /// Returns `urlOptions` without the URL parameter `name`.
 QString withoutUrlOption(const QString &urlOptions, const QString &name);
 /// Returns true if this version of MariaDB Connector/J does not work with the products, regardless

@@ -61,6 +61,11 @@
     <error id="database.embedded-port" signs="Exception opening port &quot;0&quot;"
            means="The embedded H2 database has asked the host for any free port, and got none"
            cure="Find the program that uses up the ports of the host (ss -tanp), or remove AUTO_SERVER from the URL of the H2 datasource"/>
+    <!-- On a standby, the record store only logs this warning, and reports success (facts: databases, several hosts). -->
+    <error id="events.on-standby" kind="traffic" signs="Error while updating a Record" also="in a read-only transaction"
+           means="Events are lost, because the database server is a standby"
+           lost="Events were lost, because the database server was a standby"
+           cure="Enter the primary server, or all servers as a list of hosts"/>
     <error id="database.read-only" signs="is running with the --read-only|is running with the --super-read-only|in a read-only transaction|Connection is read-only"
            means="The database server is read-only"
            cure="Enter the primary server, not a replica, or turn off read_only"/>

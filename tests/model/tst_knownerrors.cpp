@@ -461,6 +461,8 @@ const LogSample kSamples[] = {
     {"events.dropped", "ERROR", "a.QueueWorker", "Dropping wrongly formatted event sent for -1234"},
     {"events.no-store", "ERROR", "a.B", "Unable to deploy the event store: ORDERS.xml"},
     {"events.not-processed", "ERROR", "a.AnalyticsEventQueueWorker", "Error processing event."},
+    {"events.on-standby", "WARN", "a.RDBMSAnalyticsRecordStore",
+     "Error while updating a Record : ERROR: cannot execute UPDATE in a read-only transaction"},
     {"events.dispatcher", "ERROR", "a.B", "Error in dispatching events:null"},
     {"events.unreadable", "ERROR", "a.EventReceiver", "Dropping event. Error processing event : x"},
     {"output.no-clients", "ERROR", "a.UIEventAdapter",

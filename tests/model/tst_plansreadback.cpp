@@ -1,5 +1,6 @@
 #include "plan/databases.h"
 #include "plan/planjson.h"
+#include "plan/serverlists.h"
 #include "support/editedhomes.h"
 #include "support/exhaustive.h"
 #include "support/guideplan.h"
@@ -79,7 +80,11 @@ const QList<PlanVariant> &planVariants()
              plan.eventStore.innoDb = true;
              plan.databases.eventStore.name = u"events"_s;
          }},
-        {"several hosts", [](ClusterPlan &plan) { plan.connection().host = u"db1,db2:3307"_s; }},
+        {"several hosts",
+         [](ClusterPlan &plan) {
+             plan.connection().host = u"db1,db2:3307"_s;
+             plan.connection().urlOptions = u"failOverReadOnly=false&connectTimeout=9000"_s;
+         }},
         {"hosts that the driver chooses among",
          [](ClusterPlan &plan) {
              plan.connection().host.clear();
@@ -243,7 +248,7 @@ void appendDatabaseValues(const ClusterPlan &plan, QStringList &values)
 {
     const auto appendDatabase = [&](const QString &key, const Database &database) {
         const DatabaseConnection &connection = plan.connectionForDatabase(database);
-        const QString url = jdbcUrl(plan, database);
+        const QString url = withFailoverParameters(jdbcUrl(plan, database));
         values.append({key + u"/url: "_s + url,
                        key + u"/user: "_s + effectiveDatabaseUser(plan, database),
                        key + u"/name: "_s + effectiveDatabaseName(plan, database),

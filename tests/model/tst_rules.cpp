@@ -268,6 +268,17 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.cluster.domain = u"wso2 qa"_s; });
     addRow("error cluster.failover.invalid cluster/failoverSeconds",
            [](ClusterPlan &plan) { plan.cluster.failoverSeconds = -1; });
+    addRow("warning database.failover.parameters connections/main/urlOptions",
+           [](ClusterPlan &plan) {
+               plan.connection().host = u"a.example,b.example"_s;
+               plan.connection().urlOptions =
+                   u"failOverReadOnly=true&connectTimeout=1&socketTimeout=1"_s;
+           });
+    addRow("hint database.failover.socket-timeout connections/main/urlOptions",
+           [](ClusterPlan &plan) {
+               plan.connection().host = u"a.example,b.example"_s;
+               plan.connection().urlOptions = u"failOverReadOnly=false&connectTimeout=1"_s;
+           });
     addRow("warning cluster.failover.slow cluster/failoverSeconds",
            [](ClusterPlan &plan) { plan.cluster.failoverSeconds = 0; });
     addRow("warning cluster.failover.late cluster/failoverSeconds",
@@ -394,9 +405,8 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.connection().host.clear(); });
     addRow("error mysql.host.invalid connections/main/host",
            [](ClusterPlan &plan) { plan.connection().host = u"jdbc:mysql://db1:3307/regdb"_s; });
-    addRow("warning database.host.unused connections/main/host", [](ClusterPlan &plan) {
-        plan.connection().url = u"jdbc:mysql:loadbalance://db1,db2/{database}"_s;
-    });
+    addRow("warning database.host.unused connections/main/host",
+           [](ClusterPlan &plan) { plan.connection().url = u"jdbc:mysql://db1/{database}"_s; });
     addRow("error mysql.host.loopback connections/main/host",
            [](ClusterPlan &plan) { plan.connection().host = u"localhost"_s; });
     addRow("error mysql.port.range connections/main/port",
@@ -457,7 +467,7 @@ QList<Mistake> mistakes()
             node.snapshot = &node == &plan.nodes[1] ? QString() : node.id + u".snapshot"_s;
     });
     addRow("error database.url.secret databases/users/url", [](ClusterPlan &plan) {
-        plan.databases.users.url = u"jdbc:mysql:loadbalance://a,b/u?password=s3cret"_s;
+        plan.databases.users.url = u"jdbc:mysql:replication://a,b/u?password=s3cret"_s;
     });
     const auto switchToSqlServer = [](ClusterPlan &plan) {
         changeDatabaseType(plan.connection(), *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));

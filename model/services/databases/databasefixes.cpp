@@ -22,8 +22,7 @@ bool connectsToHostAndPort(const DatabaseConnection &connection, const QString &
 
 QString withPreparedStatementsDisabled(const QString &urlOptions)
 {
-    const QString otherOptions = withoutUrlOption(urlOptions, u"prepareThreshold"_s);
-    return (otherOptions.isEmpty() ? QString() : otherOptions + u'&') + u"prepareThreshold=0"_s;
+    return withUrlOption(urlOptions, u"prepareThreshold=0"_s);
 }
 
 /// Adds prepareThreshold=0, which turns off PostgreSQL's server-side prepared statements, to every
