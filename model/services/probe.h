@@ -116,6 +116,10 @@ struct ProbeInput {
     /// The profile of the plan's product, or nullptr if the product is unknown.
     const ProductProfile *profile = nullptr;
     Secrets secrets;
+    /// For the test of one database host, all hosts of its connection, such as "db1,db2:3307".
+    QString hostList = {};
+    /// True if the driver would use another host of that list now, and that host accepts writes.
+    bool isSpareHost = false;
 };
 
 /// One kind of connection test, such as the HBase test. To add a new kind, declare a factory

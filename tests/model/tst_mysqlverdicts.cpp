@@ -184,12 +184,17 @@ private slots:
         QTest::newRow("Galera") << das310Id
                                 << Variables{{u"wsrep_on"_s, u"ON"_s},
                                              {u"wsrep_provider"_s, u"/usr/lib/libgalera_smm.so"_s}}
-                                << kWarned << u"Galera cluster, but some tables"_s
-                                << u"the same cluster member"_s;
+                                << kPassed << QString() << QString();
         QTest::newRow("Galera with MyISAM stores")
             << das300Id
             << Variables{{u"wsrep_on"_s, u"ON"_s}, {u"wsrep_provider"_s, u"/x/libgalera.so"_s}}
-            << kWarned << u"MyISAM tables of the stores"_s << u"eventStore/innoDb"_s;
+            << kFailed << u"MyISAM tables of the stores"_s << u"eventStore/innoDb"_s;
+        QTest::newRow("Galera that replicates MyISAM")
+            << das300Id
+            << Variables{{u"wsrep_on"_s, u"ON"_s},
+                         {u"wsrep_provider"_s, u"/x/libgalera.so"_s},
+                         {u"wsrep_mode"_s, u"REPLICATE_MYISAM"_s}}
+            << kPassed << QString() << QString();
         QTest::newRow("Galera without a provider")
             << das300Id << Variables{{u"wsrep_on"_s, u"ON"_s}, {u"wsrep_provider"_s, u"none"_s}}
             << kPassed << QString() << QString();

@@ -1,6 +1,7 @@
 #include "services/databases/databasecheck.h"
 
 #include "bundle/databasesql.h"
+#include "rules/urlproblems.h"
 #include "services/databases/databasefixes.h"
 #include "services/hostaddress.h"
 #include "support/oneline.h"
@@ -220,6 +221,19 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimit
                      localizedNumber(connectionsNeededOnServer)),
             {},
             facts};
+}
+
+QList<CheckResult> findUrlParameterIssues(const ProbeInput &input)
+{
+    ClusterPlan plan = input.plan;
+    if (!input.hostList.isEmpty())
+        plan.connection().host = input.hostList;
+    QList<CheckResult> issues;
+    for (const UrlProblem &problem :
+         findUrlProblems(plan, plan.connection(), identifyJar(plan.connection().driverJar)))
+        issues.append({problem.losesWrites ? ProbeStatus::Failed : ProbeStatus::Warned,
+                       problem.message, problem.remedy()});
+    return issues;
 }
 
 } // namespace das

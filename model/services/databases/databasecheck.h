@@ -137,4 +137,8 @@ struct ConnectionLimits {
 /// (facts: databases, connections).
 CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimits &limits);
 
+/// Returns the problems of the URL parameters for the whole list of hosts to which the host of
+/// `input` belongs.
+QList<CheckResult> findUrlParameterIssues(const ProbeInput &input);
+
 } // namespace das

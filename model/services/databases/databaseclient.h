@@ -35,6 +35,9 @@ struct DatabaseClient {
     Result<bool> (*createTables)(ProbeRun &run, const ProbeInput &input,
                                  const PlannedDatasource &datasource,
                                  const TableStatementsProvider &statements) = nullptr;
+    /// Returns whether the server is a primary, and not read-only. Fails if the connection or the
+    /// sign-in fails. This pointer is null if the driver takes no list of hosts.
+    ProbeResult<bool> (*isPrimary)(ProbeRun &run, const ProbeInput &input) = nullptr;
 };
 
 DatabaseClient mySqlClient();

@@ -5,24 +5,26 @@
 
 namespace das {
 
-QList<ProbeInput> splitInputByServer(const ProbeInput &input, FailoverHostSelection selection)
+QList<ProbeInput> splitInputByServer(const ProbeInput &input)
 {
-    QList<ProbeInput> inputsPerServer;
+    QList<ProbeInput> servers;
     for (const auto &[plan, secrets] : databaseServers(input.plan, input.secrets)) {
-        if (!unsupportedJdbcScheme(plan, plan.connection()).isEmpty())
-            continue;
-        ProbeInput serverInput = input;
-        serverInput.plan = plan;
-        serverInput.secrets = secrets;
-        const QList<DatabaseHost> hosts = hostsInFailoverOrder(plan.connection());
-        for (const DatabaseHost &host :
-             selection == FailoverHostSelection::AllHosts ? hosts : hosts.first(1)) {
-            serverInput.plan.connection().host = host.name;
-            serverInput.plan.connection().port = host.port;
-            inputsPerServer.append(serverInput);
-        }
+        if (unsupportedJdbcScheme(plan, plan.connection()).isEmpty())
+            servers.append({plan, input.profile, secrets});
     }
-    return inputsPerServer;
+    return servers;
+}
+
+QList<ProbeInput> splitInputByHost(const ProbeInput &server)
+{
+    QList<ProbeInput> hosts;
+    for (const DatabaseHost &host : hostsInFailoverOrder(server.plan.connection())) {
+        ProbeInput &input = hosts.emplaceBack(server);
+        input.hostList = server.plan.connection().host;
+        input.plan.connection().host = host.name;
+        input.plan.connection().port = host.port;
+    }
+    return hosts;
 }
 
 const ProductProfile &productProfileOrDefault(const ProbeInput &input)

@@ -5,13 +5,12 @@
 
 namespace das {
 
-/// Specifies which hosts to use if a database connection lists several hosts for failover.
-enum class FailoverHostSelection : quint8 { AllHosts, FirstHostOnly };
+/// Returns one copy of `input` for each database server, which describes only that server. A list
+/// of failover hosts counts as one server. Servers of unsupported types are left out.
+QList<ProbeInput> splitInputByServer(const ProbeInput &input);
 
-/// Returns one copy of the connection test's `input` for each database host. Each copy describes
-/// only that host, so that the hosts can be handled separately. Database servers of unsupported
-/// types are left out.
-QList<ProbeInput> splitInputByServer(const ProbeInput &input, FailoverHostSelection selection);
+/// Returns one copy of `server`, a result of splitInputByServer(), for each of its failover hosts.
+QList<ProbeInput> splitInputByHost(const ProbeInput &server);
 
 /// Returns the description of the WSO2 product that the tested plan uses, or an empty description
 /// if the product is unknown.

@@ -1,6 +1,7 @@
 #include "services/databases/databaseclient.h"
 
 #include "rules/ruletools.h"
+#include "services/blocking.h"
 #include "services/databases/databasehosts.h"
 #include "services/jdbc/jdbcclient.h"
 #include "services/probecatalog.h"
@@ -34,23 +35,56 @@ void testOracle(ProbeRun &run, const ProbeInput &input)
                Text::tr("Install Java on this computer, and choose the JDBC driver in the plan"));
 }
 
+/// Tests the host at `index` of a failover list. That it is down or read-only is no failure while
+/// the driver would use another host that accepts writes.
+void testHostOfList(ProbeRun &run, const QList<ProbeInput> &hosts, qsizetype index)
+{
+    ProbeInput input = hosts[index];
+    const DatabaseType &type = *input.plan.connection().type;
+    const DatabaseClient client = databaseClientFor(type);
+    if (hosts.size() == 1 || client.isPrimary == nullptr)
+        return client.test(run, input);
+    QList<ProbeResult<bool>> answers(hosts.size());
+    runInParallel(hosts.size(), [&](qsizetype i) {
+        ProbeRun shortRun = run.withSeparateTimeout(run.budget() / 2);
+        answers[i] = client.isPrimary(shortRun, hosts[i]);
+    });
+    // Connector/J does not skip a read-only server (facts: databases, several hosts).
+    const auto used = std::ranges::find_if(answers, [&type](const ProbeResult<bool> &answer) {
+        return answer && (*answer || isMySql(type));
+    });
+    const qsizetype usedIndex = used - answers.begin();
+    input.isSpareHost = used != answers.end() && **used && usedIndex != index;
+    const ProbeResult<bool> &answer = answers[index];
+    if (!input.isSpareHost || answer || answer.error().kind != ProbeError::Kind::Unreachable)
+        return client.test(run, input);
+    run.report(kServerCheckId, ProbeStatus::Warned, answer.error().summary,
+               Text::tr("%1 works, but could not fail over to this server")
+                   .arg(databaseHostAndPort(hosts[usedIndex].plan.connection())));
+    run.skipRemainingChecks(Text::tr("Requires the server"));
+}
+
 QList<ProbeTask> createDatabaseTestTasks(const ProbeInput &input)
 {
     QList<ProbeTask> tasks;
-    for (const ProbeInput &serverInput :
-         splitInputByServer(input, FailoverHostSelection::AllHosts)) {
-        const DatabaseConnection &server = serverInput.plan.connection();
-        if (server.host.isEmpty() || !isValidPortNumber(server.port))
-            continue;
-        const DatabaseClient client = databaseClientFor(*server.type);
+    for (const ProbeInput &server : splitInputByServer(input)) {
+        const DatabaseClient client = databaseClientFor(*server.plan.connection().type);
         QList<ProbeCheck> checks = databaseChecks();
         checks.removeIf([&client](const ProbeCheck &check) {
             return !client.checks.isEmpty() && !client.checks.contains(check.id);
         });
-        tasks.append({kDatabaseProbeName, databaseHostAndPort(server),
-                      connectionPlanKey(server, "host"_L1), checks,
-                      plannedHostAddresses(input.plan), allPasswords(serverInput),
-                      [serverInput, client](ProbeRun &run) { client.test(run, serverInput); }});
+        QList<ProbeInput> hosts = splitInputByHost(server);
+        hosts.removeIf([](const ProbeInput &host) {
+            return host.plan.connection().host.isEmpty() ||
+                   !isValidPortNumber(host.plan.connection().port);
+        });
+        for (qsizetype i = 0; i < hosts.size(); ++i) {
+            const DatabaseConnection &connection = hosts.at(i).plan.connection();
+            tasks.append({kDatabaseProbeName, databaseHostAndPort(connection),
+                          connectionPlanKey(connection, "host"_L1), checks,
+                          plannedHostAddresses(input.plan), allPasswords(server),
+                          [hosts, i](ProbeRun &run) { testHostOfList(run, hosts, i); }});
+        }
     }
     return tasks;
 }

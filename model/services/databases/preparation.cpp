@@ -20,6 +20,27 @@ ProbeRun createSilentProbeRun(const ProbeInput &input, std::chrono::milliseconds
     return {task, timeBudget, {}, isCancelled};
 }
 
+/// Returns `server` with only the first of its failover hosts that accepts writes. Fails with the
+/// answer of each host if none does.
+Result<ProbeInput> findPrimaryHost(const ProbeInput &server, const CancelCheck &isCancelled)
+{
+    const QList<ProbeInput> hosts = splitInputByHost(server);
+    if (hosts.size() == 1)
+        return hosts.first();
+    QStringList answers;
+    for (const ProbeInput &host : hosts) {
+        ProbeRun run = createSilentProbeRun(host, kDefaultProbeTimeout, isCancelled);
+        const ProbeResult<bool> isPrimary =
+            databaseClientFor(*host.plan.connection().type).isPrimary(run, host);
+        if (isPrimary.value_or(false))
+            return host;
+        answers.append(
+            isPrimary ? Text::tr("%1 is read-only").arg(databaseHostAndPort(host.plan.connection()))
+                      : isPrimary.error().summary);
+    }
+    return fail(Text::tr("No host of the list accepts writes: %1").arg(answers.join(u"; "_s)));
+}
+
 /// Creates the missing databases on the single server of `input`.
 Result<> createDatabasesOnServer(const ProbeInput &input, std::chrono::milliseconds timeBudget,
                                  const CancelCheck &isCancelled, QStringList &createdDatabases)
@@ -103,12 +124,13 @@ Result<QStringList> createMissingDatabases(const ProbeInput &input,
                                            const CancelCheck &isCancelled)
 {
     QStringList createdDatabases;
-    for (const ProbeInput &server :
-         splitInputByServer(input, FailoverHostSelection::FirstHostOnly)) {
+    for (const ProbeInput &server : splitInputByServer(input)) {
         if (!canCreateDatabases(*server.plan.connection().type))
             continue;
         const Result<> result =
-            createDatabasesOnServer(server, timeBudget, isCancelled, createdDatabases);
+            findPrimaryHost(server, isCancelled).and_then([&](const ProbeInput &host) {
+                return createDatabasesOnServer(host, timeBudget, isCancelled, createdDatabases);
+            });
         if (!result) {
             Error error = result.error();
             if (!createdDatabases.isEmpty())
@@ -125,12 +147,13 @@ Result<QStringList> createMissingTables(const ProbeInput &input, const TableScri
                                         const CancelCheck &isCancelled)
 {
     QStringList databasesWithNewTables;
-    for (const ProbeInput &server :
-         splitInputByServer(input, FailoverHostSelection::FirstHostOnly)) {
+    for (const ProbeInput &server : splitInputByServer(input)) {
         if (databaseClientFor(*server.plan.connection().type).createTables == nullptr)
             continue;
         const Result<> result =
-            createTablesOnServer(server, scripts, isCancelled, databasesWithNewTables);
+            findPrimaryHost(server, isCancelled).and_then([&](const ProbeInput &host) {
+                return createTablesOnServer(host, scripts, isCancelled, databasesWithNewTables);
+            });
         if (!result)
             return tl::unexpected(result.error());
     }

@@ -156,11 +156,26 @@ void testMySql(ProbeRun &run, const ProbeInput &input)
     runServerChecks(run, input, *server);
 }
 
+ProbeResult<bool> isMySqlPrimary(ProbeRun &run, const ProbeInput &input)
+{
+    const auto credentials = performMySqlHandshake(run, input.plan.connection())
+                                 .and_then([&](const MySqlHandshake &handshake) {
+                                     return prepareMySqlSignIn(run, input, handshake);
+                                 });
+    if (!credentials)
+        return tl::unexpected(credentials.error());
+    MySqlSession session(run);
+    MySqlServer server;
+    if (!session.open(*credentials) || !readMySqlVariables(session, server))
+        return tl::unexpected(describeLastMySqlError(session, input, run));
+    return !server.isVariableOn(u"read_only"_s) && !server.isVariableOn(u"innodb_read_only"_s);
+}
+
 } // namespace
 
 DatabaseClient mySqlClient()
 {
-    return {{}, testMySql, createMySqlDatabases, createMySqlTables};
+    return {{}, testMySql, createMySqlDatabases, createMySqlTables, isMySqlPrimary};
 }
 
 } // namespace das

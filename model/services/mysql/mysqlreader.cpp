@@ -130,7 +130,8 @@ bool readPrimaryKeys(MySqlSession &session, const ProbeInput &input, MySqlServer
 
 bool readMyIsamTables(MySqlSession &session, MySqlServer &server)
 {
-    if (!server.usesGroupReplication() || server.tables.isEmpty())
+    if (!(server.usesGroupReplication() || server.isGaleraWithoutMyIsam()) ||
+        server.tables.isEmpty())
         return true;
     QStringList names;
     for (const QString &name : server.tables.keys())

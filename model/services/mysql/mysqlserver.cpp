@@ -115,6 +115,14 @@ bool MySqlServer::usesGroupReplication() const
     return !variables.value(u"group_replication_group_name"_s).isEmpty();
 }
 
+bool MySqlServer::isGaleraWithoutMyIsam() const
+{
+    const QString provider = variables.value(u"wsrep_provider"_s);
+    return isVariableOn(u"wsrep_on"_s) && !provider.isEmpty() && provider != "none"_L1 &&
+           !isVariableOn(u"wsrep_replicate_myisam"_s) &&
+           !variables.value(u"wsrep_mode"_s).contains("REPLICATE_MYISAM"_L1);
+}
+
 bool MySqlServer::requiresPrimaryKeys() const
 {
     return usesGroupReplication() || isVariableOn(u"sql_require_primary_key"_s) ||

@@ -59,7 +59,7 @@ struct MySqlServer {
     /// primary key, each as a quoted "database.table".
     QStringList tablesWithPrimaryKey;
     /// The quoted, qualified names of the MyISAM tables in the planned databases. They are read
-    /// only if the server uses group replication.
+    /// only if the server cannot replicate them.
     QStringList myIsamTables;
     MySqlTestWriteResult testWriteResult;
     /// The maximum size of one character in bytes, keyed by character set name.
@@ -88,6 +88,8 @@ struct MySqlServer {
     /// server rejects the date 0000-00-00 that the standard script contains.
     bool needsMySql57TableScript() const;
     bool usesGroupReplication() const;
+    /// Returns whether the server is a member of a Galera cluster that does not replicate MyISAM.
+    bool isGaleraWithoutMyIsam() const;
     /// Returns whether every table needs a primary key on this server. Group replication requires
     /// one, and so do the settings sql_require_primary_key and innodb_force_primary_key.
     bool requiresPrimaryKeys() const;

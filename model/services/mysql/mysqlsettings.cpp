@@ -135,12 +135,16 @@ bool userCanBypassReadOnlyMode(const MySqlServer &server)
     });
 }
 
-QList<CheckResult> findReadOnlyIssues(const MySqlServer &server)
+QList<CheckResult> findReadOnlyIssues(const ProbeInput &input, const MySqlServer &server)
 {
     const bool isReadOnlyEvenForAdmins =
         server.isVariableOn(u"super_read_only"_s) || server.isVariableOn(u"innodb_read_only"_s);
     if (!isReadOnlyEvenForAdmins && !server.isVariableOn(u"read_only"_s))
         return {};
+    if (input.isSpareHost)
+        return {{ProbeStatus::Warned, Text::tr("The server is read-only"),
+                 Text::tr("The driver does not skip a read-only server. After a failover, writes "
+                          "fail until you turn off read_only")}};
     return {{isReadOnlyEvenForAdmins || !userCanBypassReadOnlyMode(server) ? ProbeStatus::Failed
                                                                            : ProbeStatus::Warned,
              Text::tr("The server is read-only"),
@@ -248,7 +252,7 @@ CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &serv
 {
     const ProductProfile &profile = productProfileOrDefault(input);
     const bool usesMySql57TableScript = server.needsMySql57TableScript();
-    QList<CheckResult> issues = findReadOnlyIssues(server);
+    QList<CheckResult> issues = findReadOnlyIssues(input, server) + findUrlParameterIssues(input);
     QJsonObject tableStatusByDatabase;
     QStringList scriptsToRun;
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {

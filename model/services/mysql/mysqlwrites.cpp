@@ -36,12 +36,6 @@ bool usesStatementBasedBinlog(const MySqlServer &server)
            server.variables.value(u"binlog_format"_s) == "STATEMENT"_L1;
 }
 
-bool isGaleraMember(const MySqlServer &server)
-{
-    const QString provider = server.variables.value(u"wsrep_provider"_s);
-    return server.isVariableOn(u"wsrep_on"_s) && !provider.isEmpty() && provider != "none"_L1;
-}
-
 /// Returns the statements of the test write, or an empty list if no safe write is possible.
 QStringList testWriteStatements(const ProbeInput &input, const MySqlServer &server)
 {
@@ -112,21 +106,24 @@ QList<CheckResult> findNewMyIsamTableIssues(const ProbeInput &input, const MySql
         return issue(
             ProbeStatus::Failed,
             Text::tr("Group replication refuses writes to the MyISAM tables of the stores"));
-    if (isGaleraMember(server))
-        return issue(ProbeStatus::Warned,
+    if (server.isGaleraWithoutMyIsam())
+        return issue(ProbeStatus::Failed,
                      Text::tr("Galera does not replicate the MyISAM tables of the stores"));
     return {};
 }
 
-/// Reports existing tables that group replication refuses to write to. DAS Setup does not alter
-/// them, because that locks and rebuilds tables that contain data.
+/// Reports existing tables that group replication or Galera cannot replicate. DAS Setup does not
+/// alter them, because that locks and rebuilds tables that contain data.
 QList<CheckResult> findUnreplicableTableIssues(const MySqlServer &server)
 {
     QList<CheckResult> issues;
-    if (server.usesGroupReplication() && !server.myIsamTables.isEmpty())
+    if ((server.usesGroupReplication() || server.isGaleraWithoutMyIsam()) &&
+        !server.myIsamTables.isEmpty())
         issues.append(
             {ProbeStatus::Failed,
-             Text::tr("Group replication refuses writes to these MyISAM tables: %1")
+             (server.usesGroupReplication()
+                  ? Text::tr("Group replication refuses writes to these MyISAM tables: %1")
+                  : Text::tr("Galera does not replicate these MyISAM tables: %1"))
                  .arg(abbreviatedList(server.myIsamTables)),
              Text::tr("Run this for each of these tables: %1")
                  .arg(u"ALTER TABLE %1 ENGINE=InnoDB"_s.arg(server.myIsamTables.first()))});
@@ -220,17 +217,8 @@ MySqlTestWriteResult performTestWrite(MySqlSession &session, const ProbeInput &i
 
 QList<CheckResult> findIssuesThatBlockWrites(const ProbeInput &input, const MySqlServer &server)
 {
-    QList<CheckResult> issues =
-        findTestWriteIssues(server) + findNewMyIsamTableIssues(input, server) +
-        findPrimaryKeyRequirementIssues(input, server) + findUnreplicableTableIssues(server);
-    if (isGaleraMember(server))
-        issues.append(
-            {ProbeStatus::Warned,
-             Text::tr(
-                 "The server belongs to a Galera cluster, but some tables have no primary key"),
-             Text::tr(
-                 "Use a server with a simple replica, or the same cluster member for all nodes")});
-    return issues;
+    return findTestWriteIssues(server) + findNewMyIsamTableIssues(input, server) +
+           findPrimaryKeyRequirementIssues(input, server) + findUnreplicableTableIssues(server);
 }
 
 } // namespace das

@@ -169,7 +169,7 @@ CheckResult testJdbcDriver(ProbeRun &run, const ProbeInput &input,
                            const QStringList &missingDatabaseNames)
 {
     CheckResult result = checkJdbcDriver(input, needsScram);
-    if (result.status == ProbeStatus::Failed)
+    if (result.status == ProbeStatus::Failed || input.isSpareHost) // The driver refuses a standby.
         return result;
     if (const std::optional<CheckResult> refusal =
             findRefusedStartupParameter(run, input, handshake))
@@ -240,11 +240,33 @@ void testPostgres(ProbeRun &run, const ProbeInput &input)
     run.skipRemainingChecks(Text::tr("Requires the sign-in"));
 }
 
+ProbeResult<bool> isPostgresPrimary(ProbeRun &run, const ProbeInput &input)
+{
+    const DatabaseConnection &connection = input.plan.connection();
+    const PostgresHandshakeResult handshake =
+        performPostgresHandshake(run, connection, plannedDatasources(input), connection.user);
+    if (!handshake)
+        return tl::unexpected(handshake.error().fault);
+    const SqlSession session{handshake->database,
+                             connection.user,
+                             mainDatabasePassword(input),
+                             {u"SHOW transaction_read_only"_s},
+                             handshake->fallbackDatabase};
+    const auto reply = runPostgresSessions(run, connection, *handshake, {session});
+    if (!reply || !reply->hasDriver)
+        return tl::unexpected(
+            ProbeError{reply ? missingPostgresDriverHint() : reply.error().text()});
+    const SqlSessionResult &result = reply->sessionResults.first();
+    if (const auto fault = findPostgresSessionError(run, connection, session, result))
+        return tl::unexpected(*fault);
+    return result.rowsPerStatement.value(0).value(0).value(0) == "off"_L1;
+}
+
 } // namespace
 
 DatabaseClient postgresClient()
 {
-    return {{}, testPostgres, createPostgresDatabases, createPostgresTables};
+    return {{}, testPostgres, createPostgresDatabases, createPostgresTables, isPostgresPrimary};
 }
 
 } // namespace das

@@ -3,7 +3,6 @@
 #include "bundle/databasesql.h"
 #include "pack/jars.h"
 #include "plan/databases.h"
-#include "rules/ruletools.h"
 #include "support/text.h"
 
 #include <QJsonArray>
@@ -163,17 +162,13 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
             scriptsToRun.append(script);
     }
     const QJsonObject facts{{u"tables"_s, tables}, {u"acceptedWrite"_s, server.hasPassedWriteTest}};
-    const QString targetServerType =
-        urlOption(input.plan.connection().urlOptions, u"targetServerType"_s);
-    if (!server.isWritable && targetServerType.isEmpty())
+    if (!server.isWritable && !input.isSpareHost)
         return {ProbeStatus::Failed, Text::tr("The server is read-only"),
-                Text::tr("Enter the primary server, not a standby. Or add targetServerType=primary "
-                         "to the JDBC URL"),
-                facts};
+                Text::tr("Enter the primary server, or all servers as a list of hosts"), facts};
     constexpr int kFirstPostgresWithUpsert = 90500;
     const bool productUsesUpsert =
         input.profile == nullptr || input.profile->traits.hasWriteOptimizedStore;
-    QList<CheckResult> issues = server.writeTestIssues;
+    QList<CheckResult> issues = server.writeTestIssues + findUrlParameterIssues(input);
     if (server.serverVersionNum < kFirstPostgresWithUpsert && productUsesUpsert)
         issues.append(
             {ProbeStatus::Warned,
