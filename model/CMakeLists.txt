@@ -13,6 +13,7 @@ set(sources
     plan/databaseservers.cpp
     plan/databasetypes.cpp
     plan/databaseurls.cpp
+    plan/hdfs.cpp
     plan/hostnames.cpp
     plan/issue.cpp
     plan/jsontree.cpp

@@ -1,6 +1,7 @@
 #include "bundle/connections.h"
 
 #include "plan/databaseservers.h"
+#include "plan/hdfs.h"
 #include "support/text.h"
 
 #include <QSet>
@@ -70,8 +71,10 @@ QList<NetworkEndpoint> externalServiceEndpoints(const ProductProfile &profile,
         for (const QString &host : plan.eventStore.zookeeperQuorum)
             connections.append({host, zookeeperPort, Text::tr("ZooKeeper of HBase")});
         connections.append(endpointFromHostAndPort(plan.eventStore.hbaseMaster, u"HBase master"_s));
-        if (profile.traits.hasAnalyticsFileSystem)
-            connections.append(endpointFromUrl(plan.eventStore.hdfs, u"HDFS NameNode"_s));
+        if (profile.traits.hasAnalyticsFileSystem) {
+            for (const QUrl &url : nameNodeUrls(plan.eventStore))
+                connections.append(endpointFromUrl(url.toString(), u"HDFS NameNode"_s));
+        }
         connections += regionServerAndDataNodeEndpoints(profile, plan);
     }
     if (plan.deploymentSync.kind == DeploymentSyncKind::Svn)

@@ -9,6 +9,7 @@
 #include "pack/keytool.h"
 #include "pack/previoushome.h"
 #include "plan/databaseservers.h"
+#include "plan/hdfs.h"
 #include "profile/purging.h"
 #include "profile/startline.h"
 #include "rules/ruletools.h"
@@ -110,9 +111,9 @@ QString hadoopRequirements(const ProductProfile &profile, const ClusterPlan &pla
             escapedMarkdown(plan.eventStore.zookeeperQuorum.join(u", "_s)),
             QString::number(plan.eventStore.zookeeperPort));
     if (profile.traits.hasAnalyticsFileSystem)
-        lines +=
-            u"- HDFS (Hadoop 2.6.0 or later) at %1. Wait until it has left safe mode. Section "
-            "2 creates its index folder `/_data`.\n"_s.arg(escapedMarkdown(plan.eventStore.hdfs));
+        lines += u"- HDFS (Hadoop 2.6.0 or later) at %1. Wait until it has left safe mode. Section "
+                 "2 creates its index folder `/_data`.\n"_s.arg(
+                     escapedMarkdown(hdfsFileSystemUrl(plan.eventStore)));
     return lines;
 }
 

@@ -2,6 +2,7 @@
 
 #include "plan/databases.h"
 #include "plan/databaseservers.h"
+#include "plan/hdfs.h"
 #include "support/text.h"
 
 #include <QSet>
@@ -69,11 +70,16 @@ TopologyService hBaseService(const ClusterPlan &plan, const TopologyState &state
 
 TopologyService hdfsService(const ClusterPlan &plan, const TopologyState &state)
 {
-    const QUrl url(plan.eventStore.hdfs);
+    const QList<QUrl> urls = nameNodeUrls(plan.eventStore);
+    QStringList hosts;
+    for (const QUrl &url : urls)
+        hosts.append(url.host());
     TopologyService service =
         makeTopologyService(kHdfsCardId, u"eventStore/hdfs"_s, u"disks"_s, u"HDFS"_s, state);
-    service.host = url.host();
-    service.link = protocolAndPortLabel(u"RPC"_s, url.port());
+    service.host = hosts.join(u", "_s);
+    if (urls.size() > 1)
+        service.detail = Text::tr("%n NameNodes", nullptr, int(urls.size()));
+    service.link = protocolAndPortLabel(u"RPC"_s, urls.first().port());
     return service;
 }
 

@@ -105,6 +105,19 @@ void inferImplicitPlanSettings(ImportState &state)
                         Text::tr("the external Spark master"));
 }
 
+void importNameNodes(ImportState &state)
+{
+    NodeValues values;
+    for (const ImportedInstallation &home : std::as_const(state.homes)) {
+        if (const QStringList nameNodes = nameNodesIn(home.names.hdfsProperties);
+            !nameNodes.isEmpty())
+            values.append(
+                {&home, {nameNodes.join(u','), home.settingValue(u"hdfsFs.url"_s).place}});
+    }
+    importMajorityValue(state, u"eventStore/nameNodes"_s, values, u"import.hdfs.url"_s,
+                        Text::tr("the NameNodes"));
+}
+
 /// Returns true if all nodes are already configured to store events with MySQL's InnoDB engine.
 /// Returns false if the InnoDB option (eventStore/innoDb) does not apply to this cluster.
 bool allNodesStoreEventsInInnoDb(const ImportState &state)
@@ -181,6 +194,7 @@ void importSettings(ImportState &state)
             importSettingOfEditRule(state, editRule);
     }
     inferImplicitPlanSettings(state);
+    importNameNodes(state);
     state.plan.eventStore.innoDb = allNodesStoreEventsInInnoDb(state);
     importDatasourceSettings(state);
     importSvnCommitterNode(state);

@@ -284,6 +284,17 @@ void collectRecordStoreNames(Home &home)
     }
 }
 
+void readHdfsProperties(PackFiles &files, Home &home)
+{
+    const QString path =
+        u"/datasources-configuration/datasources/datasource[name='%1']/definition/configuration/property"_s
+            .arg(home.names.hdfsDatasourceName);
+    for (const ConfigElement &property :
+         files.xmlDocument(u"datasources/analytics-datasources.xml"_s).findAll(path))
+        home.names.hdfsProperties.insert(property.value(u"/name"_s).text.trimmed(),
+                                         property.value(u"/value"_s).text.trimmed());
+}
+
 } // namespace
 
 const InstalledDatasource *Home::findDatasource(QString DatasourceInfo::*key,
@@ -331,6 +342,8 @@ Home readHome(PackFiles &files, const ProductProfile &profile)
     collectDatasourceNames(home);
     collectRegistryElementNames(home);
     collectRecordStoreNames(home);
+    if (profile.traits.hasAnalyticsFileSystem)
+        readHdfsProperties(files, home);
     if (const ConfigValue count = files.value(u"tasks.serverCount"_s); count.exists)
         home.names.taskServerCount = count.text.toInt();
     if (home.isClustered && files.value(u"spark.master"_s).text == "local"_L1)

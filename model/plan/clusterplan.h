@@ -183,6 +183,9 @@ struct EventStorePlan {
     QString znodeParent = kDefaultZnodeParent;
     QString hdfs;       ///< The NameNode URL as "hdfs://host:port". Only DAS 3.0.0 uses HDFS.
     QString dfsDataDir; ///< The value of Hadoop's dfs.data.dir. Only DAS 3.0.0 uses HDFS.
+    /// The NameNodes of a highly available HDFS, each as "host:port". `hdfs` then has the name of
+    /// their nameservice in place of a host.
+    QStringList nameNodes;
     /// The number of days after which the servers delete raw events. With 0, the purging settings
     /// of the installation folders stay unchanged.
     int eventRetentionDays = 0;

@@ -240,6 +240,13 @@ constexpr Setting kEventStoreSettings[]{
      .label = QT_TRANSLATE_NOOP("das", "HDFS NameNod&e"),
      .help = QT_TRANSLATE_NOOP("das", "Sets fs.default.name in analytics-datasources.xml: hdfs://, "
                                       "host and port of the NameNode.")},
+    {.key = "nameNodes"_L1,
+     .accessor = kStructMemberAccessor<&EventStorePlan::nameNodes>,
+     .presence = OmittedIfDefault,
+     .label = QT_TRANSLATE_NOOP("das", "NameNodes for failover"),
+     .help = QT_TRANSLATE_NOOP(
+         "das", "If HDFS has an active and a standby NameNode, enter both as host:port, separated "
+                "by a comma. The nodes then follow a failover.")},
     {.key = "dfsDataDir"_L1,
      .accessor = kStructMemberAccessor<&EventStorePlan::dfsDataDir>,
      .presence = Optional,

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "plan/hdfs.h"
+#include "profile/poolsettings.h"
 #include "profile/productprofile.h"
 
 #include <QSet>
@@ -61,6 +63,7 @@ struct InstalledSettings {
     /// The name of the HBase datasource of the event store.
     QString hbaseDatasourceName = u"WSO2_ANALYTICS_RS_DB_HBASE"_s;
     QString hdfsDatasourceName = u"WSO2_ANALYTICS_FS_DB_HDFS"_s;
+    HadoopProperties hdfsProperties; ///< The properties of that datasource.
     /// The <remoteInstance> element for the shared registry, which is mounted at
     /// /_system/governance.
     RegistryInstanceInfo sharedRegistry;

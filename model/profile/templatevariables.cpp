@@ -100,6 +100,17 @@ void addInstallationVariables(TemplateVariables &variables,
         eventProcessorModesToDisable.append({{u"item.name"_s, mode}});
 }
 
+void addHdfsVariables(TemplateVariables &variables, const EventStorePlan &store,
+                      const InstalledSettings &installedSettings)
+{
+    variables.texts[u"eventStore.hdfs"_s] = hdfsFileSystemUrl(store);
+    const HadoopProperties properties =
+        missingNameNodeProperties(store, installedSettings.hdfsProperties);
+    QList<TextMap> &list = variables.lists[u"hdfs.nameNodeProperties"_s];
+    for (const auto &[name, value] : properties.asKeyValueRange())
+        list.append({{u"item.name"_s, name}, {u"item.value"_s, value}});
+}
+
 /// Returns the template variables that describe a file to copy to the nodes: its path, its name and
 /// the key of the plan setting that lists it, such as "deploymentSync/clientJars".
 TextMap templateVariablesForFile(const QString &path, const QString &planKey)
@@ -310,6 +321,7 @@ TemplateVariableBuilder::TemplateVariableBuilder(const ProductProfile &profile,
     addPlanSettingVariables(m_clusterWideVariables, "eventProcessor"_L1, plan.eventProcessor);
     addPlanSettingVariables(m_clusterWideVariables, "security"_L1, plan.security);
     addInstallationVariables(m_clusterWideVariables, installedSettings);
+    addHdfsVariables(m_clusterWideVariables, plan.eventStore, installedSettings);
     addJarListVariables(m_clusterWideVariables, plan);
     addKeystoreVariables(m_clusterWideVariables, secrets);
     addDeploymentSyncVariables(m_clusterWideVariables, plan, secrets, installedSettings);
@@ -383,6 +395,7 @@ const TemplateVariables &exampleTemplateVariables()
         plan.connection().driverJar = u"driver.jar"_s;
         plan.deploymentSync.kind = DeploymentSyncKind::Svn;
         plan.deploymentSync.clientJars = QStringList{u"svnkit-all.jar"_s, u"other.jar"_s};
+        plan.eventStore.nameNodes = QStringList{u"first:8020"_s, u"second:8020"_s};
         plan.nodes.emplaceBack().id = u"other"_s;
         InstalledSettings installedSettings;
         installedSettings.modesOverridingHighAvailability = QStringList{u"Single"_s};

@@ -1,3 +1,4 @@
+#include "plan/hdfs.h"
 #include "profile/purging.h"
 #include "rules/rules.h"
 #include "rules/ruletools.h"
@@ -117,7 +118,7 @@ bool allNodesHaveEditedAnalyticsConfig(const RuleInput &input)
 
 void checkMissingHdfsUrl(const RuleInput &input, Issues &issues)
 {
-    if (!usesHdfs(input) || !input.plan.eventStore.hdfs.isEmpty() ||
+    if (!usesHdfs(input) || !hdfsFileSystemUrl(input.plan.eventStore).isEmpty() ||
         allNodesHaveEditedAnalyticsConfig(input))
         return;
     Fix fix = manualFix(Text::tr("Enter hdfs://host:port of the NameNode"));
@@ -148,11 +149,41 @@ void checkHdfsUrlFormat(const RuleInput &input, Issues &issues)
                Text::tr("\"%1\" does not have the form hdfs://host:port").arg(hdfsUrl), {}, fix);
 }
 
+void checkNameNodeFormat(const RuleInput &input, Issues &issues)
+{
+    for (const QString &nameNode : input.plan.eventStore.nameNodes) {
+        if (usesHBase(input) && !isEndpoint(nameNode.trimmed()))
+            issues.add(u"eventStore/nameNodes"_s,
+                       Text::tr("\"%1\" does not have the form host:port").arg(nameNode), {},
+                       manualFix(Text::tr("Enter host:port")));
+    }
+}
+
+void checkSingleNameNode(const RuleInput &input, Issues &issues)
+{
+    QStringList nameNodes = input.plan.eventStore.nameNodes;
+    nameNodes.removeDuplicates();
+    if (usesHBase(input) && nameNodes.size() == 1)
+        issues.add(u"eventStore/nameNodes"_s, Text::tr("A failover needs two different NameNodes"),
+                   {}, manualFix(Text::tr("Enter the active and the standby NameNode")));
+}
+
+void checkNameservice(const RuleInput &input, Issues &issues)
+{
+    const EventStorePlan &store = input.plan.eventStore;
+    if (const QString url = hdfsFileSystemUrl(store);
+        usesHBase(input) && !store.hdfs.isEmpty() && url != store.hdfs)
+        issues.add(u"eventStore/hdfs"_s,
+                   Text::tr("The NameNodes for failover replace %1").arg(store.hdfs), {},
+                   {Text::tr("Use %1").arg(url),
+                    [url](ClusterPlan &plan) { plan.eventStore.hdfs = url; }});
+}
+
 void checkUnusedHdfsSettings(const RuleInput &input, Issues &issues)
 {
     const EventStorePlan &store = input.plan.eventStore;
     // With HBase, the status asks the NameNode even if the product itself does not connect to it.
-    const bool isUrlUnused = !store.hdfs.isEmpty() && !usesHBase(input);
+    const bool isUrlUnused = !hdfsFileSystemUrl(store).isEmpty() && !usesHBase(input);
     if (input.profile == nullptr || usesHdfs(input) || (!isUrlUnused && store.dfsDataDir.isEmpty()))
         return;
     issues.add(
@@ -162,8 +193,10 @@ void checkUnusedHdfsSettings(const RuleInput &input, Issues &issues)
             ? Text::tr("%1 stores its index files on the nodes.").arg(input.profile->title)
             : Text::tr("The events are stored in %1.").arg(input.plan.connection().type->title),
         {Text::tr("Remove the value"), [isUrlUnused](ClusterPlan &plan) {
-             if (isUrlUnused)
+             if (isUrlUnused) {
                  plan.eventStore.hdfs.clear();
+                 plan.eventStore.nameNodes.clear();
+             }
              plan.eventStore.dfsDataDir.clear();
          }});
 }
@@ -204,13 +237,12 @@ void checkUnlistedHadoopHostNames(const RuleInput &input, Issues &issues)
     reportMissingHostsEntry(hostFromEndpoint(store.hbaseMaster.trimmed()), missingHostAdvice);
     for (const QString &name : store.zookeeperQuorum)
         reportMissingHostsEntry(name.trimmed(), missingHostAdvice);
-    const QUrl hdfs(store.hdfs.trimmed());
-    if (usesHdfs(input))
-        reportMissingHostsEntry(
-            hdfs.host(), hdfs.port() > 0
-                             ? missingHostAdvice
-                             : Text::tr("Add it under Host names. For an HA nameservice, enter "
-                                        "the active NameNode as hdfs://host:port"));
+    for (const QUrl &nameNode : usesHdfs(input) ? nameNodeUrls(store) : QList<QUrl>())
+        reportMissingHostsEntry(nameNode.host(),
+                                nameNode.port() > 0
+                                    ? missingHostAdvice
+                                    : Text::tr("Add it under Host names. If it is a nameservice, "
+                                               "enter its NameNodes for failover"));
 }
 
 void checkInvalidHostEntryNames(const RuleInput &input, Issues &issues)
@@ -318,6 +350,9 @@ constexpr Rule kEventStoreRules[] = {
     {"hbase.master.format", Severity::Error, checkHBaseMasterFormat, "event store, hbase"},
     {"hdfs.missing", Severity::Error, checkMissingHdfsUrl, "event store, hdfs"},
     {"hdfs.format", Severity::Error, checkHdfsUrlFormat, "event store, hdfs"},
+    {"hdfs.name-nodes.format", Severity::Error, checkNameNodeFormat, "event store, hdfs"},
+    {"hdfs.name-nodes.single", Severity::Warning, checkSingleNameNode, "event store, hdfs"},
+    {"hdfs.nameservice", Severity::Hint, checkNameservice, "event store, hdfs"},
     {"hdfs.unused", Severity::Hint, checkUnusedHdfsSettings, "event store, hdfs"},
     {"hdfs.data-dir.not-absolute", Severity::Error, checkDfsDataDirIsAbsolute, "event store, hdfs"},
     {"hosts.unlisted", Severity::Warning, checkUnlistedHadoopHostNames, "clustering, host names"},

@@ -69,6 +69,7 @@ struct ProbeError {
         Other,
         Unreachable, ///< This client got no connection. Another client might get one.
         NotServing,  ///< The server itself has responded that it cannot do its work.
+        Standby,     ///< The server has responded that it waits to take over from another one.
     };
 
     QString summary;

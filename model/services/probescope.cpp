@@ -64,9 +64,11 @@ ProbeScope hadoopTestScope(const ProbeInput &input)
     scope.plan.eventStore.znodeParent = store.znodeParent;
     scope.plan.eventStore.hbaseMaster = store.hbaseMaster;
     scope.plan.eventStore.hdfs = store.hdfs;
+    scope.plan.eventStore.nameNodes = store.nameNodes;
     scope.plan.hosts = input.plan.hosts;
-    scope.addresses = plannedAddressesOfHosts(
-        store.zookeeperQuorum + QStringList{store.hbaseMaster, store.hdfs}, input.plan);
+    scope.addresses = plannedAddressesOfHosts(store.zookeeperQuorum + store.nameNodes +
+                                                  QStringList{store.hbaseMaster, store.hdfs},
+                                              input.plan);
     return scope;
 }
 

@@ -541,6 +541,17 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.eventStore.hdfs.clear(); });
     addRow("error hdfs.format eventStore/hdfs",
            [](ClusterPlan &plan) { plan.eventStore.hdfs = u"hbase1.example.com:9000"_s; });
+    addRow("error hdfs.name-nodes.format eventStore/nameNodes", [](ClusterPlan &plan) {
+        plan.eventStore.hdfs.clear();
+        plan.eventStore.nameNodes = {u"a.example:8020"_s, u"b.example"_s};
+    });
+    addRow("warning hdfs.name-nodes.single eventStore/nameNodes", [](ClusterPlan &plan) {
+        plan.eventStore.hdfs.clear();
+        plan.eventStore.nameNodes = {u"a.example:8020"_s, u"a.example:8020"_s};
+    });
+    addRow("hint hdfs.nameservice eventStore/hdfs", [](ClusterPlan &plan) {
+        plan.eventStore.nameNodes = {u"a.example:8020"_s, u"b.example:8020"_s};
+    });
     addRow("hint hdfs.unused eventStore/dfsDataDir",
            [](ClusterPlan &plan) { plan.product = u"wso2das-3.1.0"_s; });
     addRow("error hdfs.data-dir.not-absolute eventStore/dfsDataDir",

@@ -1,4 +1,5 @@
 """Uses the generated datasources with the clients of Hadoop 2.7.2 and HBase 1.2.0, on HDFS 2.7.2 and 3.3.6 and on HBase 1.2.0."""
+import shutil
 import signal
 import time
 
@@ -109,6 +110,49 @@ class HBase:
 
     def wait_until_ready(self):
         self.master.wait_for_line('Master has completed initialization')
+
+
+def run_failover():
+    """Runs two NameNodes that share their edit log through a folder, and whose nameservice has another name than that of the plan."""
+    data, namenode, servers = world.FOLDER / 'hdfs-pair', 'org.apache.hadoop.hdfs.server.namenode.NameNode', {}
+    (data / 'edits').mkdir(parents=True)
+    addresses = {'a': 'namenode:8020', 'b': 'master:8020'}
+    settings = {f'dfs_namenode_{kind}__address_pair_{name}': address.replace('8020', port)
+                for name, address in addresses.items() for kind, port in (('rpc', '8020'), ('http', '50070'))}
+
+    def command(name, *arguments):
+        write_configuration(f'conf-{name}', 'core-site.xml', fs_defaultFS='hdfs://pair', hadoop_tmp_dir=data / name)
+        folder = write_configuration(
+            f'conf-{name}', 'hdfs-site.xml', dfs_nameservices='pair', dfs_ha_namenodes_pair='a,b', dfs_ha_namenode_id=name, dfs_replication=1,
+            dfs_namenode_shared_edits_dir=f'file://{data}/edits', **settings)
+        return world.java_command('hadoop-2.7.2', *arguments, conf=folder)
+
+    def transition(name, state):
+        world.run_client(command(name, 'org.apache.hadoop.hdfs.tools.DFSHAAdmin', f'-transitionTo{state}', name))
+
+    def compare(state, expected_status):
+        plan = world.write_plan('namenodes', eventStore__nameNodes=list(addresses.values()))
+        result = world.test_connection(plan, 'hdfs', {'HADOOP_USER_NAME': 'root'})
+        client_result = world.run_client(world.java_command('hadoop-2.7.2', 'Files', world.datasource_folder(plan)), timeout=30)
+        world.print_row('HDFS with two NameNodes', state, result, client_result)
+        world.rows[-1] = result[0] == expected_status and client_result.startswith('ok') == (expected_status != 'failed')
+
+    world.run_client(command('a', namenode, '-format', '-nonInteractive'))
+    shutil.copytree(data / 'a', data / 'b')
+    for name, address in addresses.items():
+        servers[name] = world.Server(f'namenode-{name}', command(name, namenode), address.partition(':')[0], 8020)
+    servers['data'] = world.Server('datanode-pair', command('a', 'org.apache.hadoop.hdfs.server.datanode.DataNode'), 'namenode', 50010)
+    servers['data'].wait_for_line('uccessfully sent block report')
+    compare('both are on standby', 'failed')
+    transition('a', 'Active')
+    compare('the first is active', 'passed')
+    transition('a', 'Standby')
+    transition('b', 'Active')
+    compare('the second is active', 'passed')
+    servers.pop('a').stop(signal.SIGKILL)
+    compare('the first is dead', 'warned')
+    for server in servers.values():
+        server.stop(signal.SIGKILL)
 
 
 def run():

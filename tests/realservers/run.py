@@ -12,7 +12,8 @@ import svn
 import world
 import writes
 
-SETS = {'mysql': mysql.run, 'writes': writes.run, 'hazelcast': hazelcast.run, 'hadoop': hadoop.run, 'svn': svn.run}
+SETS = {'mysql': mysql.run, 'writes': writes.run, 'hazelcast': hazelcast.run, 'hadoop': hadoop.run, 'svn': svn.run,
+        'namenodes': hadoop.run_failover}
 
 world.set_up()
 print(f'  {"service":24} {"state":52} {"test":7} client')

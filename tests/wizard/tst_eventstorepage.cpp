@@ -308,7 +308,7 @@ void TestEventStorePage::tab_visits_the_fields_from_top_to_bottom()
     names.removeAll(QString());
     QCOMPARE(
         names.join(u' '),
-        u"hbaseRadio databaseRadio zookeeperQuorumEdit hdfsEdit hostsTable addHostButton pasteHostsButton keepDaysEdit advancedButton"_s);
+        u"hbaseRadio databaseRadio zookeeperQuorumEdit hdfsEdit nameNodesEdit hostsTable addHostButton pasteHostsButton keepDaysEdit advancedButton"_s);
 }
 
 void TestEventStorePage::navigating_to_a_host_setting_selects_its_row()

@@ -39,6 +39,7 @@ EventStorePage::EventStorePage(PlanSession &session)
     addStoreKindCards();
     addZooKeeperQuorumRow();
     m_zooKeeperQuorumRow->addLineEdit({u"eventStore/hdfs"_s, u"hdfsEdit"_s, kHostFieldWidthChars});
+    addNameNodesRow();
     addDatabaseRow();
     m_useInnoDbRow = m_form->addRow();
     m_useInnoDbRow->addCheckBox(u"eventStore/innoDb"_s, u"innoDbCheck"_s);
@@ -89,6 +90,7 @@ void EventStorePage::load(const ClusterPlan &plan)
     m_databaseCard->button()->setText(u'&' + plan.connection().type->title);
     m_zooKeeperQuorumRow->setVisible(isHBase);
     m_advancedSection->setVisible(isHBase);
+    m_nameNodesRow->setVisible(isHBase && (hasHdfs || !plan.eventStore.nameNodes.isEmpty()));
     m_dataFolderRow->setVisible(hasHdfs);
     m_zooKeeperQuorumRow->setFieldVisible(u"eventStore/hdfs"_s, hasHdfs);
     m_databaseRow->setVisible(!isHBase);
@@ -130,6 +132,28 @@ void EventStorePage::addStoreKindCards()
     connect(m_databaseCard, &ChoiceCard::chosen, this,
             [this] { setEventStoreKind(EventStoreKind::Database); });
     m_form->addLayout(ChoiceCard::createRow({m_hbaseCard, m_databaseCard}));
+}
+
+void EventStorePage::addNameNodesRow()
+{
+    const auto split = [](const QString &text) {
+        return QString(text).replace(u',', u' ').simplified().split(u' ', Qt::SkipEmptyParts);
+    };
+    // The field keeps its text while that lists the plan's NameNodes, so that a comma can be typed.
+    const auto read = [this, split](const ClusterPlan &plan) {
+        const QStringList &nameNodes = plan.eventStore.nameNodes;
+        return split(m_nameNodesEdit->text()) == nameNodes ? m_nameNodesEdit->text()
+                                                           : nameNodes.join(u", "_s);
+    };
+    m_nameNodesRow = m_form->addRow();
+    m_nameNodesEdit =
+        m_nameNodesRow->addLineEdit({.fieldKey = u"eventStore/nameNodes"_s,
+                                     .objectName = u"nameNodesEdit"_s,
+                                     .placeholder = tr("optional: host:port, host:port"),
+                                     .read = read,
+                                     .write = [split](ClusterPlan &plan, const QString &text) {
+                                         plan.eventStore.nameNodes = split(text);
+                                     }});
 }
 
 void EventStorePage::addZooKeeperQuorumRow()

@@ -5,6 +5,8 @@
 
 #include "page/planpage.h"
 
+class QLineEdit;
+
 namespace das {
 
 class ChoiceCard;
@@ -32,6 +34,7 @@ protected:
 private:
     void addStoreKindCards();
     void addZooKeeperQuorumRow();
+    void addNameNodesRow();
     void addAdvancedRows();
     void addDatabaseRow();
     void setEventStoreKind(EventStoreKind kind);
@@ -43,6 +46,8 @@ private:
     FormRow *m_databaseRow = nullptr;
     FormRow *m_useInnoDbRow = nullptr;
     QWidget *m_advancedSection = nullptr;
+    FormRow *m_nameNodesRow = nullptr;
+    QLineEdit *m_nameNodesEdit = nullptr;
     FormRow *m_dataFolderRow = nullptr;
     HostsPanel *m_hostsPanel;
     IssueStrip *m_issueStrip;

@@ -1,5 +1,6 @@
 #include "eventstore/hadoophosts.h"
 
+#include "plan/hdfs.h"
 #include "profile/productprofile.h"
 #include "rules/ruletools.h"
 #include "support/text.h"
@@ -41,8 +42,8 @@ QList<HadoopHost> hadoopHosts(const ClusterPlan &plan, bool includeNameNode)
         addServiceToHost(hosts, name.trimmed(), Text::tr("ZooKeeper"));
     addServiceToHost(hosts, hostFromEndpoint(store.hbaseMaster.trimmed()),
                      Text::tr("HBase master"));
-    if (includeNameNode)
-        addServiceToHost(hosts, QUrl(store.hdfs.trimmed()).host(), Text::tr("NameNode"));
+    for (const QUrl &url : includeNameNode ? nameNodeUrls(store) : QList<QUrl>())
+        addServiceToHost(hosts, url.host(), Text::tr("NameNode"));
     return hosts;
 }
 

@@ -1,6 +1,7 @@
 #include "session/derivedvalues.h"
 
 #include "plan/databases.h"
+#include "plan/hdfs.h"
 #include "profile/profilecatalog.h"
 #include "rules/ruletools.h"
 
@@ -36,6 +37,8 @@ QString deriveHbaseMaster(const ClusterPlan &plan)
 /// for products other than DAS 3.0.0, because they do not use HDFS (facts: event store, hdfs).
 QString deriveHdfsUrl(const ClusterPlan &plan)
 {
+    if (!plan.eventStore.nameNodes.isEmpty())
+        return kDefaultNameserviceUrl;
     const QString host = hostFromEndpoint(plan.eventStore.hbaseMaster);
     const ProductProfile *profile = host.isEmpty() ? nullptr : profileById(plan.product);
     return profile != nullptr && profile->traits.hasAnalyticsFileSystem

@@ -7,10 +7,11 @@
 #include "services/pings.h"
 
 #include "namenode.pb.h"
+#include "plan/hdfs.h"
 #include "support/text.h"
 
 #include <QLocale>
-#include <QRegularExpression>
+#include <QUrl>
 #include <QVersionNumber>
 
 #include <optional>
@@ -29,8 +30,6 @@ constexpr HadoopRpcMethod kVersionRpcMethod{
     "org.apache.hadoop.hdfs.server.protocol.NamenodeProtocol", "versionRequest"};
 constexpr HadoopRpcMethod kFileInfoRpcMethod{kHdfsClientProtocol, "getFileInfo"};
 constexpr int kSafeModeQueryAction = 3;
-/// The NameNode port that is used if the hdfs:// URL has none.
-constexpr int kDefaultNameNodePort = 8020;
 /// The default web ports of a NameNode: 9870 since Hadoop 3, and 50070 before.
 constexpr int kNameNodeWebPorts[] = {9870, 50070};
 /// The HDFS folder in which DAS 3.0.0 stores its indexes.
@@ -84,9 +83,10 @@ ProbeError withHintAboutHdfsUrl(const ProbeError &fault, ProbeRun &run, const Na
                                 const NameNodeAddress &target)
 {
     if (nameNode.isHostUnresolved() && !target.hasExplicitPort)
-        return {fault.summary,
-                Text::tr("For an HA nameservice, enter the active NameNode as host:port. "
-                         "DAS does not follow a failover")};
+        return {
+            fault.summary,
+            Text::tr(
+                "If it is a nameservice, enter its NameNodes for failover (eventStore/nameNodes)")};
     if (nameNode.isServerSilent() && isWebServer(run, target))
         return {Text::tr("%1 is not a NameNode, but a web server")
                     .arg(formatHostAndPort(target.host, target.port)),
@@ -143,6 +143,44 @@ void reportNameNodeVersion(ProbeRun &run, NameNode &nameNode, const HadoopReply 
                isVersionTooOld ? Text::tr("DAS needs Hadoop 2.6.0 or later") : QString(), facts);
 }
 
+QString standbyHint()
+{
+    return Text::tr(
+        "Enter both NameNodes for failover (eventStore/nameNodes), and make one of them active");
+}
+
+/// Returns the address of the first of `nameNodes` that is active, or an empty string.
+QString findActiveNameNode(ProbeRun &run, const QList<NameNodeAddress> &nameNodes)
+{
+    for (const NameNodeAddress &address : nameNodes) {
+        if (parseReplyBody<wire::FsStats>(
+                NameNode(run, address.host, address.port).call(kFileSystemStatisticsRpcMethod)))
+            return formatHostAndPort(address.host, address.port);
+    }
+    return {};
+}
+
+/// Reports a NameNode that is on standby or down, if one of `others` is active. Returns false, and
+/// reports nothing, in all other cases. `reply` is the NameNode's reply to a request for
+/// statistics.
+bool reportSpareNameNode(ProbeRun &run, const ProbeResult<HadoopReply> &reply,
+                         const QList<NameNodeAddress> &others)
+{
+    if (reply && !reply->failedWithException("StandbyException"_L1))
+        return false;
+    const QString active = findActiveNameNode(run, others);
+    if (active.isEmpty())
+        return false;
+    if (reply)
+        run.report(u"server"_s, ProbeStatus::Passed,
+                   Text::tr("A standby NameNode; %1 is active").arg(active));
+    else
+        run.report(u"server"_s, ProbeStatus::Warned, reply.error().summary,
+                   Text::tr("%1 works, but could not fail over to this server").arg(active));
+    run.skipRemainingChecks(Text::tr("Only the active NameNode provides this"));
+    return true;
+}
+
 /// Reports whether the NameNode is active, and returns true if it is. For a standby or observer
 /// NameNode, skips the remaining checks and returns false.
 bool checkNameNodeIsActive(ProbeRun &run, NameNode &nameNode, const HadoopReply &stats)
@@ -165,7 +203,7 @@ bool checkNameNodeIsActive(ProbeRun &run, NameNode &nameNode, const HadoopReply 
     run.failAndSkipRemaining(
         u"state"_s,
         {Text::tr("The NameNode is in state %1 and does not serve files").arg(state),
-         Text::tr("Enter the active NameNode in the plan")},
+         standbyHint()},
         Text::tr("Only the active NameNode provides this"), {{u"state"_s, state}});
     return false;
 }
@@ -319,13 +357,16 @@ void checkDataNodesReachable(ProbeRun &run, const NameNodeAddress &target)
                facts);
 }
 
-void testNameNode(ProbeRun &run, const NameNodeAddress &target)
+void testNameNode(ProbeRun &run, const NameNodeAddress &target,
+                  const QList<NameNodeAddress> &others)
 {
     // Give the NameNode calls 80% of the test's time limit. If they time out, the remaining time is
     // used to check whether the user entered the NameNode's web port instead of its RPC port.
     ProbeRun shortTimeoutRun = run.withSeparateTimeout(run.budget() * 4 / 5);
     NameNode nameNode(shortTimeoutRun, target.host, target.port);
     const ProbeResult<HadoopReply> stats = nameNode.call(kFileSystemStatisticsRpcMethod);
+    if (reportSpareNameNode(run, stats, others))
+        return;
     const ProbeError fault =
         stats ? findFatalErrorInReply(*stats, run, formatHostAndPort(target.host, target.port))
               : withHintAboutHdfsUrl(stats.error(), run, nameNode, target);
@@ -342,30 +383,45 @@ void testNameNode(ProbeRun &run, const NameNodeAddress &target)
     checkDataNodesReachable(run, target);
 }
 
+/// Returns `host`, which QUrl has converted to lower case, as the plan's host names spell it.
+QString hostAsPlanned(const QString &host, const ClusterPlan &plan)
+{
+    const auto entry = std::ranges::find(
+        plan.hosts, host, [](const HostEntry &planned) { return planned.name.toLower(); });
+    return entry == plan.hosts.end() ? host : entry->name;
+}
+
 QList<ProbeTask> createHdfsTestTasks(const ProbeInput &input)
 {
-    static const QRegularExpression pattern(u"\\Ahdfs://([^/:]+)(?::(\\d{1,5}))?/?\\z"_s);
     const EventStorePlan &store = input.plan.eventStore;
-    const QRegularExpressionMatch match = pattern.match(store.hdfs.trimmed());
     if (store.kind != EventStoreKind::HBase || input.profile == nullptr ||
-        !input.profile->traits.hasAnalyticsFileSystem || !match.hasMatch())
+        !input.profile->traits.hasAnalyticsFileSystem)
         return {};
-    const NameNodeAddress target{match.captured(1),
-                                 match.captured(2).isEmpty() ? kDefaultNameNodePort
-                                                             : match.captured(2).toInt(),
-                                 !match.captured(2).isEmpty()};
-    return {{u"hdfs"_s,
-             formatHostAndPort(target.host, target.port),
-             u"eventStore/hdfs"_s,
-             {{u"server"_s, Text::tr("Server")},
-              {u"state"_s, Text::tr("State")},
-              {u"safe-mode"_s, Text::tr("Safe mode")},
-              {u"capacity"_s, Text::tr("Capacity")},
-              {u"writing"_s, Text::tr("Writing")},
-              {u"data-nodes"_s, Text::tr("DataNodes")}},
-             plannedHostAddresses(input.plan),
-             {},
-             [target](ProbeRun &run) { testNameNode(run, target); }}};
+    QList<NameNodeAddress> nameNodes;
+    for (const QUrl &url : nameNodeUrls(store)) {
+        if (url.isValid() && url.scheme() == "hdfs"_L1 && !url.host().isEmpty() &&
+            url.path().size() <= 1)
+            nameNodes.append({hostAsPlanned(url.host(), input.plan), url.port(kDefaultNameNodePort),
+                              url.port() >= 0});
+    }
+    QList<ProbeTask> tasks;
+    for (qsizetype i = 0; i < nameNodes.size(); ++i) {
+        QList<NameNodeAddress> others = nameNodes;
+        const NameNodeAddress target = others.takeAt(i);
+        tasks.append({u"hdfs"_s,
+                      formatHostAndPort(target.host, target.port),
+                      store.nameNodes.isEmpty() ? u"eventStore/hdfs"_s : u"eventStore/nameNodes"_s,
+                      {{u"server"_s, Text::tr("Server")},
+                       {u"state"_s, Text::tr("State")},
+                       {u"safe-mode"_s, Text::tr("Safe mode")},
+                       {u"capacity"_s, Text::tr("Capacity")},
+                       {u"writing"_s, Text::tr("Writing")},
+                       {u"data-nodes"_s, Text::tr("DataNodes")}},
+                      plannedHostAddresses(input.plan),
+                      {},
+                      [target, others](ProbeRun &run) { testNameNode(run, target, others); }});
+    }
+    return tasks;
 }
 
 } // namespace
@@ -387,7 +443,7 @@ ProbeError pingNameNode(ProbeRun &run, const QString &host, int port)
     const auto statistics = parseReplyBody<wire::FsStats>(reply);
     if (!statistics)
         return {Text::tr("The NameNode is in state %1 and does not serve files").arg("standby"_L1),
-                Text::tr("Enter the active NameNode in the plan")};
+                standbyHint(), ProbeError::Kind::Standby};
     if (const CheckResult space = checkHdfsSpace(*statistics); space.status == ProbeStatus::Failed)
         return {space.summary, space.hint, ProbeError::Kind::NotServing};
     if (const auto safeMode = parseReplyBody<wire::SafeModeReply>(querySafeMode(nameNode));

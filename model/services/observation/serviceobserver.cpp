@@ -1,6 +1,7 @@
 #include "services/observation/serviceobserver.h"
 
 #include "plan/databaseservers.h"
+#include "plan/hdfs.h"
 #include "rules/ruletools.h"
 #include "services/blocking.h"
 #include "services/databases/databasehosts.h"
@@ -81,13 +82,30 @@ ServiceState withResult(ServiceState server, ServiceHealth health, const QString
 }
 
 /// Returns the state of a server that was reached. `error` is the result of its ping.
-ServiceState withResponse(const ServiceState &server, const ProbeError &error)
+ServiceState withResponse(ServiceState server, const ProbeError &error)
 {
+    server.isStandby = error.kind == ProbeError::Kind::Standby;
     if (error.summary.isEmpty())
         return withResult(server, ServiceHealth::Up, {});
     const bool isDown = error.kind == ProbeError::Kind::NotServing;
     return withResult(server, isDown ? ServiceHealth::Down : ServiceHealth::Unknown, error.summary,
                       error.hint);
+}
+
+/// A standby NameNode is up beside an active one, and down if no other one can be active.
+void judgeStandbyNameNodes(QList<ServiceState> &services)
+{
+    const auto hasOtherNameNode = [&services](ServiceHealth health) {
+        return std::ranges::any_of(std::as_const(services), [health](const ServiceState &other) {
+            return other.kind == ServiceKind::Hdfs && !other.isStandby && other.health == health;
+        });
+    };
+    for (ServiceState &server : services) {
+        if (server.isStandby && hasOtherNameNode(ServiceHealth::Up))
+            server = withResult(server, ServiceHealth::Up, {});
+        else if (server.isStandby && !hasOtherNameNode(ServiceHealth::Unknown))
+            server.health = ServiceHealth::Down;
+    }
 }
 
 ServiceState hbaseMasterAt(const HBaseServer &server)
@@ -134,6 +152,8 @@ QList<ServiceState> ServiceObserver::observe(const QList<ObservingNode> &nodes)
 {
     m_nodes = nodes;
     QList<ServiceState> services = askAll(databaseTargets() + otherTargetsOfPlan());
+    if (m_plan.eventStore.nameNodes.size() > 1)
+        judgeStandbyNameNodes(services);
     if (m_plan.eventStore.kind == EventStoreKind::HBase)
         services += observeHBase(services);
     std::ranges::stable_sort(services, {}, &ServiceState::kind);
@@ -171,8 +191,8 @@ QList<ServiceObserver::Target> ServiceObserver::otherTargetsOfPlan() const
     for (const QString &host : zooKeeperQuorumHosts(store))
         targets.append(
             {{ServiceKind::ZooKeeper, u"ZooKeeper"_s, host, store.zookeeperPort}, pingZooKeeper});
-    if (store.kind == EventStoreKind::HBase) {
-        const QUrl url(store.hdfs.trimmed());
+    for (const QUrl &url :
+         store.kind == EventStoreKind::HBase ? nameNodeUrls(store) : QList<QUrl>()) {
         const ServiceState hdfs{ServiceKind::Hdfs, u"HDFS"_s, url.host(), url.port()};
         // A URL without a port may name a group of NameNodes, which is not a host.
         if (hdfs.host.isEmpty() || hdfs.port < 0)

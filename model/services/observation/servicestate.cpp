@@ -34,7 +34,8 @@ ServiceHealth healthWithReplacements(const ServiceState &server,
                                      const QList<ServiceState> &services)
 {
     ServiceHealth best = server.health;
-    if (server.kind != ServiceKind::Database && server.kind != ServiceKind::ZooKeeper)
+    if (server.kind != ServiceKind::Database && server.kind != ServiceKind::ZooKeeper &&
+        server.kind != ServiceKind::Hdfs)
         return best;
     for (const ServiceState &other : services) {
         if (other.kind == server.kind && other.connection == server.connection &&

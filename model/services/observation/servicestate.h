@@ -33,6 +33,8 @@ struct ServiceState {
     ServiceHealth health = ServiceHealth::Unknown;
     QString message = {}; ///< The observation that explains a failure or an unknown state.
     QString remedy = {};  ///< Empty if the user need not do anything about this server.
+    bool isStandby =
+        false; ///< True for a NameNode that has responded that it is not the active one.
     /// The nodes that got no response. If the server is up, another node got one.
     QStringList disconnectedNodes = {};
 

@@ -29,6 +29,8 @@
         <uncomment id="hdfsFs.url" at="/datasources-configuration/datasources/datasource[name='${hdfs.source}']/definition/configuration/property[name='fs.default.name']/value"
                    value="${eventStore.hdfs}" when="eventStore.isHBase fileSystem.isOpen" why="The NameNode of HDFS"
                    trimmed="true" issue="import.hdfs.url" what="the HDFS address"/>
+        <uncomment id="hdfsFs.nameNodes" for-each="hdfs.nameNodeProperties" at="/datasources-configuration/datasources/datasource[name='${hdfs.source}']/definition/configuration/property[name='${item.name}']/value"
+             value="${item.value}" when="eventStore.isHBase fileSystem.isOpen" why="The nodes follow a failover of the NameNode"/>
         <uncomment id="hdfsFs.dataDir" at="/datasources-configuration/datasources/datasource[name='${hdfs.source}']/definition/configuration/property[name='dfs.data.dir']/value"
                    value="${eventStore.dfsDataDir}" when="eventStore.isHBase fileSystem.isOpen eventStore.dfsDataDir" why="The data folder"
                    trimmed="true" issue="import.hdfs.folder" what="the HDFS data folder"/>
