@@ -101,8 +101,9 @@ private slots:
     void sources_cite_no_files_outside_the_repository()
     {
         for (const auto &[path, text] : repositoryTextsByPath().asKeyValueRange()) {
-            const bool mayCiteExternalFiles =
-                path.startsWith("tests/support/stock."_L1) || path == "tests/realcluster/run.sh"_L1;
+            const bool mayCiteExternalFiles = path.startsWith("tests/support/stock."_L1) ||
+                                              path == "tests/realcluster/run.sh"_L1 ||
+                                              path == "tests/realservers/run.sh"_L1;
             const QRegularExpressionMatch match = kExternalDocumentPattern.match(text);
             QVERIFY2(mayCiteExternalFiles || !match.hasMatch(),
                      qPrintable(path + u" names "_s + match.captured()));

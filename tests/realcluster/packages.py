@@ -117,3 +117,7 @@ class Store:
                 result = subprocess.run([program, *arguments.split()], cwd=folder, env=environment, check=False, text=True, capture_output=True)
                 if result.returncode != 0:
                     sys.exit(f'das-setup {arguments} failed:\n{result.stdout}{result.stderr}')
+
+
+if __name__ == '__main__':
+    Store(Path(sys.argv[1])).download(sys.argv[2])

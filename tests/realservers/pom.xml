@@ -78,5 +78,22 @@
           <exclusions><exclusion><groupId>org.apache.subversion</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
       </dependencies>
     </profile>
+    <profile>
+      <id>postgresql-42.2.29</id>
+      <dependencies>
+        <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.2.29</version>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+      </dependencies>
+    </profile>
+    <!-- The libraries of WSO2's record store, with the pool's version in the product packs. -->
+    <profile>
+      <id>recordstore</id>
+      <dependencies>
+        <dependency><groupId>org.apache.tomcat</groupId><artifactId>tomcat-jdbc</artifactId><version>7.0.34</version></dependency>
+        <dependency><groupId>commons-logging</groupId><artifactId>commons-logging</artifactId><version>1.2</version></dependency>
+        <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>19.0</version></dependency>
+        <dependency><groupId>com.esotericsoftware.kryo</groupId><artifactId>kryo</artifactId><version>2.24.0</version></dependency>
+      </dependencies>
+    </profile>
   </profiles>
 </project>

@@ -5,6 +5,7 @@ Usage: run.py DAS-SETUP STORE [SET...]. run.sh downloads the packages into STORE
 import sys
 import time
 
+import failures
 import hadoop
 import hazelcast
 import mysql
@@ -13,7 +14,7 @@ import world
 import writes
 
 SETS = {'mysql': mysql.run, 'writes': writes.run, 'hazelcast': hazelcast.run, 'hadoop': hadoop.run, 'svn': svn.run,
-        'namenodes': hadoop.run_failover}
+        'namenodes': hadoop.run_failover, 'failures': failures.run}
 
 world.set_up()
 print(f'  {"service":24} {"state":52} {"test":7} client')

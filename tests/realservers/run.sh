@@ -1,14 +1,21 @@
 #!/bin/sh
 # Compares the connection tests of das-setup with the results of real clients, on real servers. It needs Maven, micromamba,
 # a JDK and the packages that README.md lists. The file .whole marks a download as complete.
-# Usage: sh tests/realservers/run.sh DAS-SETUP [SET...]. The sets are mysql, writes, hazelcast, hadoop and svn; by default all run.
+# Usage: sh tests/realservers/run.sh [--baseline OTHER] DAS-SETUP [SET...]. README.md lists the sets; by default all run.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
+if [ "$1" = --baseline ]; then
+    baseline=$2 program=$3
+    shift 3
+    sh "$0" "$baseline" "$@" || echo "The rows above are those of $baseline, whose failures do not count."
+    exec sh "$0" "$program" "$@"
+fi
 program=$(realpath "$1")
 shift
 store=${DAS_REALSERVERS:-${XDG_CACHE_HOME:-$HOME/.cache}/das-setup/realservers}
+export DAS_SETUP_STOCK="${DAS_SETUP_STOCK:-$here/../../../shared/stock}"
 
-for set in mysql connectorj-5.1.38 connectorj-5.1.49 connectorj-8.0.33 hazelcast svnkit hadoop-2.7.2 hadoop-3.3.6; do
+for set in mysql connectorj-5.1.38 connectorj-5.1.49 connectorj-8.0.33 postgresql-42.2.29 recordstore hazelcast svnkit hadoop-2.7.2 hadoop-3.3.6; do
     [ -e "$store/$set/.whole" ] && continue
     mvn -B -ntp -q -f "$here/pom.xml" -P "$set" dependency:copy-dependencies -DoutputDirectory="$store/$set" || {
         echo "Maven Central cannot be reached: the jars of $set are missing, and nothing was tested" >&2
@@ -23,8 +30,12 @@ for server in mysql=5.7.20 mysql-server=8.0.33 mysql-server=9.6.0; do
     micromamba create -y -q -p "$store/mysql-${server#*=}" -c conda-forge "$server"
     touch "$store/mysql-${server#*=}/.whole"
 done
+# The set "failures" takes Java 8 and WSO2's jars from the downloads of ../realcluster.
+case ${*:-failures} in
+*failures*) python3 -B "$here/../realcluster/packages.py" "$store" "$program" ;;
+esac
 
 # The namespaces give the test a private network and its own /etc/hosts, and ensure that no server outlives it.
 [ "$(id -u)" = 0 ] || user_mapping=--map-root-user
 exec unshare ${user_mapping:+"$user_mapping"} --net --mount --pid --fork --kill-child --mount-proc \
-    python3 "$here/run.py" "$program" "$store" "$@"
+    python3 -B "$here/run.py" "$program" "$store" "$@"
