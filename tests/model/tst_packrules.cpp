@@ -407,6 +407,11 @@ QList<Trace> tracesOfEarlierUse()
                running.processId = 7;
                running.isRunning = true;
            });
+    addRow("pool without a test", {u"warning pack.pools nodes/0/home"_s}, u"may not recover"_s,
+           [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
+               PackInspectionResult &home = addInspectionForNode(plan, packs, 0);
+               home.missingStorePoolSettings.insert(u"testOnBorrow"_s, u"true"_s);
+           });
     addRow("nothing is purged", {u"hint pack.purging eventStore/keepDays"_s},
            u"grows without limit"_s,
            [](ClusterPlan &, PackInspectionResults &packs) { packs.source->isPurgingOff = true; });
