@@ -9,6 +9,7 @@
 #include "pack/applications.h"
 #include "pack/jars.h"
 #include "pack/previoushome.h"
+#include "plan/databases.h"
 #include "plan/planjson.h"
 #include "plan/sparklinks.h"
 #include "plan/storedplan.h"
@@ -40,7 +41,7 @@ const QString kScriptHeader =
 
 /// The names of the shell files in resources/node/ that every variant of node.sh includes.
 const QString kCommonShellFileNames =
-    u"output owner common server links hosts backups history pack move check undo units service job events portguard subversion status"_s;
+    u"output owner common server links hosts backups history pack move databases check undo units service job events portguard subversion status"_s;
 
 /// The names of the further shell files for the steps of DAS Setup that install no files.
 const QString kControlShellFileNames = u"deployment inspect keystore observe standby stream"_s;
@@ -204,6 +205,30 @@ QString folderMoveShellVariables(const ProductProfile &profile, const ClusterPla
     return shellAssignment("setting_paths"_L1, settings.join(u'\n')) +
            shellAssignment("addition_paths"_L1, userAddedPaths.join(u'\n')) +
            shellAssignment("patch_folder"_L1, patchesFolder);
+}
+
+/// Returns the value of `planned_databases`, which resources/node/databases.sh describes.
+QString plannedDatabaseTable(const ClusterPlan &plan, const NodePlan &node)
+{
+    QStringList rows;
+    const auto addRow = [&](const QString &purpose, const Database &database) {
+        if (database.isPlanned())
+            rows.append(u"%1\t%2\t%3"_s.arg(purpose, effectiveDatabaseUser(plan, database),
+                                            withoutUrlPassword(jdbcUrl(plan, database))));
+    };
+    if (const Database local = localRegistryDatabase(plan, node);
+        !(local.name + local.url).isEmpty())
+        addRow(kLocalRegistryJsonKey, local);
+    for (const SharedDatabase &database : sharedDatabases()) {
+        if (database.isNeededBy(plan))
+            addRow(database.key, plan.databases.*database.member);
+    }
+    if (const EventStorePlan &store = plan.eventStore; store.kind == EventStoreKind::HBase) {
+        const QString port = u':' + QString::number(store.zookeeperPort);
+        rows.append(u"eventStore\t\thbase://"_s + store.zookeeperQuorum.join(port + u',') + port +
+                    store.znodeParent);
+    }
+    return rows.join(u'\n');
 }
 
 QString subversionShellVariables(const DeploymentSyncPlan &sync)
@@ -422,6 +447,7 @@ QString NodeScripts::nodeShellVariables(const NodePlan &node, const NodeChanges 
            shellAssignment(
                "earlier_members"_L1,
                endpointsOfEarlierStartingNodes.mid(0, kMaxEarlierNodesToWaitFor).join(u'\n')) +
+           shellAssignment("planned_databases"_L1, plannedDatabaseTable(m_plan, node)) +
            shellFlagAssignment("runs_spark"_L1, runsSparkWorker(m_plan, node)) +
            shellAssignment("heap"_L1, QString::number(heapSizeInMegabytes(heapSize)));
 }

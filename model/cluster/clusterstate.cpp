@@ -1,6 +1,7 @@
 #include "cluster/clusterstate.h"
 
 #include "rules/validate.h"
+#include "support/oneline.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -116,6 +117,11 @@ NodeState readNodeState(const QString &node, const QList<KeyValueLine> &lines,
     state.unit = value("unit"_L1);
     state.runsOutsideUnit = value("outside_unit"_L1) == "yes"_L1;
     state.isUnitBusy = value("unit_is_busy"_L1) == "yes"_L1;
+    for (const QString &line : valuesForKey(lines, "replaced_database"_L1)) {
+        const QStringList fields = line.split(u'\t');
+        state.replacedDatabases.append({oneLine(fields.value(0)), oneLine(fields.value(1)),
+                                        oneLine(fields.value(2)), fields.value(3).toLongLong()});
+    }
     state.isHostPrepared = value("prepared"_L1) == "yes"_L1;
     state.hasSynchronizedArtifacts = value("artifacts"_L1) == "synchronized"_L1;
     state.awaitsFirstCommit = value("artifacts"_L1) == "local"_L1;

@@ -43,6 +43,16 @@ struct ExitedSparkExecutor {
     QString cause; ///< The last exception in the executor's log. May be empty.
 };
 
+/// A database that a server has used, and in place of which the plan has another one.
+struct ReplacedDatabase {
+    QString purpose; ///< The key of the database in the plan, such as "users" or "local".
+    QString before;  ///< The file of an embedded database, or "HOST:PORT/NAME".
+    QString after;
+    qint64 byteCount = 0; ///< The size of the old database, or 0 if it is unknown.
+
+    bool operator==(const ReplacedDatabase &) const = default;
+};
+
 /// The observed state of one node: its server process, files, lock and history.
 struct NodeState {
     QString node; ///< The node's ID, or KnownNode::displayName() if the plan no longer has it.
@@ -64,6 +74,7 @@ struct NodeState {
     bool hasPortal = false; ///< True if the installation has the web application for dashboards.
     /// True if the hosts file, the symbolic links and the service are as the plan needs them.
     bool isHostPrepared = false;
+    QList<ReplacedDatabase> replacedDatabases = {};
     /// True if the node's working copy has artifacts that are in the Subversion repository.
     bool hasSynchronizedArtifacts = false;
     /// True if the plan uses Subversion, and none of the node's artifacts is in the repository yet.

@@ -2,8 +2,11 @@
 
 #include "change/clusterkey.h"
 #include "deploy/deploymentrun.h"
+#include "plan/databases.h"
 #include "profile/poolsettings.h"
 #include "support/text.h"
+
+#include <QLocale>
 
 #include <algorithm>
 
@@ -73,6 +76,30 @@ bool restoresKeystore(const DeploymentRun &run, const NodeStep &step)
     return hasDeployedKeystore(restored);
 }
 
+/// Returns a sentence for each database that servers have used and that the run replaces.
+QStringList describeReplacedDatabases(const DeploymentRun &run)
+{
+    QStringList sentences;
+    for (const QString &node : run.nodeIds()) {
+        if (run.pending.value(node).files.isEmpty())
+            continue;
+        for (const ReplacedDatabase &database : run.state.find(node)->replacedDatabases) {
+            const QString title = databaseTitle(database.purpose);
+            sentences.append(database.byteCount > 0
+                                 ? Text::tr("%1: %2 replaces the file %3 on %4, which holds %5.")
+                                       .arg(title, database.after, database.before, node,
+                                            QLocale().formattedDataSize(database.byteCount, 0))
+                                 : Text::tr("%1: %2 replaces %3, whose contents are unknown.")
+                                       .arg(title, database.after, database.before));
+        }
+    }
+    sentences.removeDuplicates();
+    if (!sentences.isEmpty())
+        sentences.append(
+            Text::tr("The old databases stay untouched, and DAS Setup copies no data."));
+    return sentences;
+}
+
 /// Returns the risks of the scheduled actions, which change `filesByNode`.
 QList<Risk> risksOfRun(const DeploymentRun &run, const QMap<QString, NodeReview> &filesByNode)
 {
@@ -93,6 +120,8 @@ QList<Risk> risksOfRun(const DeploymentRun &run, const QMap<QString, NodeReview>
         risks = risksOfPlan(run.work.plan) + run.result.hostRisks;
     if (!run.isUndo() && !run.foreignNodes.isEmpty())
         risks.append(Risk::OtherCluster);
+    if (!describeReplacedDatabases(run).isEmpty())
+        risks.append(Risk::DataLeftBehind);
     if (replacesKey)
         risks.append(Risk::KeyChange);
     return risks;
@@ -276,7 +305,7 @@ Review reviewOfRun(const DeploymentRun &run)
                   .isFilesOnly = run.isFilesOnly(),
                   .observedAt = run.state.nodes.value(0, {}).observedAt,
                   .nodes = run.result.nodes,
-                  .notes = run.notes,
+                  .notes = run.notes + describeReplacedDatabases(run),
                   .stopsServers = run.schedule.stopsServers,
                   .stopsAllServers = run.schedule.stopsAllServers,
                   .startsReceiver = !startingReceivers(run).isEmpty(),

@@ -29,6 +29,13 @@ RiskTexts riskTexts(Risk risk)
                          "current key first, run `das-setup keys --from-nodes`."),
                 Text::tr("Replace the key of the nodes?"),
                 Text::tr("Replace the key of the nodes")};
+    case Risk::DataLeftBehind:
+        return {u"data-left-behind"_s,
+                Text::tr("A server that has run gets other databases, and no longer shows what the "
+                         "old ones contain. To copy its events, users and dashboards, follow the "
+                         "page \"From one server to a cluster\" of the guide."),
+                Text::tr("Leave the data in the old databases?"),
+                Text::tr("Leave the data in the old databases")};
     case Risk::RootServer:
         break;
     }

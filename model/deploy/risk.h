@@ -12,14 +12,15 @@
 namespace das {
 
 enum class Risk : quint8 {
-    RegistryLoss, ///< The mounts delete what the nodes have in their local registries.
-    RootServer,   ///< A server runs as root.
-    OtherCluster, ///< A node of the plan has the ID of another cluster.
-    KeyChange,    ///< Nodes that have their own key get another one.
+    RegistryLoss,   ///< The mounts delete what the nodes have in their local registries.
+    RootServer,     ///< A server runs as root.
+    OtherCluster,   ///< A node of the plan has the ID of another cluster.
+    KeyChange,      ///< Nodes that have their own key get another one.
+    DataLeftBehind, ///< A server that has run gets other databases.
 };
 
 inline constexpr std::array kAllRisks{Risk::RegistryLoss, Risk::RootServer, Risk::OtherCluster,
-                                      Risk::KeyChange};
+                                      Risk::KeyChange, Risk::DataLeftBehind};
 
 /// The texts with which the command line and the window ask the user to accept a risk.
 struct RiskTexts {

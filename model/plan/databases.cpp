@@ -1,6 +1,7 @@
 #include "plan/databases.h"
 
 #include "plan/databaseurls.h"
+#include "support/text.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -321,6 +322,15 @@ QString suggestLocalDatabaseName(const ClusterPlan &plan, qsizetype nodeIndex)
     for (int number = 2; takenDatabaseNames.contains(name); ++number)
         name = nameWithoutSuffix + u'_' + QString::number(number);
     return name;
+}
+
+QString databaseTitle(const QString &key)
+{
+    for (const SharedDatabase &database : sharedDatabases()) {
+        if (database.key == key)
+            return Text::tr(database.title);
+    }
+    return Text::tr("Local registry");
 }
 
 } // namespace das

@@ -167,4 +167,8 @@ QStringList sharedDatabaseNames(const ClusterPlan &plan);
 /// ID, as in WSO2's guides. Appends a number if another database already has that name.
 QString suggestLocalDatabaseName(const ClusterPlan &plan, qsizetype nodeIndex);
 
+/// Returns the translated title of the database with that key in the plan, such as "users" or
+/// "local".
+QString databaseTitle(const QString &key);
+
 } // namespace das

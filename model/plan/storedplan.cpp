@@ -62,13 +62,7 @@ QString ownerOfSetting(const ClusterPlan &plan, const QString &key)
     const QString name = key.section(u'/', 1, 1);
     if (key.startsWith("connections/"_L1))
         return name == plan.connection().name ? QString() : name;
-    if (!key.startsWith("databases/"_L1))
-        return {};
-    for (const SharedDatabase &database : sharedDatabases()) {
-        if (database.key == name)
-            return Text::tr(database.title);
-    }
-    return Text::tr("Local registry");
+    return key.startsWith("databases/"_L1) ? databaseTitle(name) : QString();
 }
 
 DisplayedValue displayedValue(const ClusterPlan &plan, const PlanValue &value)

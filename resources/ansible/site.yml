@@ -10,7 +10,7 @@
     # Each task calls node.sh, the script in the node's bundle, which does the work on the host.
     das_script: [sh, "{{ das_folder.path }}/das-setup/node.sh"]
     das_options: >-
-      {{ ['--porcelain', '--for-deployment', '--owner', das_user, '--java-home', das_java_home]
+      {{ ['--porcelain', '--for-deployment', '--owner', das_user, '--java-home', das_java_home, '--accept', das_accept | default('')]
          + (['--hosts-file', '/etc/hosts'] if das_manage_hosts | bool else []) + (['--service'] if das_service | bool else []) }}
     # One line NAME=PASSWORD for each password. A line break in a password becomes a character that node.sh refuses.
     das_password_lines: >-

@@ -127,13 +127,9 @@ has_config_mount() {
 
 # Warns if the server has run on its local registry and now gets the shared one (facts: registry, shared registry).
 check_local_registry() {
-    [ "$mounts_registry" = 1 ] || return 0
-    for marker_file in $run_marker_files; do
-        [ -e "$home/$marker_file" ] || continue
-        has_config_mount ||
-            warned "this server has run before, and its dashboards will not appear in the shared registry: save those that you need, and add them again after the deployment"
-        return 0
-    done
+    [ "$mounts_registry" = 1 ] && has_run || return 0
+    has_config_mount ||
+        warned "this server has run before, and its dashboards will not appear in the shared registry: save those that you need, and add them again after the deployment"
 }
 
 # Checks that the host has enough memory for the Java heap. Java would start without it, and be killed later when the heap fills.

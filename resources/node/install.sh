@@ -419,6 +419,7 @@ run_install() {
     was_missing=$is_missing
     open_bundle
     uses_planned_repository || refuse "$repository_problem"
+    confirm_replaced_databases
     if [ -n "$is_missing" ] && [ -n "$is_check_only" ] && [ -n "$is_for_deployment$pack" ]; then
         can_create_home || refuse "$(explain_unwritable "$parent_folder")"
         exit 1

@@ -382,6 +382,7 @@ prepare_file_action() {
     install)
         open_bundle
         uses_planned_repository || refuse "$repository_problem"
+        confirm_replaced_databases
         verify_links_of_root
         install_preview=$(call_as_owner list_pending) || [ $? = 1 ] || { say "$install_preview" && exit 2; }
         [ -z "$planned_home" ] || prepare_move

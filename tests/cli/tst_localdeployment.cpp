@@ -82,7 +82,7 @@ private slots:
         const QString logs = home(u"dashboard"_s) + u"/repository/logs"_s;
         QVERIFY(QDir().mkpath(logs));
         QVERIFY_OK(writeFile(logs + u"/wso2carbon.log"_s, "started", kPublicFileMode));
-        const CliRun run = runApply();
+        const CliRun run = runApply({u"--accept=data-left-behind"_s});
         QVERIFY2(run.exitCode == ExitDone && run.err.count("pack.local-registry") == 1 &&
                      run.err.contains("dashboard has run before"),
                  run.err.constData());
@@ -517,15 +517,14 @@ private slots:
     {
         const test::StandInServer server(home(u"analyzer1"_s));
         m_filesAtTestStart = test::snapshotTree(installationsFolder());
-        const CliRun refusedRun = runApply();
+        const CliRun refusedRun = runApply({u"--accept=data-left-behind"_s});
         QCOMPARE(refusedRun.exitCode, int(ExitUsage));
         QVERIFY2(refusedRun.err.contains("server is running") && refusedRun.err.contains("--yes"),
                  refusedRun.err.constData());
         QCOMPARE(
             test::firstDifference(test::snapshotTree(installationsFolder()), m_filesAtTestStart),
             QString());
-        QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile(), u"--yes"_s}).exitCode,
-                 int(ExitDone));
+        QCOMPARE(runApply({u"--accept=data-left-behind"_s, u"--yes"_s}).exitCode, int(ExitDone));
         // The installation folder is up to date now, so there is nothing to confirm.
         QCOMPARE(runApply().exitCode, int(ExitDone));
     }
@@ -592,7 +591,10 @@ private:
     QString installationsFolder() const { return path(u"homes"_s); }
     QString home(const QString &node) const { return installationsFolder() + u'/' + node; }
     QString planFile() const { return test::samplePlanPath(m_folder->path()); }
-    CliRun runApply() const { return runCliCommand({u"deploy"_s, u"--local"_s, planFile()}); }
+    CliRun runApply(const QStringList &options = {}) const
+    {
+        return runCliCommand(QStringList{u"deploy"_s, u"--local"_s, planFile()} + options);
+    }
 
     CliRun runRestore(const QStringList &options) const
     {

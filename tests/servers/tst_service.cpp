@@ -397,8 +397,9 @@ private:
         createExecutableFile(newHome + u"/das-setup-backup/moved-to"_s,
                              kHomeWithSpecialCharacters.toUtf8() + '\n');
         m_container.run({u"chown"_s, u"-R"_s, QString::number(kOwnerUid), newHome});
-        const QString output = m_container.run(
-            {u"sh"_s, u"/srv/node.sh"_s, u"install"_s, u"--no-host-check"_s, newHome});
+        const QString output =
+            m_container.run({u"sh"_s, u"/srv/node.sh"_s, u"install"_s, u"--no-host-check"_s,
+                             u"--accept"_s, u"data-left-behind"_s, newHome});
         QVERIFY2(unitProperty(u"ExecStart"_s).contains(newHome + u"/bin/wso2server.sh -"_s),
                  qPrintable(output));
         QVERIFY(unitProperty(u"ExecStartPre"_s).contains(newHome));

@@ -15,6 +15,7 @@
 
 #include <QAbstractItemModelTester>
 #include <QApplication>
+#include <QCheckBox>
 #include <QDir>
 #include <QLabel>
 #include <QPushButton>
@@ -271,8 +272,15 @@ private slots:
         // The wizard must still notice it and ask before deploying.
         const test::StandInServer server(fixture.home(u"analyzer1"_s));
         fixture.initialSnapshot = test::snapshotTree(fixture.homesFolder());
+        const auto leaveDataBehind = [] {
+            auto *dialog = test::waitForDialog<ReviewDialog>();
+            QVERIFY(dialog != nullptr);
+            dialog->findChild<QCheckBox *>(u"reviewRiskCheck-data-left-behind"_s)->click();
+            QVERIFY(test::answerReview(true).contains(u"copies no data"_s));
+        };
         fixture.driver.dialogs().shouldAcceptQuestions = false;
         QVERIFY(!fixture.page()->validatePage());
+        leaveDataBehind();
         QTRY_VERIFY_WITH_TIMEOUT(!fixture.page()->blocksNavigation(),
                                  test::kBackgroundWorkTimeoutMs);
         QVERIFY(fixture.driver.dialogs().confirmationQuestions.value(0).contains(
@@ -281,7 +289,11 @@ private slots:
         fixture.driver.dialogs().shouldAcceptQuestions = true;
         fixture.driver.click(u"writeRemedyButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
-        fixture.deployAndWait();
+        QVERIFY(!fixture.page()->validatePage());
+        leaveDataBehind();
+        QTRY_VERIFY_WITH_TIMEOUT(!fixture.page()->blocksNavigation(),
+                                 test::kBackgroundWorkTimeoutMs);
+        QVERIFY(!fixture.firstChangeSinceSnapshot().isEmpty());
     }
 
     void deployment_refuses_a_file_that_changed_after_it_was_read()
