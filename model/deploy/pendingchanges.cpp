@@ -99,7 +99,14 @@ Result<bool> shouldBaseChangesOnNodeFiles(const NodePlan &node, const NodeState 
     }
     const bool isNew =
         !state.snapshot || PackFiles(*state.snapshot, *work.profile).editedFiles().isEmpty();
-    if (isNew && !node.snapshot.isEmpty() && node.templateNodeId.isEmpty())
+    // A single server can have been imported with its original configuration.
+    const auto wasImportedUnchanged = [&] {
+        const Result<Snapshot> imported = openSnapshot(node.snapshot);
+        return state.snapshot && imported &&
+               PackFiles(*imported, *work.profile).editedFiles().isEmpty();
+    };
+    if (isNew && !node.snapshot.isEmpty() && node.templateNodeId.isEmpty() &&
+        !wasImportedUnchanged())
         return fail(Text::tr("%1 has lost its configuration; choose the node whose settings it "
                              "takes (\"like\")")
                         .arg(node.id));

@@ -313,7 +313,9 @@ void importDatabases(ImportState &state)
     // The connection with the most databases becomes the first connection of the plan.
     std::ranges::stable_sort(databasesOfEachServer, std::ranges::greater{},
                              &QList<ImportedDatabase>::size);
-    if (!databasesOfEachServer.isEmpty())
+    if (databasesOfEachServer.isEmpty())
+        changeDatabaseType(plan.connection(), defaultDatabaseType());
+    else
         plan.connections.clear();
     for (const QList<ImportedDatabase> &databasesOnServer : std::as_const(databasesOfEachServer))
         addConnectionToPlan(state, databasesOnServer);

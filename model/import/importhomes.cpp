@@ -52,6 +52,11 @@ PackInspectionResults addNodesToPlan(ImportState &state)
     assignNodeIds(state.homes);
     applyStoredNodeIds(state.homes);
     state.plan.pattern = assignRoles(state.homes, state.profile);
+    // A single server that has run is worth importing, even with its original configuration.
+    const auto isUnconfigured = [isAlone =
+                                     state.homes.size() == 1](const ImportedInstallation &home) {
+        return home.inspection.editedFiles.isEmpty() && !(isAlone && home.inspection.hasRun);
+    };
     PackInspectionResults folderInspections;
     for (ImportedInstallation &home : state.homes) {
         home.nodeIndex = state.plan.nodes.size();
@@ -64,15 +69,14 @@ PackInspectionResults addNodesToPlan(ImportState &state)
         home.inspection.path = home.path;
         folderInspections.homes.insert(node.currentConfigurationPath(), home.inspection);
         state.fileLocationByPlanKey.insert(home.nodePlanKey() + u"/home"_s, {home.path});
-        if (home.inspection.editedFiles.isEmpty())
+        if (isUnconfigured(home))
             state.addIssue(home, {home.path},
                            {u"import.home.stock"_s,
                             Text::tr("%1 is an original %2").arg(home.id, state.profile.title),
                             Text::tr("It is not configured for a cluster."),
                             Text::tr("Configure it, or do not import it")});
     }
-    state.homes.removeIf(
-        [](const ImportedInstallation &home) { return home.inspection.editedFiles.isEmpty(); });
+    state.homes.removeIf(isUnconfigured);
     return folderInspections;
 }
 
