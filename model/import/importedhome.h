@@ -168,6 +168,7 @@ void applyStoredNodeIds(QList<ImportedInstallation> &homes);
 /// Replaces the plan that was read from the files by the stored one, if all nodes have stored the
 /// same plan and their files match it. Otherwise, only the name of the cluster is taken. A stored
 /// jump host is only offered, because it decides where this computer connects to.
-void adoptStoredPlan(ImportState &state);
+/// Returns true if the plan was adopted, in which case a deployment of it changes no file.
+bool adoptStoredPlan(ImportState &state);
 
 } // namespace das

@@ -208,8 +208,8 @@ Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
         reportPlannedChanges(state);
         reportDifferingSettings(state);
         dropClusterIssuesIfStandalone(state);
-        adoptStoredPlan(state);
-        reportRemainingFileChanges(state);
+        if (!adoptStoredPlan(state))
+            reportRemainingFileChanges(state);
     }
     std::ranges::stable_sort(state.issues, std::ranges::greater{}, &Issue::severity);
     return static_cast<ImportedCluster>(state);

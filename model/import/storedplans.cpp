@@ -30,7 +30,8 @@ bool doAllNodesShareOnePlan(const ImportState &state)
            state.plan.nodes.size() == state.homes.size() &&
            std::ranges::all_of(state.homes, [&first](const ImportedInstallation &home) {
                return home.storedPlan && home.storedNodeIndex == home.nodeIndex &&
-                      changedSettings(*first, *home.storedPlan).isEmpty();
+                      (first == home.storedPlan ||
+                       changedSettings(*first, *home.storedPlan).isEmpty());
            });
 }
 
@@ -90,11 +91,11 @@ void applyStoredNodeIds(QList<ImportedInstallation> &homes)
     std::ranges::stable_sort(homes, {}, &ImportedInstallation::storedNodeIndex);
 }
 
-void adoptStoredPlan(ImportState &state)
+bool adoptStoredPlan(ImportState &state)
 {
     const ImportedInstallation &firstHome = state.homes.first();
     if (!firstHome.storedPlan)
-        return;
+        return false;
     ClusterPlan plan = *firstHome.storedPlan;
     state.plan.name = plan.name;
     if (!plan.ssh.jumpHost.isEmpty() && findInvalidSshValues(plan.ssh, {}).isEmpty())
@@ -106,14 +107,14 @@ void adoptStoredPlan(ImportState &state)
         plan.ssh.port = 0;
     }
     if (!doAllNodesShareOnePlan(state))
-        return;
+        return false;
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         plan.nodes[i].home = state.plan.nodes[i].home;
         plan.nodes[i].snapshot = state.plan.nodes[i].snapshot;
     }
     if (plan.product == state.plan.product && doFilesMatch(state, plan)) {
         state.plan = plan;
-        return;
+        return true;
     }
     state.issues.append(
         {.id = u"import.stored-plan"_s,
@@ -122,6 +123,7 @@ void adoptStoredPlan(ImportState &state)
          .message = Text::tr("The files of the nodes do not match the plan that they have stored"),
          .detail = Text::tr("The imported plan has the values of the files."),
          .fix = {Text::tr("Review the differences with `das-setup diff`")}});
+    return false;
 }
 
 } // namespace das
