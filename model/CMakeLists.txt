@@ -167,6 +167,7 @@ set(sources
     import/homesettings.cpp
     import/importedhome.cpp
     import/importhomes.cpp
+    import/partialhome.cpp
     import/peercomparison.cpp
     import/remainingchanges.cpp
     import/remoteimport.cpp

@@ -1,7 +1,9 @@
 #include "import/importhomes.h"
 
 #include "import/importedhome.h"
+#include "import/partialhome.h"
 #include "pack/packproduct.h"
+#include "profile/profilecatalog.h"
 #include "rules/validate.h"
 #include "support/text.h"
 
@@ -132,6 +134,56 @@ void dropClusterIssuesIfStandalone(ImportState &state)
                     QString(), Text::tr("To create a cluster, add a second node"), Severity::Hint});
 }
 
+/// Opens an installation folder or a snapshot. If `product` is named, a part of a folder is enough.
+Result<std::unique_ptr<PackSource>> openHome(const QString &path, const QString &product)
+{
+    Result<std::unique_ptr<PackSource>> pack = openPack(path);
+    if (pack || !QFileInfo(path).isDir())
+        return pack;
+    if (product.isEmpty())
+        pack.error().message += u". "_s + Text::tr("To import only some configuration files, name "
+                                                   "the product: das-setup import --product ID");
+    else if (const ProductProfile *profile = profileById(product))
+        if (std::unique_ptr<PackSource> part = PartialHome::open(path, *profile))
+            return part;
+    return pack;
+}
+
+/// Says which files were not seen, and removes the issues that only their absence has caused.
+void reportPartialHomes(ImportState &state)
+{
+    for (const ImportedInstallation &home : std::as_const(state.homes)) {
+        const auto *part = dynamic_cast<const PartialHome *>(home.pack);
+        if (part == nullptr)
+            continue;
+        QStringList names;
+        QStringList paths;
+        for (const QString &path : part->assumedFiles()) {
+            names.append(path.section(u'/', -1));
+            paths.append(part->describe(path));
+        }
+        state.issues.removeIf([&](const Issue &issue) {
+            return issue.id == "pack.driver"_L1 || issue.id == "pack.svn-client"_L1 ||
+                   (issue.severity == Severity::Hint && issue.id != "import.standalone"_L1 &&
+                    paths.contains(issue.place.file));
+        });
+        for (Issue &issue : state.issues) {
+            if (paths.contains(issue.place.file))
+                issue.place.line = 0;
+        }
+        state.addIssue(
+            home, {home.path},
+            {u"import.home.partial"_s,
+             Text::tr("%1 has only a part of an installation").arg(home.id), QString(),
+             Text::tr("What is missing counts as that of the product pack: the jars, the "
+                      "keystores, and %1.")
+                     .arg(names.join(u", "_s)) +
+                 u' ' +
+                 Text::tr("Before you deploy, enter the node's installation folder in the plan"),
+             Severity::Warning});
+    }
+}
+
 } // namespace
 
 QStringList installationFoldersIn(const QString &path)
@@ -150,7 +202,7 @@ tl::expected<OpenedInstallations, InstallationOpenError> openInstallations(const
         if (!QFileInfo(path).isDir() && !isSnapshot)
             return unsupportedInstallationError(
                 {Text::tr("is not a folder; choose the installation folder of a node"), path});
-        Result<std::unique_ptr<PackSource>> pack = openPack(QDir(path).absolutePath());
+        Result<std::unique_ptr<PackSource>> pack = openHome(QDir(path).absolutePath(), product);
         if (!pack)
             return unsupportedInstallationError(pack.error());
         const Result<RecognisedPack> recognisedPack = recognisePack(**pack, product);
@@ -191,6 +243,8 @@ Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
             home->names.members.insert(*internedStrings.insert(member), line);
         for (ConfigValue &value : home->values)
             value.text = *internedStrings.insert(value.text);
+        if (dynamic_cast<const PartialHome *>(home->pack) != nullptr)
+            home->inspection.missingFiles.clear(); // reportPartialHomes() names them.
         readStoredPlanOfNode(*home);
         state.homes.append(*std::move(home));
     }
@@ -210,6 +264,7 @@ Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
         dropClusterIssuesIfStandalone(state);
         if (!adoptStoredPlan(state))
             reportRemainingFileChanges(state);
+        reportPartialHomes(state);
     }
     std::ranges::stable_sort(state.issues, std::ranges::greater{}, &Issue::severity);
     return static_cast<ImportedCluster>(state);

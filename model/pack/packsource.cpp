@@ -168,6 +168,11 @@ Result<std::unique_ptr<PackSource>> openPack(const QString &path)
     return openZipPack(absolutePath);
 }
 
+std::unique_ptr<PackSource> folderAsPack(const QString &folder)
+{
+    return std::make_unique<FolderPack>(folder);
+}
+
 std::unique_ptr<PackSource> samplePack()
 {
     initSamplePackResource();
