@@ -367,6 +367,7 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
             !applyResult)
             return tl::unexpected(applyResult.error());
     }
+    replaceFormerHostNames(m_profile, m_plan, node, *m_pack, *m_installedSettings, changes);
     changes.notes +=
         staleSettingNotes(m_profile, *m_pack, templateVariables, *m_installedSettings, changes);
     if (!m_jarsToCopy) {

@@ -1,6 +1,7 @@
 #include "change/leftbehind.h"
 
 #include "change/peerfiles.h"
+#include "plan/planjson.h"
 #include "profile/purging.h"
 #include "support/text.h"
 
@@ -71,6 +72,32 @@ QStringList filesStillContainingAddress(const QString &address, QStringList path
         return !QString::fromLatin1(bytes).contains(addressRegex);
     });
     return paths;
+}
+
+QStringList filesWithNodeAddress(const ProductProfile &profile)
+{
+    QStringList paths;
+    for (const EditRule &editRule : profile.settingRules) {
+        if (isFileWithNodeAddress(editRule.path))
+            paths.append(editRule.path);
+    }
+    return paths;
+}
+
+void replaceHostName(const QString &oldName, const QString &newName, const QString &path,
+                     const PackSource &pack, NodeChanges &changes)
+{
+    auto file = std::ranges::find(changes.files, path, &FileChange::path);
+    if (file == changes.files.end()) {
+        const PackFile current = pack.read(path).value_or(std::nullopt).value_or(PackFile());
+        file = changes.files.insert(
+            file, {path, current.bytes, current.bytes, current.mode, false, false, {}});
+    }
+    file->after = QString::fromLatin1(file->after)
+                      .replace(QRegularExpression(addressPattern(oldName)), newName)
+                      .toLatin1();
+    file->changes.append(
+        {u"node.renamed"_s, 0, oldName, newName, Text::tr("The node has a new host name"), false});
 }
 
 /// Returns the user store configuration files that contain the database host of any of
@@ -192,17 +219,41 @@ QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &p
         installedSettings.address == "127.0.0.1"_L1 || installedSettings.address.isEmpty() ||
         installedSettings.address == templateVariables.texts.value(u"node.ip"_s))
         return notes;
-    QStringList paths;
-    for (const EditRule &editRule : profile.settingRules) {
-        if (isFileWithNodeAddress(editRule.path))
-            paths.append(editRule.path);
-    }
-    for (const QString &path :
-         filesStillContainingAddress(installedSettings.address, paths, pack, changes))
+    for (const QString &path : filesStillContainingAddress(
+             installedSettings.address, filesWithNodeAddress(profile), pack, changes))
         notes.append(
             Text::tr("%1 still contains the old address %2; change it there if it means this node")
                 .arg(pack.describe(path), installedSettings.address));
     return notes;
+}
+
+void replaceFormerHostNames(const ProductProfile &profile, const ClusterPlan &plan,
+                            const NodePlan &node, const PackSource &pack,
+                            const InstalledSettings &installedSettings, NodeChanges &changes)
+{
+    static const QRegularExpression ownHostName(uR"(\A(?!localhost\z)(?![\d.]+\z)[\w.-]+\z)"_s);
+    if (!installedSettings.proxyPort.isEmpty())
+        return; // The names are those of a load balancer.
+    for (const auto &[oldName, newName] :
+         {std::pair(installedSettings.hostName, node.hostName),
+          std::pair(installedSettings.managementHostName, node.managementHostName)}) {
+        if (oldName == newName || newName.isEmpty() || !oldName.contains(ownHostName))
+            continue;
+        const bool isUnambiguous =
+            oldName.contains(u'.') && !QString::fromUtf8(planToJson(plan))
+                                           .contains(QRegularExpression(addressPattern(oldName)));
+        for (const QString &path :
+             filesStillContainingAddress(oldName, filesWithNodeAddress(profile), pack, changes)) {
+            // The portal also has the URL of an Identity Server, which can run on the same host.
+            if (isUnambiguous && !path.endsWith("/designer.json"_L1))
+                replaceHostName(oldName, newName, path, pack, changes);
+            else
+                changes.notes.append(Text::tr("%1 still contains the old address %2; change it "
+                                              "there if it means this node")
+                                         .arg(pack.describe(path), oldName));
+        }
+    }
+    changes.notes.removeDuplicates();
 }
 
 } // namespace das

@@ -18,4 +18,11 @@ QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &p
                               const InstalledSettings &installedSettings,
                               const NodeChanges &changes);
 
+/// If the plan gives `node` other host names than `pack` has, also replaces the old names where an
+/// administrator has entered them, such as in metrics.xml. A name that the plan still uses, or that
+/// has no dot and so could be any word, only gets a note.
+void replaceFormerHostNames(const ProductProfile &profile, const ClusterPlan &plan,
+                            const NodePlan &node, const PackSource &pack,
+                            const InstalledSettings &installedSettings, NodeChanges &changes);
+
 } // namespace das

@@ -156,6 +156,21 @@ void replaceTemplateNodeAddresses(Snapshot &files, const ClusterPlan &plan,
     }
 }
 
+/// Returns `node` with the address and the names that its `files` have. They differ from those of
+/// the plan if the same deployment renames the node.
+NodePlan withInstalledAddresses(NodePlan node, const Snapshot &files, const ProductProfile &profile)
+{
+    PackFiles settings(files, profile);
+    const auto read = [&settings](const QString &id) {
+        const QString text = settings.value(id).text.trimmed();
+        return text.startsWith("127."_L1) || text.contains(u'$') ? QString() : text;
+    };
+    node.ip = read(u"clustering.host"_s);
+    node.hostName = read(u"server.hostName"_s);
+    node.managementHostName = read(u"server.managementHostName"_s);
+    return node;
+}
+
 Result<Snapshot> readTemplateNodeFiles(const ProductProfile &profile, const ClusterPlan &plan,
                                        const NodePlan &templateNode, const NodePlan &node)
 {
@@ -308,7 +323,9 @@ Result<NodeChanges> changesFromTemplateNode(const ProductProfile &profile, const
     Result<Snapshot> files = readTemplateNodeFiles(profile, plan, *templateNode, node);
     if (!files)
         return tl::unexpected(files.error());
+    const NodePlan installedNode = withInstalledAddresses(*templateNode, *files, profile);
     replaceTemplateNodeAddresses(*files, plan, *templateNode, node);
+    replaceTemplateNodeAddresses(*files, plan, installedNode, node);
     NodePlan nodeWithoutTemplateId = node;
     nodeWithoutTemplateId.templateNodeId.clear();
     // The mounts of the template node may be of the kind that deletes a local registry. They must

@@ -348,6 +348,7 @@ Home readHome(PackFiles &files, const ProductProfile &profile)
         home.names.taskServerCount = count.text.toInt();
     if (home.isClustered && files.value(u"spark.master"_s).text == "local"_L1)
         home.names.embeddedSparkMasterValue = u"local"_s;
+    home.names.managementHostName = files.value(u"server.managementHostName"_s).text.trimmed();
     home.names.sparkSymbolicLink = files.value(u"spark.symbolicLink"_s).text.trimmed();
     home.names.sparkExecutorOptions = files.value(u"spark.executorOptions"_s).text.trimmed();
     home.names.hasSparkDispatcherThreads = files.value(u"spark.dispatcherThreads"_s).exists;

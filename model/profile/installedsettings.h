@@ -99,6 +99,7 @@ struct InstalledSettings {
     int taskServerCount = -1;
     /// The HostName in carbon.xml, or an empty string if it is not set.
     QString hostName;
+    QString managementHostName; ///< The value of MgtHostName in carbon.xml.
     /// The proxyPort of Tomcat's HTTPS connector, or an empty string if it is not set.
     QString proxyPort;
     /// True if analytics-config.xml turns purging on (facts: event store, purging).
