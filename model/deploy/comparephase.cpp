@@ -207,6 +207,9 @@ Result<> findPendingChanges(DeploymentRun &run, const DeploymentInput &sources,
                            0;
                 });
             }
+            if (const NodePlan &source = *sources.plan.node(node);
+                source.snapshot.isEmpty() && !source.templateNodeId.isEmpty())
+                run.progressForNode(node).warnings += pending.bundle.notes;
             run.pending.insert(node, pending);
         }
     });

@@ -167,6 +167,7 @@ PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfi
     inspection.containsNodeBundle = containsFile(pack, u"das-setup/manifest.json"_s);
     inspection.nodeId = readNodeIdFile(pack, profile);
     inspection.processId = readPidFile(pack, profile);
+    inspection.wasDeployed = pack.fileNames(u"das-setup"_s).contains(u"node.sh"_s);
     inspection.hasRun =
         inspection.nodeId || inspection.processId ||
         containsFile(pack, pathInServerFolder(profile, u"repository/logs/wso2carbon.log"_s));

@@ -54,6 +54,7 @@ struct PackInspectionResult {
     /// True if the configuration files that `das-setup bundle` generates for a node have been
     /// unpacked into this folder. This is detected by the file das-setup/manifest.json.
     bool containsNodeBundle = false;
+    bool wasDeployed = false; ///< True if DAS Setup has installed files in this folder.
     std::optional<NodeIdFile> nodeId;
     /// The process ID in wso2carbon.pid, if the file exists. It is 0 if the content is invalid.
     std::optional<qint64> processId;

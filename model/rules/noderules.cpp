@@ -422,8 +422,11 @@ void checkNewNodeLacksTemplate(const RuleInput &input, Issues &issues)
         input.packs.source.value_or(PackInspectionResult()).customUserStores;
     QList<NodePlan> existingNodes = input.plan.nodes;
     existingNodes.removeIf([&](const NodePlan &node) {
-        const QStringList userStores = inspectionResultForNode(node).customUserStores;
-        return node.snapshot.isEmpty() &&
+        const PackInspectionResult home = inspectionResultForNode(node);
+        const QStringList &userStores = home.customUserStores;
+        const bool wasSetUpByHand =
+            !home.wasDeployed && (home.hasRun || !home.editedFiles.isEmpty());
+        return node.snapshot.isEmpty() && !wasSetUpByHand &&
                (userStores.isEmpty() || userStores == userStoresInProductPack);
     });
     for (qsizetype i = 0; i < input.plan.nodes.size() && !existingNodes.isEmpty(); ++i) {

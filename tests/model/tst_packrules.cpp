@@ -354,7 +354,9 @@ QList<Trace> tracesOfEarlierUse()
     };
     const auto addInspectionForNode = [](ClusterPlan &plan, PackInspectionResults &packs,
                                          qsizetype node) -> PackInspectionResult & {
-        return *packs.homes.insert(plan.nodes[node].home, inspectionWithoutIssues());
+        PackInspectionResult home = inspectionWithoutIssues();
+        home.wasDeployed = true;
+        return *packs.homes.insert(plan.nodes[node].home, home);
     };
 
     addRow("no issues", {}, {},
@@ -543,6 +545,15 @@ QList<Trace> tracesOfEarlierUse()
                // Edited files are reported for the product pack, but not for a node's installation
                // folder, where they are normal.
                addInspectionForNode(plan, packs, 0).editedFiles = {u"a"_s};
+           });
+    addRow("a new node beside nodes that were set up by hand",
+           {u"warning node.like.missing nodes/3/like"_s}, u"original files"_s,
+           [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
+               for (const int index : {0, 1, 2}) {
+                   PackInspectionResult &home = addInspectionForNode(plan, packs, index);
+                   home.editedFiles = {u"a"_s};
+                   home.wasDeployed = false;
+               }
            });
     addRow("pack with a bundle", {u"warning pack.configured source"_s}, u"das-setup"_s,
            [](ClusterPlan &, PackInspectionResults &packs) {
