@@ -306,7 +306,8 @@ void importDatabases(ImportState &state)
             plan.eventStore.kind == EventStoreKind::Database)
             importOneDatabase({sharedDatabase.key, &(plan.databases.*sharedDatabase.member)},
                               sharedDatabase.mayUseEmbeddedH2Database,
-                              sharedDatabase.isNeededByDefault);
+                              sharedDatabase.isNeededByDefault &&
+                                  !sharedDatabase.isAdditionTo(plan.product));
     }
     const ImportedDatabase localRegistry =
         importOneDatabase({kLocalRegistryJsonKey, &plan.databases.local}, true, true);

@@ -209,7 +209,7 @@ void readEventPurgingSettings(PackFiles &files, Home &home)
 
 /// Stores in `home.names` which datasource the node uses for each database, such as the user
 /// database. Datasources that belong to none of these databases are stored as custom datasources.
-void collectDatasourceNames(Home &home)
+void collectDatasourceNames(const QString &product, Home &home)
 {
     const InstalledDatasource *localRegistryDatasource =
         home.datasourceForDatabase(kLocalRegistryJsonKey);
@@ -225,7 +225,7 @@ void collectDatasourceNames(Home &home)
     };
     rememberDatasourceName(kLocalRegistryJsonKey, "master-datasources.xml"_L1);
     for (const SharedDatabase &sharedDatabase : sharedDatabases())
-        rememberDatasourceName(sharedDatabase.key, sharedDatabase.datasourceFile);
+        rememberDatasourceName(sharedDatabase.key, sharedDatabase.datasourceFileIn(product));
     const QList<DatasourceInfo> datasourcesOfKnownDatabases =
         home.names.datasourcesByDatabaseKey.values();
     for (const InstalledDatasource &source : std::as_const(home.datasources)) {
@@ -339,7 +339,7 @@ Home readHome(PackFiles &files, const ProductProfile &profile)
     readClusterMembers(files, home);
     readEventProcessorMode(files, home);
     readEventPurgingSettings(files, home);
-    collectDatasourceNames(home);
+    collectDatasourceNames(profile.id, home);
     collectRegistryElementNames(home);
     collectRecordStoreNames(home);
     if (profile.traits.hasAnalyticsFileSystem)

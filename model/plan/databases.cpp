@@ -80,7 +80,7 @@ constexpr std::array kSharedDatabases{
                    .datasourceName = "WSO2AM_STATS_DB"_L1,
                    .jndiName = "jdbc/WSO2AM_STATS_DB"_L1,
                    .presence = KeyPresence::OmittedIfDefault,
-                   .applicableProductIdPrefixes = {"wso2am-analytics-"_L1}},
+                   .applicableProductIdPrefixes = {"wso2am-analytics-"_L1, "wso2das-"_L1}},
     SharedDatabase{.key = "geolocation"_L1,
                    .member = &Databases::geolocation,
                    .defaultDatabaseName = "geolocationdb"_L1,
@@ -122,13 +122,25 @@ bool SharedDatabase::existsInProduct(const QString &product) const
            });
 }
 
+bool SharedDatabase::isAdditionTo(const QString &product) const
+{
+    return tables == TableCreationMethod::ScheduledSparkScripts &&
+           product.startsWith("wso2das-"_L1);
+}
+
+QLatin1StringView SharedDatabase::datasourceFileIn(const QString &product) const
+{
+    return isAdditionTo(product) ? "master-datasources.xml"_L1 : datasourceFile;
+}
+
 bool SharedDatabase::isNeededBy(const ClusterPlan &plan) const
 {
     const Database &database = plan.databases.*member;
     if (!existsInProduct(plan.product) ||
         (isEventStoreDatabase && plan.eventStore.kind != EventStoreKind::Database))
         return false;
-    return !database.isEmbedded && (isNeededByDefault || database != Database());
+    return !database.isEmbedded &&
+           ((isNeededByDefault && !isAdditionTo(plan.product)) || database != Database());
 }
 
 QString SharedDatabase::planKeyOfDatabaseName() const
@@ -331,6 +343,12 @@ QString databaseTitle(const QString &key)
             return Text::tr(database.title);
     }
     return Text::tr("Local registry");
+}
+
+QString statisticsDatasourceFile(const QString &product)
+{
+    return std::ranges::find(kSharedDatabases, &Databases::statistics, &SharedDatabase::member)
+        ->datasourceFileIn(product);
 }
 
 } // namespace das

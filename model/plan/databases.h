@@ -83,6 +83,11 @@ struct SharedDatabase {
 
     /// Returns true if the product with the ID `product` has this database.
     bool existsInProduct(const QString &product) const;
+    /// Returns true if the pack of `product` lacks the datasource, which is added only if the plan
+    /// names the database. That is so for API Manager's statistics on plain DAS (facts: clients,
+    /// statistics).
+    bool isAdditionTo(const QString &product) const;
+    QLatin1StringView datasourceFileIn(const QString &product) const;
     /// Returns true if `plan` needs this database on a database server.
     bool isNeededBy(const ClusterPlan &plan) const;
     /// Returns the path of the database's name in the plan file, such as "databases/registry/name".
@@ -170,5 +175,8 @@ QString suggestLocalDatabaseName(const ClusterPlan &plan, qsizetype nodeIndex);
 /// Returns the translated title of the database with that key in the plan, such as "users" or
 /// "local".
 QString databaseTitle(const QString &key);
+
+/// Returns the name of the file in which `product` has the datasource of API Manager's statistics.
+QString statisticsDatasourceFile(const QString &product);
 
 } // namespace das

@@ -280,8 +280,8 @@ QStringList filesWithPlainPasswords(const ProductProfile &profile, const Cluster
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         if (sharedDatabase.isNeededBy(plan) &&
             !variables.satisfies(secureVaultFlagName(sharedDatabase.tables)) &&
-            !files.contains(sharedDatabase.datasourceFile))
-            files.append(sharedDatabase.datasourceFile);
+            !files.contains(sharedDatabase.datasourceFileIn(profile.id)))
+            files.append(sharedDatabase.datasourceFileIn(profile.id));
     }
     return files;
 }

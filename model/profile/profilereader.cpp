@@ -1,6 +1,7 @@
 #include "profile/profilereader.h"
 
 #include "document/xmlpath.h"
+#include "plan/databases.h"
 #include "profile/strictxmlreader.h"
 #include "profile/templatevariables.h"
 
@@ -91,7 +92,8 @@ private:
     /// Returns `text` with the ${product.*} placeholders replaced by the profile's paths.
     QString withPathPlaceholdersFilled(QString text) const
     {
-        return text.replace(u"${product.configuration}"_s, m_profile.configuration)
+        return text.replace(u"${product.statisticsFile}"_s, statisticsDatasourceFile(m_profile.id))
+            .replace(u"${product.configuration}"_s, m_profile.configuration)
             .replace(u"${product.launcher}"_s, m_profile.launcher)
             .replace(u"${product.repository}"_s,
                      QDir::cleanPath(m_profile.launcher + u"/../../repository"_s))

@@ -49,7 +49,8 @@
            means="The event publisher %1 has lost the connection to its target"
            cure="Check the target that its file in deployment/server/eventpublishers names"/>
     <!-- These errors concern API Manager's statistics database, whose tables are created by Spark
-         scripts (facts: clients, statistics). -->
+         scripts (facts: clients, statistics). MySQL says "doesn't exist", and
+         PostgreSQL "does not exist". -->
     <error id="statistics.key-too-long" signs="in WSO2AM_STATS_DB: " also="key was too long"
            means="The statistics database of API Manager must use the character set latin1"
            cure="Drop the database and create it with CHARACTER SET latin1. Its tables appear after some minutes"/>
@@ -119,6 +120,10 @@
     <error id="database.log-table" severity="hint" signs=".REG_LOG' doesn't exist"
            means="Harmless at a start with -Dsetup"
            cure="Nothing to do, unless it is repeated"/>
+    <!-- Spark's scripts create API Manager's statistics tables (facts: clients, statistics). -->
+    <error id="database.statistics-table" signs=".API_|.api_|relation &quot;api_" also="t exist"
+           means="A table of API Manager's statistics is missing"
+           cure="Spark's scripts create it at their first run. Check that a script has run, and that WSO2AM_STATS_DB leads to the same database in both products. With DAS 3.0, create the tables with API Manager's SQL script"/>
     <error id="database.table" signs="Table '" also="doesn't exist"
            means="A table is missing"
            cure="Run the pack's script on that database, as described in the runbook"/>

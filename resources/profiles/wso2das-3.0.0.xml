@@ -12,6 +12,7 @@
             user-data-source="WSO2_DAS_UM" registry-data-source="WSO2_DAS_REG"/>
     <use part="platform"/>
     <use part="purged-tables-das"/>
+    <use part="statistics"/>
     <use part="file-system"/>
     <use part="launcher-flags"/>
 </profile>

@@ -13,4 +13,5 @@
             user-data-source="WSO2_DAS_UM" registry-data-source="WSO2_DAS_REG"/>
     <use part="platform"/>
     <use part="purged-tables-das"/>
+    <use part="statistics"/>
 </profile>

@@ -15,5 +15,6 @@
     <use part="spark-dispatcher"/>
     <use part="portal"/>
     <use part="purged-tables-das"/>
+    <use part="statistics"/>
     <use part="tasks"/>
 </profile>

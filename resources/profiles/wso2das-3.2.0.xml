@@ -16,6 +16,7 @@
     <use part="spark-dispatcher"/>
     <use part="portal"/>
     <use part="purged-tables-das"/>
+    <use part="statistics"/>
     <use part="start-delay"/>
     <use part="tasks"/>
 </profile>

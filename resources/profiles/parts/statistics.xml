@@ -1,7 +1,32 @@
 <!-- Configures the shared statistics database, which Spark scripts write and API Manager reads
      (facts: clients, statistics). The original H2 file would be visible only to its own node. -->
 <part>
-    <file path="${product.configuration}/datasources/stats-datasources.xml" kind="xml" when="statistics.isPlanned">
+    <file path="${product.configuration}/datasources/${product.statisticsFile}" kind="xml" when="statistics.isPlanned">
+        <ensure id="statisticsDb" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']"
+                secret="true" once="true"
+                why="Statistics of API Manager">
+            <![CDATA[
+<datasource>
+    <name>${statistics.source}</name>
+    <description>The statistics that API Manager reads</description>
+    <jndiConfig>
+        <name>${statistics.jndiName}</name>
+    </jndiConfig>
+    <definition type="RDBMS">
+        <configuration>
+            <url>${statistics.url}</url>
+            <username>${statistics.user}</username>
+            <password>${statistics.password}</password>
+            <driverClassName>${statistics.driverClass}</driverClassName>
+            <defaultAutoCommit>false</defaultAutoCommit>
+            <validationQuery>${statistics.validationQuery}</validationQuery>
+            <maxActive>50</maxActive>
+            <maxWait>60000</maxWait>
+        </configuration>
+    </definition>
+</datasource>
+]]>
+        </ensure>
         <set id="statisticsDb.url" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/url"
              value="${statistics.url}" why="The JDBC URL"/>
         <set id="statisticsDb.user" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/username"
@@ -21,7 +46,7 @@
     </file>
     <file path="${product.configuration}/security/cipher-tool.properties" kind="properties" when="vault.coversStatistics statistics.isPlanned">
         <uncomment id="vault.tool.statisticsDb" at="${statistics.alias}"
-                   value="${vault.configuration}/datasources/stats-datasources.xml//datasources-configuration/datasources/datasource[name='${statistics.source}']/definition[@type='RDBMS']/configuration/password,false"
+                   value="${vault.configuration}/datasources/${product.statisticsFile}//datasources-configuration/datasources/datasource[name='${statistics.source}']/definition[@type='RDBMS']/configuration/password,false"
                    when="statistics.getsAlias" why="The location of the password, for ciphertool.sh"/>
     </file>
     <file path="${product.configuration}/security/cipher-text.properties" kind="cipher-text" when="vault.coversStatistics statistics.isPlanned">
