@@ -3,7 +3,9 @@
 #include "change/keypair.h"
 #include "pack/keystoreinspection.h"
 #include "plan/databases.h"
+#include "plan/serverlists.h"
 #include "profile/ports.h"
+#include "rules/ruletools.h"
 #include "support/text.h"
 
 #include <QRegularExpression>
@@ -15,6 +17,17 @@ namespace das {
 
 namespace {
 
+/// Returns the name or address under which other hosts reach `node`. A standalone server has the
+/// address 127.0.0.1, so it needs its host name, or else a placeholder.
+QString hostForClients(const ClusterPlan &plan, const NodePlan &node)
+{
+    if (!isStandalone(plan))
+        return node.ip;
+    const bool hasOwnName = !node.hostName.isEmpty() && !isLoopback(node.hostName) &&
+                            node.hostName != plan.cluster.loadBalancerHostName;
+    return hasOwnName ? node.hostName : u"ENTER-THE-SERVER-NAME"_s;
+}
+
 /// Returns the node's address and the number of a port, such as "10.0.0.1:7612". `portId` is the ID
 /// of the port in the profile.
 QString nodeAddressWithPort(const ProductProfile &profile, const ClusterPlan &plan,
@@ -22,7 +35,8 @@ QString nodeAddressWithPort(const ProductProfile &profile, const ClusterPlan &pl
 {
     const QList<EffectivePort> ports = effectivePorts(profile, plan, node);
     const auto found = std::ranges::find(ports, portId, &EffectivePort::id);
-    return node.ip + u':' + QString::number(found == ports.end() ? 0 : found->number);
+    return hostForClients(plan, node) + u':' +
+           QString::number(found == ports.end() ? 0 : found->number);
 }
 
 constexpr QChar kFailoverSeparator = u'|';
@@ -93,7 +107,7 @@ QStringList dashboardAddresses(const ClusterPlan &plan)
 {
     QStringList addresses;
     for (const NodePlan &node : plan.nodesWith(Role::Dashboard))
-        addresses.append(node.ip);
+        addresses.append(hostForClients(plan, node));
     addresses.removeDuplicates();
     return addresses;
 }
@@ -186,14 +200,30 @@ QString apiManagerAnalyticsXml(const ProductProfile &profile, const ClusterPlan 
     return u"<Enabled>true</Enabled>\n"
            "<DASServerURL>%1</DASServerURL>\n"
            "<DASAuthServerURL>%2</DASAuthServerURL>\n"
-           "<DASUsername>${admin.username}</DASUsername>\n"
-           "<DASPassword>${admin.password}</DASPassword>\n"
-           "<DASRestApiURL>%3</DASRestApiURL>\n"_s.arg(
+           "<DASUsername>admin</DASUsername>\n"
+           "<DASPassword>ENTER-THE-PASSWORD</DASPassword>\n"
+           "<DASRestApiURL>%3</DASRestApiURL>\n"
+           "<DASRestApiUsername>admin</DASRestApiUsername>\n"
+           "<DASRestApiPassword>ENTER-THE-PASSWORD</DASRestApiPassword>\n"_s.arg(
                receiverUrlGroup(profile, plan, "tcp"_L1, "thrift"_L1),
                receiverUrlGroup(profile, plan, "ssl"_L1, "thrift.ssl"_L1),
                "https://"_L1 + nodeAddressWithPort(profile, plan,
                                                    plan.nodesWith(Role::Receiver).first(),
                                                    "https"_L1));
+}
+
+/// Returns the settings of API Manager 1.10, or an empty string if the plan has no statistics
+/// database. Its URLs must be separated by commas (facts: clients, passwords of publishers).
+QString apiUsageTrackingXml(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    if (!plan.databases.statistics.isPlanned())
+        return {};
+    return u"<Enabled>true</Enabled>\n"
+           "<DASServerURL>%1</DASServerURL>\n"
+           "<DASUsername>admin</DASUsername>\n"
+           "<DASPassword>ENTER-THE-PASSWORD</DASPassword>\n"
+           "<DataSourceName>jdbc/WSO2AM_STATS_DB</DataSourceName>\n"_s.arg(
+               receiverUrlGroup(profile, plan, "tcp"_L1, "thrift"_L1, kLoadBalancingSeparator));
 }
 
 /// Returns API Manager's datasource WSO2AM_STATS_DB with the values of the plan, or an empty string
@@ -214,7 +244,7 @@ QString statisticsDatasourceXml(const ProductProfile & /*profile*/, const Cluste
            "        <configuration>\n"
            "            <url>%1</url>\n"
            "            <username>%2</username>\n"
-           "            <password>PASSWORD</password>\n"
+           "            <password>ENTER-THE-PASSWORD</password>\n"
            "            <driverClassName>%3</driverClassName>\n"
            "            <maxActive>50</maxActive>\n"
            "            <maxWait>60000</maxWait>\n"
@@ -224,16 +254,19 @@ QString statisticsDatasourceXml(const ProductProfile & /*profile*/, const Cluste
            "            <defaultAutoCommit>false</defaultAutoCommit>\n"
            "        </configuration>\n"
            "    </definition>\n"
-           "</datasource>\n"_s.arg(jdbcUrl(plan, database).toHtmlEscaped(),
-                                   effectiveDatabaseUser(plan, database).toHtmlEscaped(),
-                                   connection.driverClass.toHtmlEscaped(),
-                                   connection.type->validationQuery);
+           "</datasource>\n"_s.arg(
+               deployedJdbcUrl(plan, database).toHtmlEscaped(),
+               effectiveDatabaseUser(plan, database).toHtmlEscaped(),
+               driverClassForUrl(connection, jdbcUrl(plan, database)).toHtmlEscaped(),
+               connection.type->validationQuery);
 }
 
-QString receiverUrlPropertyXml(const ProductProfile &profile, const ClusterPlan &plan)
+QString publisherPropertiesXml(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    return u"<property name=\"receiverURL\">%1</property>\n"_s.arg(
-        receiverUrlGroup(profile, plan, "tcp"_L1, "thrift"_L1));
+    return u"<property name=\"receiverURL\">%1</property>\n"
+           "<property name=\"username\">admin</property>\n"
+           "<property encrypted=\"false\" name=\"password\">ENTER-THE-PASSWORD</property>\n"_s.arg(
+               receiverUrlGroup(profile, plan, "tcp"_L1, "thrift"_L1));
 }
 
 QString loginListenersXml(const ProductProfile & /*profile*/, const ClusterPlan & /*plan*/)
@@ -250,7 +283,7 @@ QString loginListenersXml(const ProductProfile & /*profile*/, const ClusterPlan 
 
 QString esbStatisticsProperty(const ProductProfile & /*profile*/, const ClusterPlan & /*plan*/)
 {
-    return u"mediation.flow.statistics.enable=true\n"_s;
+    return u"mediation.flow.statistics.enable=true\nmediation.flow.statistics.collect.all=true\n"_s;
 }
 
 /// Describes one setting that a client product needs in order to work with the cluster.
@@ -269,41 +302,49 @@ constexpr const char *kSendEventsNote =
 // "ESB profile".
 constexpr const char *kEsbEventsTitle = QT_TRANSLATE_NOOP("das", "Send events from the ESB");
 constexpr const char *kEsbEventsNote = QT_TRANSLATE_NOOP(
-    "das", "On every ESB node, replace this property in MessageFlowConfigurationPublisher.xml and "
-           "MessageFlowStatisticsPublisher.xml. Both are in "
-           "repository/deployment/server/eventpublishers. In both files, also enter a user who "
-           "exists on the analytics nodes.");
+    "das", "On every ESB node, replace these properties in MessageFlowConfigurationPublisher.xml "
+           "and MessageFlowStatisticsPublisher.xml. Both are in "
+           "repository/deployment/server/eventpublishers.");
 constexpr const char *kEsbStatisticsTitle =
     QT_TRANSLATE_NOOP("das", "Collect statistics in the ESB");
+constexpr const char *kStatisticsTitle = QT_TRANSLATE_NOOP("das", "Show statistics in API Manager");
+constexpr const char *kStatisticsNote =
+    QT_TRANSLATE_NOOP("das", "On every API Manager node, replace this datasource in "
+                             "repository/conf/datasources/master-datasources.xml. Enter "
+                             "the database password, then restart API Manager.");
+
 constexpr std::array kPublisherSettings{
     PublisherSetting{"wso2das-"_L1, kSendEventsTitle, kSendEventsNote, publisherUrls},
+    PublisherSetting{
+        "wso2das-"_L1, QT_TRANSLATE_NOOP("das", "Send events from API Manager"),
+        QT_TRANSLATE_NOOP(
+            "das",
+            "On every node of API Manager 1.10, replace or add these elements of "
+            "<APIUsageTracking> in repository/conf/api-manager.xml, and choose "
+            "APIUsageStatisticsRdbmsClientImpl as <StatisticClientProvider>. In version 1.9, the "
+            "names begin with BAM instead of DAS. Create the statistics tables with API Manager's "
+            "SQL script, and deploy the application from its folder statistics on the cluster."),
+        apiUsageTrackingXml},
+    PublisherSetting{"wso2das-"_L1, kStatisticsTitle, kStatisticsNote, statisticsDatasourceXml},
     PublisherSetting{"wso2ei-"_L1, kSendEventsTitle, kSendEventsNote, publisherUrls},
-    PublisherSetting{"wso2ei-"_L1, kEsbEventsTitle, kEsbEventsNote, receiverUrlPropertyXml},
+    PublisherSetting{"wso2ei-"_L1, kEsbEventsTitle, kEsbEventsNote, publisherPropertiesXml},
     PublisherSetting{"wso2ei-"_L1, kEsbStatisticsTitle,
-                     QT_TRANSLATE_NOOP("das", "On every ESB node, replace this line in "
+                     QT_TRANSLATE_NOOP("das", "On every ESB node, replace these lines in "
                                               "conf/synapse.properties. Then restart the ESB."),
                      esbStatisticsProperty},
     PublisherSetting{
         "wso2am-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Send events from API Manager"),
-        QT_TRANSLATE_NOOP("das", "On every API Manager node, replace these elements of <Analytics> "
-                                 "in repository/conf/api-manager.xml. API Manager's administrator "
-                                 "must exist on the analytics nodes, with the same password."),
+        QT_TRANSLATE_NOOP("das", "On every API Manager node, replace or add these elements of "
+                                 "<Analytics> in repository/conf/api-manager.xml."),
         apiManagerAnalyticsXml},
+    PublisherSetting{"wso2am-analytics-"_L1, kStatisticsTitle, kStatisticsNote,
+                     statisticsDatasourceXml},
     PublisherSetting{
-        "wso2am-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Show statistics in API Manager"),
-        QT_TRANSLATE_NOOP("das", "On every API Manager node, replace this datasource in "
-                                 "repository/conf/datasources/master-datasources.xml. Enter "
-                                 "the database password, then restart API Manager."),
-        statisticsDatasourceXml},
-    PublisherSetting{"wso2is-analytics-"_L1,
-                     QT_TRANSLATE_NOOP("das", "Send events from Identity Server"),
-                     QT_TRANSLATE_NOOP(
-                         "das", "On every Identity Server node, replace this property in "
-                                "IsAnalytics-Publisher-wso2event-AuthenticationData.xml and "
-                                "IsAnalytics-Publisher-wso2event-SessionData.xml. Both are in "
-                                "repository/deployment/server/eventpublishers. In both files, also "
-                                "enter a user who exists on the analytics nodes."),
-                     receiverUrlPropertyXml},
+        "wso2is-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Send events from Identity Server"),
+        QT_TRANSLATE_NOOP("das", "On every Identity Server node, replace these properties in each "
+                                 "file IsAnalytics-Publisher-wso2event-NAME.xml in "
+                                 "repository/deployment/server/eventpublishers."),
+        publisherPropertiesXml},
     PublisherSetting{
         "wso2is-analytics-"_L1,
         QT_TRANSLATE_NOOP("das", "Publish sign-ins and sessions from Identity Server"),
@@ -312,10 +353,10 @@ constexpr std::array kPublisherSettings{
                           "repository/conf/identity/identity.xml. Then restart Identity Server."),
         loginListenersXml},
     PublisherSetting{"wso2esb-analytics-"_L1, kEsbEventsTitle, kEsbEventsNote,
-                     receiverUrlPropertyXml},
+                     publisherPropertiesXml},
     PublisherSetting{"wso2esb-analytics-"_L1, kEsbStatisticsTitle,
                      QT_TRANSLATE_NOOP("das",
-                                       "On every ESB node, replace this line in "
+                                       "On every ESB node, replace these lines in "
                                        "repository/conf/synapse.properties. Then restart the ESB."),
                      esbStatisticsProperty},
 };
@@ -356,6 +397,9 @@ QList<RunbookStep> publisherSetupSteps(const ProductProfile &profile, const Clus
             continue;
         const QString text = row.text(profile, plan);
         QString note = Text::tr(row.note);
+        if (text.contains(">admin<"_L1))
+            note += u' ' + Text::tr("Replace ENTER-THE-PASSWORD with the password of the cluster's "
+                                    "user admin, or enter another user who exists there.");
         if (text.contains("{tcp:"_L1))
             note +=
                 u' ' + Text::tr("Keep all addresses in one pair of braces, because with two pairs "

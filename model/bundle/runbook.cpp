@@ -524,10 +524,7 @@ QString clientSignInText(const ClusterPlan &plan)
 {
     if (!plan.security.hasCustomAdminPassword)
         return {};
-    return u"\n"
-           "The cluster refuses the default password `admin`, which WSO2's clients and samples "
-           "use. Give each client the administrator's password (the secret `admin.password`) "
-           "instead, or create a user for the client in the management console.\n"_s;
+    return u"\nWSO2's clients and samples use the password `admin`. Give each client the administrator's password instead, or create a user for the client in the management console. If the user database was empty at the first start, that password is the secret `admin.password`. Otherwise the administrator has kept the password that it had before. `das-setup test` shows which is the case.\n"_s;
 }
 
 } // namespace

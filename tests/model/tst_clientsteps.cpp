@@ -95,13 +95,13 @@ private slots:
                    u"<Enabled>true</Enabled>"_s,
                    u"<DASServerURL>{tcp://10.0.0.1:7612|tcp://10.0.0.2:7612}</DASServerURL>"_s,
                    u"<DASAuthServerURL>{ssl://10.0.0.1:7712|ssl://10.0.0.2:7712}</DASAuthServerURL>"_s,
-                   u"<DASUsername>${admin.username}</DASUsername>"_s,
+                   u"<DASPassword>ENTER-THE-PASSWORD</DASPassword>"_s,
                    u"<DASRestApiURL>https://10.0.0.1:9444</DASRestApiURL>"_s,
                    u"<name>jdbc/WSO2AM_STATS_DB</name>"_s,
                    u"<url>jdbc:mysql://192.0.2.53:3306/statdb?useSSL=false&amp;"
                    "allowPublicKeyRetrieval=true&amp;characterEncoding=UTF-8</url>"_s,
                    u"<username>root</username>"_s,
-                   u"<password>PASSWORD</password>"_s};
+                   u"<password>ENTER-THE-PASSWORD</password>"_s};
         QTest::newRow("Identity Server")
             << u"wso2is-"_s
             << QStringList{
