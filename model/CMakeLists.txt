@@ -108,6 +108,7 @@ set(sources
     rules/storerules.cpp
     rules/syncrules.cpp
     rules/textrules.cpp
+    rules/unusedrules.cpp
     rules/urlproblems.cpp
     rules/validate.cpp
     drawing/cards.cpp

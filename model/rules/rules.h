@@ -79,6 +79,7 @@ std::span<const Rule> nodeRules();
 std::span<const Rule> portRules();
 /// Returns the rules about database servers, JDBC URLs and driver classes.
 std::span<const Rule> connectionRules();
+std::span<const Rule> unusedKeyRules();
 /// Returns the validation rules about the names and locations of the databases that all nodes use.
 std::span<const Rule> databaseRules();
 /// Returns the validation rules for the event store: HBase, HDFS, the retention period, and the

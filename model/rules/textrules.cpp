@@ -134,21 +134,24 @@ void checkIpv6Addresses(const RuleInput &input, Issues &issues)
     });
 }
 
-/// Reports unknown keys in the plan file that look like misspellings of known keys. Other unknown
-/// keys are accepted, because they may be notes or settings of a later version. This class is a
-/// visitor for visitPlanSection().
-class MistypedKeyFinder {
+/// Reports the unknown keys that resemble a known key, or else the other ones, which may be notes
+/// or settings of a later version. This class is a visitor for visitPlanSection().
+template <bool findsMistypedKeys>
+class UnknownKeyFinder {
 public:
     static void check(const QString &path, const auto &section, Issues &issues)
     {
-        MistypedKeyFinder finder(path, issues);
+        UnknownKeyFinder finder(path, issues);
         visitPlanSection(finder, section);
         for (const QString &key : section.unknownKeys.keys()) {
             if (const QString similarKey = closestWord(key, finder.m_knownKeys);
-                !similarKey.isEmpty())
-                issues.add(path + key, Text::tr("The unknown key \"%1\" is ignored").arg(key),
-                           Text::tr("Correct it in the plan file."),
-                           manualFix(Text::tr("Did you mean \"%1\"?").arg(similarKey)));
+                similarKey.isEmpty() != findsMistypedKeys)
+                issues.add(
+                    path + key, Text::tr("The unknown key \"%1\" is ignored").arg(key),
+                    findsMistypedKeys ? Text::tr("Correct it in the plan file.") : QString(),
+                    manualFix(findsMistypedKeys
+                                  ? Text::tr("Did you mean \"%1\"?").arg(similarKey)
+                                  : Text::tr("Remove it from the plan file, unless it is a note")));
         }
     }
 
@@ -178,7 +181,7 @@ public:
     }
 
 private:
-    MistypedKeyFinder(QString path, Issues &issues) : m_path(std::move(path)), m_issues(issues) {}
+    UnknownKeyFinder(QString path, Issues &issues) : m_path(std::move(path)), m_issues(issues) {}
 
     /// The path of the visited JSON object with a trailing slash. Empty for the plan itself.
     QString m_path;
@@ -186,13 +189,15 @@ private:
     QStringList m_knownKeys;
 };
 
-void checkMistypedPlanKeys(const RuleInput &input, Issues &issues)
+template <bool findsMistypedKeys>
+void checkUnknownPlanKeys(const RuleInput &input, Issues &issues)
 {
-    MistypedKeyFinder::check({}, input.plan, issues);
+    UnknownKeyFinder<findsMistypedKeys>::check({}, input.plan, issues);
 }
 
 constexpr Rule kTextRules[] = {
-    {"key.mistyped", Severity::Warning, checkMistypedPlanKeys, "files, values"},
+    {"key.mistyped", Severity::Warning, checkUnknownPlanKeys<true>, "files, values"},
+    {"key.unknown", Severity::Hint, checkUnknownPlanKeys<false>, "files, values"},
     {"text.placeholder", Severity::Error, checkPlaceholdersInValues, "files, values"},
     {"text.control-character", Severity::Error, checkControlCharacters, "files, values"},
     {"text.blanks", Severity::Error, checkSurroundingWhitespace, "files, values"},

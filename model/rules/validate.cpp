@@ -17,22 +17,12 @@ namespace das {
 namespace {
 
 /// Returns the rule tables of all topics, in the order in which they run.
-std::array<std::span<const Rule>, 14> allRuleTables()
+std::array<std::span<const Rule>, 15> allRuleTables()
 {
-    return {clusterRules(),
-            nodeRules(),
-            portRules(),
-            connectionRules(),
-            jarRules(),
-            databaseRules(),
-            eventStoreRules(),
-            deploymentSyncRules(),
-            sparkRules(),
-            packRules(),
-            insecureDefaultsRules(),
-            keystoreRules(),
-            sshRules(),
-            textRules()};
+    return {clusterRules(),        nodeRules(),  portRules(),     connectionRules(),
+            unusedKeyRules(),      jarRules(),   databaseRules(), eventStoreRules(),
+            deploymentSyncRules(), sparkRules(), packRules(),     insecureDefaultsRules(),
+            keystoreRules(),       sshRules(),   textRules()};
 }
 
 /// Returns the position of each setting in the plan file, for sorting issues. The keys are paths

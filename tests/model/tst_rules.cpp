@@ -100,7 +100,7 @@ private slots:
             '{' + remarkJsonField + ',' + planToJson(planWithoutIssues()).sliced(1);
         const Result<ClusterPlan> plan = planFromJson(json, {});
         QVERIFY(plan.has_value());
-        QCOMPARE(issueLines(validatePlan(*plan)), QStringList());
+        QCOMPARE(issueLines(validatePlan(*plan)), QStringList{u"hint key.unknown remark"_s});
         QVERIFY(planToJson(*plan).contains(remarkJsonField));
     }
 
@@ -175,7 +175,7 @@ QList<Mistake> mistakes()
     addRow("hint source.missing source", [](ClusterPlan &plan) { plan.source.clear(); });
     addRow("error cluster.nodes.missing nodes", [](ClusterPlan &plan) {
         plan.nodes.clear();
-        plan.deploymentSync.kind = DeploymentSyncKind::None;
+        plan.deploymentSync = {};
     });
     addRow("hint cluster.standalone nodes", [](ClusterPlan &plan) {
         plan.nodes = {plan.nodes.first()};
@@ -279,6 +279,12 @@ QList<Mistake> mistakes()
                plan.connection().host = u"a.example,b.example"_s;
                plan.connection().urlOptions = u"failOverReadOnly=false&connectTimeout=1"_s;
            });
+    addRow("warning key.unsupported databases/geolocation/name",
+           [](ClusterPlan &plan) { plan.databases.geolocation.name = u"places"_s; });
+    addRow("hint key.unused connections/main/instance",
+           [](ClusterPlan &plan) { plan.connection().instance = u"first"_s; });
+    addRow("hint key.unknown colour",
+           [](ClusterPlan &plan) { plan.unknownKeys.insert(u"colour"_s, 1); });
     addRow("warning cluster.failover.slow cluster/failoverSeconds",
            [](ClusterPlan &plan) { plan.cluster.failoverSeconds = 0; });
     addRow("warning cluster.failover.late cluster/failoverSeconds",
@@ -572,7 +578,7 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.nodes[1].unknownKeys.insert(u"heapsize"_s, u"4g"_s); });
 
     addRow("hint sync.none deploymentSync/kind",
-           [](ClusterPlan &plan) { plan.deploymentSync.kind = DeploymentSyncKind::None; });
+           [](ClusterPlan &plan) { plan.deploymentSync = {}; });
     addRow("error sync.url.missing deploymentSync/url",
            [](ClusterPlan &plan) { plan.deploymentSync.url.clear(); });
     addRow("error sync.url.no-scheme deploymentSync/url",

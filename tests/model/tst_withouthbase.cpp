@@ -74,7 +74,8 @@ void TestWithoutHBase::plan_without_hbase_has_no_errors()
     const ProductProfile *profile = profileById(product);
     for (const Issue &issue : validate(plan, profile)) {
         QVERIFY2(issue.severity == Severity::Hint, qPrintable(issue.message));
-        QVERIFY2(!issue.where.startsWith(u"eventStore"_s), qPrintable(issue.message));
+        QVERIFY2(issue.id == "key.unused"_L1 || !issue.where.startsWith(u"eventStore"_s),
+                 qPrintable(issue.message));
     }
     const QList<PlannedDatabase> databases = plannedDatabases(plan);
     QVERIFY(std::ranges::find(databases, u"analytics_event_store"_s, &PlannedDatabase::name) !=
@@ -87,12 +88,13 @@ void TestWithoutHBase::plan_without_hbase_has_no_errors()
     issues.first().fix.apply(plan);
     QCOMPARE(plan.databases.eventStore.name, u"analytics_event_store"_s);
 
-    // Leftover HBase settings are ignored.
+    // Leftover HBase settings are only reported as unused.
     plan.eventStore.hbaseMaster = u"not an endpoint"_s;
     plan.eventStore.zookeeperQuorum = {u"a b"_s, u"c"_s};
     plan.eventStore.zookeeperPort = 0;
     for (const Issue &issue : validate(plan, profile))
-        QVERIFY2(!issue.where.startsWith(u"eventStore"_s), qPrintable(issue.message));
+        QVERIFY2(!issue.where.startsWith(u"eventStore"_s) || issue.id == u"key.unused"_s,
+                 qPrintable(issue.message));
 }
 
 void TestWithoutHBase::every_record_store_uses_mysql_data()
