@@ -185,7 +185,8 @@ void runProbe(CommandContext &context)
     if (!timeout)
         return context.reportError(ExitUsage, timeout.error());
     std::optional<DeploymentInput> work = loadSupportedPlan(context.planFile(), context);
-    if (!work || !loadSecrets(*work, requiredPasswordNames(work->plan, *probesToRun), context))
+    if (!work || !loadSecrets(*work, requiredPasswordNames(work->plan, *probesToRun), context,
+                              {kAdminPasswordName}))
         return;
     runProbeTasks(probeTasks({work->plan, work->profile, work->secrets}, *probesToRun), *timeout,
                   context);

@@ -118,6 +118,21 @@ Result<> requestPasswords(DeploymentRun &run, const PasswordRequest &request)
     return fail(Text::tr("%1 is missing; use --secrets FILE").arg(request.requiredNames.first()));
 }
 
+/// Asks for the passwords of `request`. That of the administrator comes last, because the others
+/// are needed to see whether a generated one would have an effect.
+Result<> requestAdminPasswordLast(DeploymentRun &run, PasswordRequest request)
+{
+    const DeploymentOptions &options = run.options;
+    if (!request.mayGenerateAdminPassword || !options.hasAdministrator ||
+        !request.requiredNames.removeOne(kAdminPasswordName))
+        return requestPasswords(run, request);
+    return requestPasswords(run, request).and_then([&] {
+        return requestPasswords(run,
+                                {.requiredNames = {kAdminPasswordName},
+                                 .mayGenerateAdminPassword = !options.hasAdministrator(run.work)});
+    });
+}
+
 /// Gives `sources` the passwords that the deployment writes, and asks for those that are missing. A
 /// preview uses dummy values instead.
 Result<> choosePasswords(DeploymentRun &run, DeploymentInput &sources)
@@ -138,7 +153,7 @@ Result<> choosePasswords(DeploymentRun &run, DeploymentInput &sources)
                              .arg(chosen.missing.join(u", "_s)));
     if (run.work.isPreview || (request.requiredNames + request.optionalNames).isEmpty())
         return {};
-    return requestPasswords(run, request).map([&] {
+    return requestAdminPasswordLast(run, request).map([&] {
         for (const QString &name : request.requiredNames + request.optionalNames) {
             if (run.work.secrets.contains(name))
                 sources.secrets[name] = run.work.secrets[name];

@@ -13,6 +13,7 @@ add_library(das_services STATIC
     probesocket.cpp
     probestate.cpp
     relay.cpp
+    databases/administrator.cpp
     databases/databasecheck.cpp
     databases/databasefixes.cpp
     databases/databasehosts.cpp

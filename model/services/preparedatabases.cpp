@@ -3,6 +3,7 @@
 #include "bundle/databasescript.h"
 #include "bundle/databasesql.h"
 #include "plan/databaseservers.h"
+#include "services/databases/administrator.h"
 #include "services/databases/preparation.h"
 #include "services/probecatalog.h"
 #include "support/text.h"
@@ -44,6 +45,26 @@ Result<TableScriptsByPath> readTableScripts(const DeploymentInput &work)
         }
     }
     return scripts;
+}
+
+/// Returns the report of `check` for each database host. The later checks do not run, because some
+/// of them write.
+QList<ProbeReport> testDatabasesUpTo(const QString &check, const ProbeInput &input,
+                                     const CancelCheck &isCancelled)
+{
+    QList<ProbeReport> reports;
+    const auto keepReport = [&](const ProbeReport &report) {
+        if (report.check == check)
+            reports.append(report);
+    };
+    for (const ProbeTask &task : probeTasks(input, {kDatabaseProbeName})) {
+        const qsizetype countBefore = reports.size();
+        ProbeRun run(task, kDefaultProbeTimeout, keepReport, [&] {
+            return reports.size() > countBefore || (isCancelled && isCancelled());
+        });
+        task.run(run);
+    }
+    return reports;
 }
 
 } // namespace
@@ -102,20 +123,8 @@ Result<QString> createDatabasesForDeployment(const DeploymentInput &work,
 
 Result<QString> testDatabasePasswords(const DeploymentInput &work, const CancelCheck &isCancelled)
 {
-    QList<ProbeReport> signIns;
-    const auto keepSignIn = [&signIns](const ProbeReport &report) {
-        if (report.check == "sign-in"_L1)
-            signIns.append(report);
-    };
-    for (const ProbeTask &task :
-         probeTasks({work.plan, work.profile, work.secrets}, {kDatabaseProbeName})) {
-        // The checks after the sign-in are not needed, and some of them write.
-        const qsizetype countBefore = signIns.size();
-        ProbeRun run(task, kDefaultProbeTimeout, keepSignIn, [&] {
-            return signIns.size() > countBefore || (isCancelled && isCancelled());
-        });
-        task.run(run);
-    }
+    const QList<ProbeReport> signIns =
+        testDatabasesUpTo(u"sign-in"_s, {work.plan, work.profile, work.secrets}, isCancelled);
     const auto refusal = std::ranges::find(signIns, ProbeStatus::Failed, &ProbeReport::status);
     if (refusal != signIns.end())
         return fail(
@@ -124,6 +133,15 @@ Result<QString> testDatabasePasswords(const DeploymentInput &work, const CancelC
                    std::ranges::count(signIns, ProbeStatus::Skipped, &ProbeReport::status) > 0
                ? Text::tr("This computer could not test the new database password.")
                : QString();
+}
+
+bool hasAdministratorInDatabase(const DeploymentInput &work)
+{
+    return std::ranges::any_of(
+        testDatabasesUpTo(u"databases"_s, {work.plan, work.profile, work.secrets}, {}),
+        [](const ProbeReport &report) {
+            return report.facts.value(kHasAdministratorJsonKey).toBool();
+        });
 }
 
 } // namespace das

@@ -1,3 +1,4 @@
+#include "services/databases/administrator.h"
 #include "services/databases/databaseclient.h"
 #include "services/databases/databasetls.h"
 #include "services/mysql/mysqlcreation.h"
@@ -123,7 +124,8 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handsh
 void runServerChecks(ProbeRun &run, const ProbeInput &input, const MySqlServer &server)
 {
     const CheckResult databasesResult = checkDatabasesExist(input, server);
-    reportResult(run, u"databases"_s, databasesResult);
+    reportResult(run, u"databases"_s,
+                 withAdministrator(databasesResult, input, server.administrator));
     if (databasesResult.status == ProbeStatus::Failed)
         run.report(u"rights"_s, ProbeStatus::Skipped, Text::tr("Requires the databases"));
     else

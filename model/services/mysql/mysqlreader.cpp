@@ -1,4 +1,5 @@
 #include "services/mysql/mysqlreader.h"
+#include "services/databases/administrator.h"
 
 #include <QDateTime>
 #include <QRegularExpression>
@@ -144,6 +145,16 @@ bool readMyIsamTables(MySqlSession &session, MySqlServer &server)
     return rows.has_value();
 }
 
+void readAdministratorRow(MySqlSession &session, const ProbeInput &input, MySqlServer &server)
+{
+    const QString name = server.findSchemaName(input.plan.databases.users.name);
+    if (server.tables.value(name).contains("UM_USER"_L1, Qt::CaseInsensitive))
+        server.administrator =
+            session.query(administratorQuery(quotedIdentifier(*input.plan.connection().type, name)))
+                .value_or(ResultRows())
+                .value(0);
+}
+
 bool readGrants(MySqlSession &session, MySqlServer &server)
 {
     QString statement = u"SHOW GRANTS"_s;
@@ -189,6 +200,7 @@ std::optional<MySqlServer> readMySqlServer(MySqlSession &session, const ProbeInp
         !readGrants(session, server) || !readTables(session, input, server) ||
         !readPrimaryKeys(session, input, server) || !readMyIsamTables(session, server))
         return {};
+    readAdministratorRow(session, input, server);
     readAuthPlugin(session, run, server);
     return server;
 }

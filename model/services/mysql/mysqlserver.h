@@ -61,6 +61,8 @@ struct MySqlServer {
     /// The quoted, qualified names of the MyISAM tables in the planned databases. They are read
     /// only if the server cannot replicate them.
     QStringList myIsamTables;
+    /// The row of administratorQuery(). Empty if there is no administrator, or it cannot be read.
+    QStringList administrator = {};
     MySqlTestWriteResult testWriteResult;
     /// The maximum size of one character in bytes, keyed by character set name.
     QMap<QString, int> maxBytesPerCharacterByCharset;

@@ -1,3 +1,4 @@
+#include "services/databases/administrator.h"
 #include "services/databases/databaseclient.h"
 #include "services/databases/databasetls.h"
 #include "services/jdbc/jdbcclient.h"
@@ -154,6 +155,26 @@ void inspectDatasources(ProbeRun &run, const ProbeInput &input, const PostgresHa
     }
 }
 
+/// Returns the row of administratorQuery(), or an empty list if there is none or it cannot be read.
+QStringList queryAdministrator(ProbeRun &run, const ProbeInput &input,
+                               const PostgresHandshake &handshake, const PostgresServer &server)
+{
+    const DatabaseConnection &connection = input.plan.connection();
+    for (const PostgresDatasource &datasource : server.datasources) {
+        const std::optional<PostgresSchema> &schema = datasource.inspectedSchema;
+        if (datasource.purpose != "users"_L1 || !schema || schema->tableCount == 0)
+            continue;
+        const SqlSession session{
+            datasource.database,
+            datasource.user,
+            datasource.password,
+            {administratorQuery(quotedIdentifier(*connection.type, schema->name))}};
+        if (const auto reply = runPostgresSessions(run, connection, handshake, {session}))
+            return reply->sessionResults.value(0).rowsPerStatement.value(0).value(0);
+    }
+    return {};
+}
+
 /// Returns a copy of `input` whose only datasource is in the database `name`.
 ProbeInput inputForSingleDatabase(ProbeInput input, const QString &name)
 {
@@ -226,7 +247,9 @@ void testPostgres(ProbeRun &run, const ProbeInput &input)
         inspectDatasources(run, input, handshake, server);
         const CheckResult databasesResult = checkDatabasesExist(input, server);
         missingDatabaseNames = databasesResult.facts[u"missing"_s].toVariant().toStringList();
-        reportResult(run, u"databases"_s, databasesResult);
+        reportResult(run, u"databases"_s,
+                     withAdministrator(databasesResult, input,
+                                       queryAdministrator(run, input, handshake, server)));
         reportResult(run, u"rights"_s, checkPrivileges(server));
         reportResult(run, u"encoding"_s, checkCharacterSets(server));
         testWritesAndPreparedStatements(run, input, handshake, server);
