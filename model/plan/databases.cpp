@@ -4,6 +4,7 @@
 #include "support/text.h"
 
 #include <QCoreApplication>
+#include <QCryptographicHash>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -324,7 +325,8 @@ QString suggestLocalDatabaseName(const ClusterPlan &plan, qsizetype nodeIndex)
     const QString nodeName =
         id.trimmed().isEmpty() ? u"node"_s + QString::number(nodeIndex + 1) : id;
     const QString nameWithoutSuffix =
-        (u"das"_s + QString(nodeName).remove(invalidCharacters)).left(kMaxBaseNameLength);
+        databaseNameInCluster(plan.name, u"das"_s + QString(nodeName).remove(invalidCharacters))
+            .left(kMaxBaseNameLength);
     QStringList takenDatabaseNames = sharedDatabaseNames(plan);
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         if (i != nodeIndex)
@@ -349,6 +351,35 @@ QString statisticsDatasourceFile(const QString &product)
 {
     return std::ranges::find(kSharedDatabases, &Databases::statistics, &SharedDatabase::member)
         ->datasourceFileIn(product);
+}
+
+QString databaseNameInCluster(const QString &clusterName, const QString &name)
+{
+    constexpr qsizetype kMaxPrefixLength =
+        30; // PostgreSQL allows 63 characters for the whole name.
+    constexpr qsizetype kHashLength = 6;
+    static const QRegularExpression separators(u"[^a-z0-9]+"_s);
+    if (clusterName.trimmed().isEmpty())
+        return name;
+    QString prefix = clusterName.toLower()
+                         .split(separators, Qt::SkipEmptyParts)
+                         .join(u'_')
+                         .left(kMaxPrefixLength);
+    if (prefix.isEmpty()) // The name has no Latin letter.
+        prefix = u"das"_s + QString::fromLatin1(QCryptographicHash::hash(clusterName.toUtf8(),
+                                                                         QCryptographicHash::Sha256)
+                                                    .toHex()
+                                                    .first(kHashLength));
+    return prefix + u'_' + name;
+}
+
+void renameDefaultDatabases(ClusterPlan &plan, const QString &newClusterName)
+{
+    for (const SharedDatabase &database : kSharedDatabases) {
+        QString &name = (plan.databases.*database.member).name;
+        if (name == databaseNameInCluster(plan.name, database.defaultDatabaseName))
+            name = databaseNameInCluster(newClusterName, database.defaultDatabaseName);
+    }
 }
 
 } // namespace das

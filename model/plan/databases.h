@@ -179,4 +179,11 @@ QString databaseTitle(const QString &key);
 /// Returns the name of the file in which `product` has the datasource of API Manager's statistics.
 QString statisticsDatasourceFile(const QString &product);
 
+/// Returns `name` with the cluster's name in front of it, such as "orders_userdb", so that two
+/// clusters on one server do not share a database. Returns `name` for a cluster without a name.
+QString databaseNameInCluster(const QString &clusterName, const QString &name);
+
+/// Gives the shared databases that still have their default names those for `newClusterName`.
+void renameDefaultDatabases(ClusterPlan &plan, const QString &newClusterName);
+
 } // namespace das

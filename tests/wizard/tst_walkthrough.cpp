@@ -77,6 +77,8 @@ void TestWalkthrough::initTestCase()
     QVERIFY_OK(sample);
     m_samplePlan = *sample;
     m_samplePlan.name = u"Orders"_s;
+    for (NodePlan &node : m_samplePlan.nodes)
+        node.database.prepend(u"orders_"_s);
     m_samplePlan.source = folder + u'/' + m_samplePlan.source;
 }
 

@@ -22,20 +22,23 @@ QString defaultDatabaseUser(const SharedDatabase &sharedDatabase, const Database
     return type.usesUserSchemasAsDatabases ? name.toUpper() : name;
 }
 
-QString defaultDatabaseName(const SharedDatabase &sharedDatabase, const DatabaseType &type)
+QString defaultDatabaseName(const ClusterPlan &plan, const SharedDatabase &sharedDatabase,
+                            const DatabaseType &type)
 {
-    return type.usesUserSchemasAsDatabases ? defaultDatabaseUser(sharedDatabase, type)
-                                           : QString(sharedDatabase.defaultDatabaseName);
+    return type.usesUserSchemasAsDatabases
+               ? defaultDatabaseUser(sharedDatabase, type)
+               : databaseNameInCluster(plan.name, sharedDatabase.defaultDatabaseName);
 }
 
 /// Adapts a database to a new server type, for example from MySQL to Oracle. A default database
 /// name is replaced by the new type's default name. For Oracle, the separate user name is cleared,
 /// because the database name is also the user name there.
-void adaptToDatabaseType(Database &database, const SharedDatabase &sharedDatabase,
-                         const DatabaseType &oldType, const DatabaseType &newType)
+void adaptToDatabaseType(const ClusterPlan &plan, Database &database,
+                         const SharedDatabase &sharedDatabase, const DatabaseType &oldType,
+                         const DatabaseType &newType)
 {
-    if (database.name == defaultDatabaseName(sharedDatabase, oldType))
-        database.name = defaultDatabaseName(sharedDatabase, newType);
+    if (database.name == defaultDatabaseName(plan, sharedDatabase, oldType))
+        database.name = defaultDatabaseName(plan, sharedDatabase, newType);
     if (newType.usesUserSchemasAsDatabases)
         database.user.clear();
 }
@@ -125,7 +128,7 @@ void changeConnectionType(ClusterPlan &plan, const QString &name, const Database
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         Database &database = plan.databases.*sharedDatabase.member;
         if (&plan.connectionForDatabase(database) == &connection)
-            adaptToDatabaseType(database, sharedDatabase, oldType, type);
+            adaptToDatabaseType(plan, database, sharedDatabase, oldType, type);
     }
 }
 
@@ -192,8 +195,8 @@ void moveDatabase(ClusterPlan &plan, const SharedDatabase &sharedDatabase,
     database.connection = connection;
     database.isEmbedded = false;
     if (database.name.isEmpty() && database.url.isEmpty())
-        database.name = defaultDatabaseName(sharedDatabase, oldType);
-    adaptToDatabaseType(database, sharedDatabase, oldType,
+        database.name = defaultDatabaseName(plan, sharedDatabase, oldType);
+    adaptToDatabaseType(plan, database, sharedDatabase, oldType,
                         *plan.connectionForDatabase(database).type);
 }
 

@@ -215,7 +215,8 @@ void EventStorePage::setEventStoreKind(EventStoreKind kind)
     session().update(tr("change of the event store"), [kind](ClusterPlan &plan) {
         plan.eventStore.kind = kind;
         if (kind == EventStoreKind::Database && plan.databases.eventStore.name.isEmpty())
-            plan.databases.eventStore.name = eventStoreDatabase().defaultDatabaseName;
+            plan.databases.eventStore.name =
+                databaseNameInCluster(plan.name, eventStoreDatabase().defaultDatabaseName);
     });
 }
 

@@ -383,6 +383,8 @@ QString PlanSession::name() const
 void PlanSession::rename(const QString &clusterName)
 {
     const auto change = [&, derivesDomain = shouldDomainFollowClusterName()](ClusterPlan &plan) {
+        if (derivesDomain && isNew())
+            renameDefaultDatabases(plan, clusterName);
         plan.name = clusterName;
         if (derivesDomain)
             plan.cluster.domain = clusteringDomainForName(clusterName);

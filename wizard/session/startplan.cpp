@@ -2,6 +2,7 @@
 
 #include "pack/keystoreinspection.h"
 #include "pack/keytool.h"
+#include "plan/databases.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "session/derivedvalues.h"
@@ -38,6 +39,7 @@ ClusterPlan newPlanKeepingUserChoices(const ClusterPlan &previousPlan, const QSt
     copyJarSettings(previousPlan, plan);
     plan.source = previousPlan.source;
     plan.security.keystore = previousPlan.security.keystore;
+    renameDefaultDatabases(plan, previousPlan.name);
     plan.name = previousPlan.name;
     if (!plan.name.isEmpty())
         plan.cluster.domain = previousPlan.cluster.domain;
