@@ -58,8 +58,8 @@ QString eventLossWarning(const DeploymentRun &run)
         sentences.append(Text::tr("Events can be lost until the receivers run again. Stop the "
                                   "clients first if every event counts."));
     if (run.schedule.stopsServers)
-        sentences.append(
-            Text::tr("Searches can miss events for a while, and a running Spark script can fail."));
+        sentences.append(Text::tr("Searches can miss events that arrive meanwhile until the index "
+                                  "is rebuilt, and a running Spark script can fail."));
     return sentences.join(u' ');
 }
 

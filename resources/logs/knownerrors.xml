@@ -427,6 +427,14 @@
     <error id="index.lock" signs="Lock obtain timed out: NativeFSLock"
            means="An index is locked by a server that was killed"
            cure="Stop the node, delete the write.lock named in this line, then start the node"/>
+    <!-- An indexer interrupts its own work when it stops and when the members change (facts: event store, interrupted indexing). -->
+    <error id="index.writer-closed" kind="permanent" signs="this IndexWriter is closed" logger="AnalyticsDataIndexer"
+           means="A shard of the index is closed, so searches fail and new events are not indexed"
+           cure="Restart this server. Then rebuild the index, as the page &quot;What is supported&quot; of the guide describes"/>
+    <error id="index.batch-lost" kind="traffic" severity="warning" signs="Error in processing index batch operations|RemoteMemberIndexCommunicator$RecordsHolder"
+           means="Stored events are missing from a copy of the index, so searches can miss them"
+           lost="Stored events were left out of a copy of the index, so searches can miss them"
+           cure="Rebuild the index, as the page &quot;What is supported&quot; of the guide describes"/>
     <error id="index.unreachable" kind="outage" severity="warning" signs="Error in sending remote record batch put to member"
            means="An indexer cannot be reached"
            cure="Start all indexers, and check that they have joined the cluster"/>
