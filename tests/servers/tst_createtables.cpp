@@ -3,6 +3,7 @@
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "services/databases/preparation.h"
+#include "services/probecatalog.h"
 #include "support/mariadbserver.h"
 #include "support/postgresprocess.h"
 #include "support/resultmacros.h"
@@ -230,6 +231,32 @@ private slots:
         const Result<QStringList> secondCreationResult = createMissingTables(input, scripts);
         QVERIFY_OK(secondCreationResult);
         QCOMPARE(*secondCreationResult, QStringList());
+    }
+
+    void existing_administrator_is_seen_and_its_password_is_compared()
+    {
+        ProbeInput input = probeInputFor(u"wso2das-3.1.0"_s);
+        m_mysql.configurePlan(input.plan, u"das"_s);
+        dropDatabases(input.plan);
+        QVERIFY_OK(createMissingDatabases(input));
+        input.plan.security.hasCustomAdminPassword = true;
+        const auto statusWithPassword = [&input](const QString &password) {
+            input.secrets[kAdminPasswordName] = password;
+            QHash<QString, ProbeStatus> statusByCheck;
+            const ProbeTask task = probeTasks(input, {kDatabaseProbeName}).first();
+            ProbeRun run(task, std::chrono::minutes(1), [&](const ProbeReport &report) {
+                statusByCheck[report.check] = report.status;
+            });
+            task.run(run);
+            return statusByCheck.value(u"databases"_s, ProbeStatus::Skipped);
+        };
+        QVERIFY(m_mysql.execute(
+            {u"CREATE TABLE userdb.UM_USER (UM_USER_NAME TEXT, UM_USER_PASSWORD TEXT, UM_SALT_VALUE TEXT, UM_TENANT_ID INT)"_s}));
+        QCOMPARE(statusWithPassword(u"generated"_s), ProbeStatus::Passed);
+        QVERIFY(m_mysql.execute(
+            {u"INSERT INTO userdb.UM_USER VALUES ('admin', TO_BASE64(UNHEX(SHA2('presentsalt', 256))), 'salt', -1234)"_s}));
+        QCOMPARE(statusWithPassword(u"generated"_s), ProbeStatus::Warned);
+        QCOMPARE(statusWithPassword(u"present"_s), ProbeStatus::Passed);
     }
 };
 

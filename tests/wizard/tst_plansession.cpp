@@ -409,6 +409,19 @@ private slots:
                  QStringList({oldFolder.filePath(u"svn.jar"_s), u"missing.jar"_s, u"~"_s}));
         QCOMPARE(saved.ssh.keyFile, oldFolder.filePath(u"key"_s));
     }
+
+    void default_database_names_follow_the_name_of_a_new_cluster()
+    {
+        PlanSession session;
+        session.update({}, [](ClusterPlan &plan) {
+            plan = createInitialPlan(Pattern::MinimumHa, defaultProductId());
+            plan.databases.users.name = u"shared"_s;
+        });
+        session.rename(u"Web"_s);
+        session.rename(u"Web orders"_s);
+        QCOMPARE(session.plan().databases.registry.name, u"web_orders_regdb"_s);
+        QCOMPARE(session.plan().databases.users.name, u"shared"_s);
+    }
 };
 
 const test::Registration<TestPlanSession, QApplication> registration;

@@ -1,0 +1,166 @@
+#include "cli/commandcontext.h"
+#include "pack/packsource.h"
+#include "plan/planjson.h"
+#include "plan/sampleplan.h"
+#include "support/bundlescriptfixture.h"
+#include "support/clirun.h"
+#include "support/testmain.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+
+namespace das::tst_usedserver {
+
+using test::BundleScriptFixture;
+
+/// Tests what happens to a single server that has run when its plan changes.
+class TestUsedServer : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+    ClusterPlan m_plan;
+
+    QString path(const QString &name) const { return m_folder->filePath(name); }
+    QByteArray configuration(const QString &name) const
+    {
+        return readFile(path(u"home/repository/conf/"_s + name)).value();
+    }
+
+    test::CliRun run(const QString &command, const QStringList &options) const
+    {
+        BundleScriptFixture::createFile(path(u"plan.dasplan"_s), planToJson(m_plan));
+        return test::runCliCommand(QStringList{command, path(u"plan.dasplan"_s)} + options);
+    }
+    test::CliRun deploy(const QStringList &options = {}) const
+    {
+        return run(u"deploy"_s, QStringList{u"--local"_s, u"--yes"_s} + options);
+    }
+    void markAsUsed() const
+    {
+        BundleScriptFixture::createFile(path(u"home/repository/logs/wso2carbon.log"_s), "started");
+        BundleScriptFixture::createFile(path(u"home/repository/database/WSO2CARBON_DB.h2.db"_s),
+                                        "seven b");
+    }
+
+private slots:
+    void init()
+    {
+        qputenv("DAS_SETUP_MYSQL_PASSWORD", "secret");
+        qputenv("DAS_SETUP_SVN_PASSWORD", "secret");
+        m_folder = std::make_unique<QTemporaryDir>();
+        for (const QString &file : samplePackFiles()) {
+            for (const QString &folder : {u"home/"_s, u"pack/"_s})
+                BundleScriptFixture::createFile(path(folder + file),
+                                                samplePack()->read(file)->value().bytes);
+        }
+        m_plan = samplePlan(Pattern::MinimumHa, kSamplePackProductId);
+        m_plan.pattern = Pattern::Custom;
+        m_plan.source = path(u"pack"_s);
+        m_plan.spark = {};
+        m_plan.connection().host = u"a.example,b.example"_s;
+        m_plan.nodes.resize(1);
+        m_plan.nodes[0].home = path(u"home"_s);
+    }
+
+    void embedded_data_is_named_and_needs_its_own_confirmation()
+    {
+        markAsUsed();
+        const test::CliRun refused = deploy();
+        QCOMPARE(refused.exitCode, ExitUsage);
+        for (const char *text :
+             {"WSO2CARBON_DB.h2.db", "7 bytes", "copies no data", "--accept data-left-behind"})
+            QVERIFY2(refused.err.contains(text), refused.err.constData());
+        QVERIFY(!configuration(u"datasources/master-datasources.xml"_s).contains("a.example"));
+        QCOMPARE(deploy({u"--accept"_s, u"data-left-behind"_s}).exitCode, 0);
+    }
+
+    void only_another_database_needs_a_confirmation()
+    {
+        QCOMPARE(deploy().exitCode, 0);
+        markAsUsed();
+        m_plan.connection().urlOptions += u"&socketTimeout=9000"_s;
+        m_plan.connection().host = u"c.example,B.example"_s;
+        QCOMPARE(deploy().exitCode, 0);
+        m_plan.connection().host = u"a.example"_s;
+        QCOMPARE(deploy().exitCode, ExitUsage);
+        m_plan.connection().host = u"c.example"_s;
+        m_plan.databases.eventStore.name = u"other"_s;
+        QCOMPARE(deploy().err.count("whose contents are unknown"), 1);
+    }
+
+    void bundle_needs_the_confirmation_too()
+    {
+        markAsUsed();
+        QCOMPARE(run(u"bundle"_s, {u"--out"_s, path(u"out"_s)}).exitCode, 0);
+        QCOMPARE(QProcess::execute(u"unzip"_s,
+                                   {u"-q"_s, path(u"out/node1.zip"_s), u"-d"_s, path(u"bundle"_s)}),
+                 0);
+        const QStringList install{path(u"bundle/das-setup/node.sh"_s), u"install"_s, u"--yes"_s,
+                                  u"--no-host-check"_s};
+        QCOMPARE(QProcess::execute(u"sh"_s, install), 2);
+        QCOMPARE(
+            QProcess::execute(u"sh"_s, install + QStringList{u"--accept"_s, u"data-left-behind"_s}),
+            0);
+    }
+
+    void new_subversion_url_is_refused_while_a_working_copy_has_the_old_one()
+    {
+        QCOMPARE(deploy().exitCode, 0);
+        QVERIFY(QDir().mkpath(path(u"home/repository/deployment/server/.svn"_s)));
+        m_plan.deploymentSync.url += u'/';
+        QCOMPARE(deploy().exitCode, 0);
+        m_plan.deploymentSync.url += u"moved"_s;
+        const test::CliRun refused = deploy();
+        QVERIFY((refused.out + refused.err).contains("svn relocate"));
+        QVERIFY(!configuration(u"carbon.xml"_s).contains("/moved"));
+    }
+
+    void old_host_name_stays_in_no_file()
+    {
+        BundleScriptFixture::createFile(
+            path(u"home/repository/conf/carbon.xml"_s),
+            configuration(u"carbon.xml"_s)
+                .replace(
+                    "</Server>",
+                    "<HostName>old.example</HostName><Link>https://old.example/</Link></Server>"));
+        QCOMPARE(deploy().exitCode, 0);
+        QVERIFY(configuration(u"carbon.xml"_s)
+                    .contains("https://" + m_plan.nodes[0].hostName.toUtf8() + '/'));
+    }
+
+    void publishers_get_the_host_name_of_a_standalone_server()
+    {
+        m_plan.nodes[0].ip = u"127.0.0.1"_s;
+        QCOMPARE(run(u"bundle"_s, {u"--out"_s, path(u"out"_s)}).exitCode, 0);
+        const QByteArray clients = readFile(path(u"out/cluster/clients.md"_s)).value();
+        QVERIFY(clients.contains("tcp://" + m_plan.nodes[0].hostName.toUtf8() + ":7611"));
+        QVERIFY(!clients.contains("127.0.0.1"));
+    }
+
+    void incomplete_conf_folder_is_imported_with_its_statistics_database()
+    {
+        m_plan.databases.statistics.name = u"statdb"_s;
+        QCOMPARE(deploy().exitCode, 0);
+        QVERIFY(QFile::remove(path(u"home/repository/conf/datasources/metrics-datasources.xml"_s)));
+        const QStringList import{u"import"_s, path(u"home/repository/conf"_s)};
+        QCOMPARE(test::runCliCommand(import).exitCode, ExitUsage);
+        // DAS 3.1.0 also has tasks-config.xml, which not even the sample pack can supply.
+        const test::CliRun result =
+            test::runCliCommand(import + QStringList{u"--product"_s, u"wso2das-3.1.0"_s});
+        const Databases databases = planFromJson(result.out, {}).value().databases;
+        QCOMPARE(databases.statistics.name, u"statdb"_s);
+        QVERIFY(databases.metrics.isEmbedded);
+        for (const char *id : {"import.file.missing", "pack.home", "pack.driver"})
+            QVERIFY2(!result.err.contains(id), result.err.constData());
+        QVERIFY2(result.err.contains("import.home.partial") &&
+                     result.err.contains("metrics-datasources.xml"),
+                 result.err.constData());
+    }
+};
+
+const test::Registration<TestUsedServer> registration;
+
+} // namespace das::tst_usedserver
+
+#include "tst_usedserver.moc"
