@@ -1147,10 +1147,6 @@
         <translation>NameNode في الحالة %1 ولا يقدّم الملفات</translation>
     </message>
     <message>
-        <source>Enter the active NameNode in the plan</source>
-        <translation>أدخل NameNode النشط في الخطة</translation>
-    </message>
-    <message>
         <source>Only the active NameNode provides this</source>
         <translation>لا يوفر هذا إلا NameNode النشط</translation>
     </message>
@@ -1725,10 +1721,6 @@
     <message>
         <source>%1 is %2, but the script of this version expects latin1</source>
         <translation>تستخدم %1 مجموعة الأحرف %2، لكن البرنامج النصي لهذا الإصدار يتوقع latin1</translation>
-    </message>
-    <message>
-        <source>Use a server with a simple replica, or the same cluster member for all nodes</source>
-        <translation>استخدم خادمًا له نسخة متماثلة بسيطة، أو عضو العنقود نفسه لكل العقد</translation>
     </message>
     <message>
         <source>MyISAM is disabled on the server, but the stores use it</source>
@@ -4226,10 +4218,6 @@
         <translation>ليس عنوان خادم HBase</translation>
     </message>
     <message>
-        <source>For an HA nameservice, enter the active NameNode as host:port. DAS does not follow a failover</source>
-        <translation>في حالة خدمة أسماء HA، أدخل NameNode النشط بالصيغة host:port. لا يتبع DAS تجاوز الفشل</translation>
-    </message>
-    <message>
         <source>The NameNode does not show the permissions</source>
         <translation>لا يعرض NameNode الأذونات</translation>
     </message>
@@ -4550,10 +4538,6 @@
         <translation>لا يلزم أي إجراء، ما لم يتكرر</translation>
     </message>
     <message>
-        <source>Increase maxActive of the datasource and max_connections of the database</source>
-        <translation>ارفع maxActive لمصدر البيانات وmax_connections لقاعدة البيانات</translation>
-    </message>
-    <message>
         <source>Increase the user&apos;s limit (nofile), then restart the server</source>
         <translation>ارفع حدّ المستخدم (nofile)، ثم أعد تشغيل الخادم</translation>
     </message>
@@ -4742,10 +4726,6 @@
         <translation>إرسال الأحداث من API Manager</translation>
     </message>
     <message>
-        <source>On every API Manager node, replace these elements of &lt;Analytics&gt; in repository/conf/api-manager.xml. API Manager&apos;s administrator must exist on the analytics nodes, with the same password.</source>
-        <translation>على كل عقدة API Manager، استبدل هذه العناصر ضمن &lt;Analytics&gt; في repository/conf/api-manager.xml. يجب أن يكون مسؤول API Manager موجودًا على عقد التحليلات، بكلمة المرور نفسها.</translation>
-    </message>
-    <message>
         <source>Show statistics in API Manager</source>
         <translation>عرض الإحصاءات في API Manager</translation>
     </message>
@@ -4772,10 +4752,6 @@
     <message>
         <source>Collect statistics in the ESB</source>
         <translation>جمع الإحصاءات في ESB</translation>
-    </message>
-    <message>
-        <source>On every ESB node, replace this line in repository/conf/synapse.properties. Then restart the ESB.</source>
-        <translation>على كل عقدة ESB، استبدل هذا السطر في repository/conf/synapse.properties. ثم أعد تشغيل ESB.</translation>
     </message>
     <message>
         <source>Statistics of API Manager</source>
@@ -4900,10 +4876,6 @@
     <message>
         <source>The databases are missing</source>
         <translation>قواعد البيانات مفقودة</translation>
-    </message>
-    <message>
-        <source>Enter the primary server, not a standby. Or add targetServerType=primary to the JDBC URL</source>
-        <translation>أدخل الخادم الأساسي لا خادمًا احتياطيًا. أو أضف targetServerType=primary إلى عنوان JDBC URL</translation>
     </message>
     <message>
         <source>PostgreSQL %1 does not support ON CONFLICT, which Spark and the event store use</source>
@@ -5449,10 +5421,6 @@
     <message>
         <source>Downloads missing jars with Maven and includes them</source>
         <translation>ينزّل ملفات jar المفقودة باستخدام Maven ويضمّنها</translation>
-    </message>
-    <message>
-        <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
-        <translation>على كل عقدة ESB، استبدل هذا السطر في conf/synapse.properties. ثم أعد تشغيل ESB.</translation>
     </message>
     <message>
         <source>%1 is a standalone server</source>
@@ -8048,10 +8016,6 @@
         <translation>قلّل حجم الكومة لهذه العقدة في الخطة، أو أضف ذاكرة</translation>
     </message>
     <message>
-        <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes, compare rdbms-config.xml with the original file</source>
-        <translation>شغّل das-setup test، فهو يفحص الامتيازات وإعدادات الخادم. إذا نجح، فقارن rdbms-config.xml بالملف الأصلي</translation>
-    </message>
-    <message>
         <source>Run the script again. If this repeats, let each Spark worker run only one executor</source>
         <translation>شغّل البرنامج النصي مرة أخرى. إذا تكرر هذا، فاجعل كل عامل Spark يشغّل منفِّذًا واحدًا فقط</translation>
     </message>
@@ -8124,20 +8088,8 @@
         <translation>يفحص الخطة وحزمة المنتج ومخزن المفاتيح ومجلدات التثبيت</translation>
     </message>
     <message>
-        <source>A restarting receiver loses events. Close its event ports with a temporary firewall rule until it stores events again?</source>
-        <translation>يفقد المستقبِل أحداثًا أثناء إعادة تشغيله. هل تريد إغلاق منافذ أحداثه بقاعدة جدار حماية مؤقتة إلى أن يعود إلى تخزين الأحداث؟</translation>
-    </message>
-    <message>
-        <source>The event ports stay open during restarts. To close them, use --close-event-ports.</source>
-        <translation>تبقى منافذ الأحداث مفتوحة أثناء إعادة التشغيل. لإغلاقها، استخدم --close-event-ports.</translation>
-    </message>
-    <message>
         <source>Move these nodes to their new installation folders: %1?</source>
         <translation>هل تريد نقل هذه العقد إلى مجلدات تثبيتها الجديدة: %1؟</translation>
-    </message>
-    <message>
-        <source>Keeps clients away from each restarting receiver with a temporary firewall rule. This needs root on the hosts</source>
-        <translation>يحجب العملاء عن كل مستقبِل أثناء إعادة تشغيله بقاعدة جدار حماية مؤقتة. يتطلب ذلك امتيازات root على المضيفات</translation>
     </message>
     <message>
         <source>The password of the product&apos;s administrator</source>
@@ -8280,20 +8232,8 @@
         <translation>تحقق من كلمة مرور المسؤول (%1)، ومن أن لهذا المستخدم إذن نشر الأحداث. بعد أول تشغيل للعنقود، لا يمكن تغيير كلمة المرور إلا من وحدة تحكم الإدارة</translation>
     </message>
     <message>
-        <source>A temporary firewall rule keeps Thrift and binary clients away from each restarting receiver. Events can still be lost if a client&apos;s queue fills up, or if they arrive in another way.</source>
-        <translation>تحجب قاعدة جدار حماية مؤقتة عملاء Thrift والبروتوكول الثنائي عن كل مستقبِل أثناء إعادة تشغيله. ومع ذلك قد تُفقد أحداث إذا امتلأ طابور أحد العملاء، أو إذا وصلت بطريقة أخرى.</translation>
-    </message>
-    <message>
-        <source>While a receiver restarts, the events of up to a minute can be lost without an error. Closing the event ports prevents most of that.</source>
-        <translation>أثناء إعادة تشغيل مستقبِل، قد تُفقد أحداث مدة تصل إلى دقيقة دون ظهور خطأ. إغلاق منافذ الأحداث يمنع معظم ذلك.</translation>
-    </message>
-    <message>
         <source>Events can be lost until the receivers run again. Stop the clients first if every event counts.</source>
         <translation>قد تُفقد أحداث إلى أن تعود المستقبِلات إلى العمل. أوقف العملاء أولًا إن كان كل حدث مهمًا.</translation>
-    </message>
-    <message>
-        <source>Searches can miss events for a while, and a running Spark script can fail.</source>
-        <translation>قد تُغفل عمليات البحث بعض الأحداث لفترة، وقد يفشل برنامج Spark نصي قيد التشغيل.</translation>
     </message>
     <message>
         <source>Inspecting the nodes</source>
@@ -8799,10 +8739,6 @@
         <translation>فشل اختبار الكتابة: %1</translation>
     </message>
     <message>
-        <source>The server belongs to a Galera cluster, but some tables have no primary key</source>
-        <translation>ينتمي الخادم إلى عنقود Galera، لكن بعض الجداول بلا مفتاح أساسي</translation>
-    </message>
-    <message>
         <source>Install the Qt SQL driver QPSQL (on Debian: libqt6sql6-psql), and try again</source>
         <translation>ثبّت برنامج تشغيل Qt SQL المسمى QPSQL (في Debian: libqt6sql6-psql)، وحاول مرة أخرى</translation>
     </message>
@@ -9102,10 +9038,6 @@
         <translation>غيّرها في وحدة تحكم الإدارة، من Configure ثم Users and Roles ثم Change My Password</translation>
     </message>
     <message>
-        <source>Add it under Host names. For an HA nameservice, enter the active NameNode as hdfs://host:port</source>
-        <translation>أضفه ضمن أسماء المضيفات. في حالة خدمة أسماء HA، أدخل NameNode النشط بالصيغة hdfs://host:port</translation>
-    </message>
-    <message>
         <source>A line under Host names has no name</source>
         <translation>أحد الأسطر ضمن أسماء المضيفات بلا اسم</translation>
     </message>
@@ -9286,14 +9218,6 @@
     <message>
         <source>Enter one of these URLs as the receiver URL in your event publisher. Also enter the name and password of a user who exists on the nodes.</source>
         <translation>أدخل أحد عناوين URL هذه بوصفه عنوان المستقبِل في ناشر الأحداث لديك. وأدخل أيضًا اسم مستخدم موجود على العقد وكلمة مروره.</translation>
-    </message>
-    <message>
-        <source>On every ESB node, replace this property in MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. Both are in repository/deployment/server/eventpublishers. In both files, also enter a user who exists on the analytics nodes.</source>
-        <translation>على كل عقدة ESB، استبدل هذه الخاصية في MessageFlowConfigurationPublisher.xml وMessageFlowStatisticsPublisher.xml. كلاهما في repository/deployment/server/eventpublishers. وأدخل في الملفين أيضًا مستخدمًا موجودًا على عقد التحليلات.</translation>
-    </message>
-    <message>
-        <source>On every Identity Server node, replace this property in IsAnalytics-Publisher-wso2event-AuthenticationData.xml and IsAnalytics-Publisher-wso2event-SessionData.xml. Both are in repository/deployment/server/eventpublishers. In both files, also enter a user who exists on the analytics nodes.</source>
-        <translation>على كل عقدة Identity Server، استبدل هذه الخاصية في IsAnalytics-Publisher-wso2event-AuthenticationData.xml وIsAnalytics-Publisher-wso2event-SessionData.xml. كلاهما في repository/deployment/server/eventpublishers. وأدخل في الملفين أيضًا مستخدمًا موجودًا على عقد التحليلات.</translation>
     </message>
     <message>
         <source>Keep all addresses in one pair of braces, because with two pairs every event is counted twice. Send events only to receivers. Other nodes acknowledge events too, but then discard them.</source>
@@ -11023,6 +10947,333 @@
         <source>SSH user</source>
         <translation>مستخدم SSH</translation>
     </message>
+    <message>
+        <source>To close the event ports in later runs too, set cluster/closeEventPorts in the plan.</source>
+        <translation>لإغلاق منافذ الأحداث لاحقًا أيضًا، اضبط cluster/closeEventPorts في الخطة.</translation>
+    </message>
+    <message>
+        <source>To close the event ports, use --close-event-ports, or set cluster/closeEventPorts in the plan.</source>
+        <translation>لإغلاق منافذ الأحداث استخدم --close-event-ports أو اضبط cluster/closeEventPorts في الخطة.</translation>
+    </message>
+    <message>
+        <source>Keeps clients away from each starting receiver with a temporary firewall rule. This needs root on the hosts</source>
+        <translation>يُبعد العملاء عن كل مستقبل يبدأ تشغيله بقاعدة جدار حماية مؤقتة. يتطلب ذلك root على المضيفين</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace these properties in MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. Both are in repository/deployment/server/eventpublishers.</source>
+        <translation>في كل عقدة ESB، استبدل هذه الخصائص في MessageFlowConfigurationPublisher.xml و MessageFlowStatisticsPublisher.xml. كلاهما في repository/deployment/server/eventpublishers.</translation>
+    </message>
+    <message>
+        <source>On every node of API Manager 1.10, replace or add these elements of &lt;APIUsageTracking&gt; in repository/conf/api-manager.xml, and choose APIUsageStatisticsRdbmsClientImpl as &lt;StatisticClientProvider&gt;. In version 1.9, the names begin with BAM instead of DAS. Create the statistics tables with API Manager&apos;s SQL script, and deploy the application from its folder statistics on the cluster.</source>
+        <translation>في كل عقدة API Manager 1.10، استبدل أو أضف عناصر &lt;APIUsageTracking&gt; هذه في repository/conf/api-manager.xml، واختر APIUsageStatisticsRdbmsClientImpl قيمةً لـ &lt;StatisticClientProvider&gt;. في الإصدار 1.9 تبدأ الأسماء بـ BAM بدل DAS. أنشئ جداول الإحصاءات ببرنامج SQL الخاص بـ API Manager، وانشر التطبيق من مجلده statistics على العنقود.</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace these lines in conf/synapse.properties. Then restart the ESB.</source>
+        <translation>في كل عقدة ESB، استبدل هذه الأسطر في conf/synapse.properties. ثم أعد تشغيل ESB.</translation>
+    </message>
+    <message>
+        <source>On every API Manager node, replace or add these elements of &lt;Analytics&gt; in repository/conf/api-manager.xml.</source>
+        <translation>في كل عقدة API Manager، استبدل أو أضف عناصر &lt;Analytics&gt; هذه في repository/conf/api-manager.xml.</translation>
+    </message>
+    <message>
+        <source>On every Identity Server node, replace these properties in each file IsAnalytics-Publisher-wso2event-NAME.xml in repository/deployment/server/eventpublishers.</source>
+        <translation>في كل عقدة Identity Server، استبدل هذه الخصائص في كل ملف IsAnalytics-Publisher-wso2event-NAME.xml في repository/deployment/server/eventpublishers.</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace these lines in repository/conf/synapse.properties. Then restart the ESB.</source>
+        <translation>في كل عقدة ESB، استبدل هذه الأسطر في repository/conf/synapse.properties. ثم أعد تشغيل ESB.</translation>
+    </message>
+    <message>
+        <source>Replace ENTER-THE-PASSWORD with the password of the cluster&apos;s user admin, or enter another user who exists there.</source>
+        <translation>ضع مكان ENTER-THE-PASSWORD كلمة مرور المستخدم admin في العنقود، أو أدخل مستخدمًا آخر موجودًا فيه.</translation>
+    </message>
+    <message>
+        <source>The node has a new host name</source>
+        <translation>للعقدة اسم مضيف جديد</translation>
+    </message>
+    <message>
+        <source>While a receiver starts, the events that reach it can be lost without an error, including all that the publishers have queued.</source>
+        <translation>أثناء بدء تشغيل المستقبل قد تُفقد الأحداث التي تصله دون خطأ، ومنها كل ما في طوابير الناشرين.</translation>
+    </message>
+    <message>
+        <source>The event ports cannot be closed on %1.</source>
+        <translation>لا يمكن إغلاق منافذ الأحداث على %1.</translation>
+    </message>
+    <message>
+        <source>Closing the event ports prevents most of that.</source>
+        <translation>يمنع إغلاق منافذ الأحداث معظم ذلك.</translation>
+    </message>
+    <message>
+        <source>A temporary firewall rule keeps Thrift and binary clients away from each starting receiver. Events can still be lost if a client&apos;s queue fills up, or if they arrive in another way.</source>
+        <translation>تُبعد قاعدة جدار حماية مؤقتة عملاء Thrift والعملاء الثنائيين عن كل مستقبل يبدأ تشغيله. قد تُفقد أحداث إذا امتلأ طابور عميل أو وصلت بطريقة أخرى.</translation>
+    </message>
+    <message>
+        <source>Searches can miss events that arrive meanwhile until the index is rebuilt, and a running Spark script can fail.</source>
+        <translation>قد يفوت البحثَ أحداثٌ تصل في الأثناء حتى يُعاد بناء الفهرس، وقد يفشل برنامج Spark قيد التشغيل.</translation>
+    </message>
+    <message>
+        <source>%1: %2 replaces the file %3 on %4, which holds %5.</source>
+        <translation>%1: تحل %2 محل الملف %3 على %4، وحجمه %5.</translation>
+    </message>
+    <message>
+        <source>%1: %2 replaces %3, whose contents are unknown.</source>
+        <translation>%1: تحل %2 محل %3، ومحتواها غير معروف.</translation>
+    </message>
+    <message>
+        <source>The old databases stay untouched, and DAS Setup copies no data.</source>
+        <translation>تبقى قواعد البيانات القديمة كما هي، ولا ينسخ DAS Setup أي بيانات.</translation>
+    </message>
+    <message>
+        <source>The datasources get these pool settings, to survive failures of the database: %1</source>
+        <translation>تحصل مصادر البيانات على إعدادات المجمّع هذه لتتحمل أعطال قاعدة البيانات: %1</translation>
+    </message>
+    <message>
+        <source>The JDBC URLs get the parameter %1.</source>
+        <translation>تُضاف المعلمة %1 إلى عناوين JDBC.</translation>
+    </message>
+    <message>
+        <source>A server that has run gets other databases, and no longer shows what the old ones contain. To copy its events, users and dashboards, follow the page &quot;From one server to a cluster&quot; of the guide.</source>
+        <translation>يحصل خادم سبق تشغيله على قواعد بيانات أخرى، ولن يعرض محتوى القديمة. لنسخ أحداثه ومستخدميه ولوحاته، اتبع صفحة &quot;From one server to a cluster&quot; في الدليل.</translation>
+    </message>
+    <message>
+        <source>Leave the data in the old databases?</source>
+        <translation>هل تُترك البيانات في قواعد البيانات القديمة؟</translation>
+    </message>
+    <message>
+        <source>Leave the data in the old databases</source>
+        <translation>ترك البيانات في قواعد البيانات القديمة</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n NameNodes</source>
+        <translation>
+            <numerusform>عدد خوادم NameNode: %n</numerusform>
+            <numerusform>عدد خوادم NameNode: %n</numerusform>
+            <numerusform>عدد خوادم NameNode: %n</numerusform>
+            <numerusform>عدد خوادم NameNode: %n</numerusform>
+            <numerusform>عدد خوادم NameNode: %n</numerusform>
+            <numerusform>عدد خوادم NameNode: %n</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the NameNodes</source>
+        <translation>خوادم NameNode</translation>
+    </message>
+    <message>
+        <source>To import only some configuration files, name the product: das-setup import --product ID</source>
+        <translation>لاستيراد بعض ملفات الإعداد فقط، حدد المنتج: das-setup import --product ID</translation>
+    </message>
+    <message>
+        <source>%1 has only a part of an installation</source>
+        <translation>لدى %1 جزء من التثبيت فقط</translation>
+    </message>
+    <message>
+        <source>What is missing counts as that of the product pack: the jars, the keystores, and %1.</source>
+        <translation>يُعد المفقود مطابقًا لحزمة المنتج: ملفات jar ومخازن المفاتيح و %1.</translation>
+    </message>
+    <message>
+        <source>Before you deploy, enter the node&apos;s installation folder in the plan</source>
+        <translation>قبل النشر، أدخل مجلد تثبيت العقدة في الخطة</translation>
+    </message>
+    <message>
+        <source>NameNodes for failover</source>
+        <translation>خوادم NameNode لتجاوز الفشل</translation>
+    </message>
+    <message>
+        <source>If HDFS has an active and a standby NameNode, enter both as host:port, separated by a comma. The nodes then follow a failover.</source>
+        <translation>إذا كان لدى HDFS خادم NameNode نشط وآخر احتياطي، فأدخلهما بصيغة host:port مفصولين بفاصلة. تتبع العقد حينها تجاوز الفشل.</translation>
+    </message>
+    <message>
+        <source>Close the event ports while a receiver starts</source>
+        <translation>إغلاق منافذ الأحداث أثناء بدء تشغيل المستقبل</translation>
+    </message>
+    <message>
+        <source>A starting receiver accepts events and loses them. A temporary firewall rule keeps publishers away until it stores events. This needs root, and nft or iptables on the host.</source>
+        <translation>يقبل المستقبل الأحداث أثناء بدء تشغيله ويفقدها. تُبعد قاعدة جدار حماية مؤقتة الناشرين حتى يخزن الأحداث. يتطلب ذلك root و nft أو iptables على المضيف.</translation>
+    </message>
+    <message>
+        <source>A failover time of %1 seconds can lose all events of a failover</source>
+        <translation>قد تؤدي مهلة تجاوز فشل قدرها %1 ثانية إلى فقدان كل الأحداث خلالها</translation>
+    </message>
+    <message>
+        <source>After 30 seconds, publishers send their whole queue to the standby receiver, which discards it unless it is active by then.</source>
+        <translation>بعد 30 ثانية يرسل الناشرون طابورهم كله إلى المستقبل الاحتياطي، فيهمله ما لم يكن نشطًا.</translation>
+    </message>
+    <message>
+        <source>Set %1 in the JDBC URL</source>
+        <translation>اضبط %1 في عنوان JDBC</translation>
+    </message>
+    <message>
+        <source>Open connections wait many minutes for a host that has fallen silent</source>
+        <translation>تنتظر الاتصالات المفتوحة دقائق عديدة مضيفًا لم يعد يستجيب</translation>
+    </message>
+    <message>
+        <source>A socketTimeout of two minutes ends that wait, but also every query that takes longer.</source>
+        <translation>تنهي قيمة socketTimeout البالغة دقيقتين هذا الانتظار، وكذلك كل استعلام أطول.</translation>
+    </message>
+    <message>
+        <source>The stores may not recover from restarts or a switchover of their database, on %1</source>
+        <translation>قد لا تتعافى المخازن على %1 من إعادة تشغيل قاعدة بياناتها أو تبديلها</translation>
+    </message>
+    <message>
+        <source>Their pools keep broken connections. A deployment corrects only the datasources that DAS Setup has set up.</source>
+        <translation>تحتفظ مجمّعاتها باتصالات مقطوعة. لا يصحح النشر إلا مصادر البيانات التي أعدها DAS Setup.</translation>
+    </message>
+    <message>
+        <source>Set these values for each database in analytics-datasources.xml, and restart the servers: %1</source>
+        <translation>اضبط هذه القيم لكل قاعدة بيانات في analytics-datasources.xml وأعد تشغيل الخوادم: %1</translation>
+    </message>
+    <message>
+        <source>A failover needs two different NameNodes</source>
+        <translation>يتطلب تجاوز الفشل خادمي NameNode مختلفين</translation>
+    </message>
+    <message>
+        <source>Enter the active and the standby NameNode</source>
+        <translation>أدخل خادم NameNode النشط والاحتياطي</translation>
+    </message>
+    <message>
+        <source>The NameNodes for failover replace %1</source>
+        <translation>تحل خوادم NameNode لتجاوز الفشل محل %1</translation>
+    </message>
+    <message>
+        <source>Add it under Host names. If it is a nameservice, enter its NameNodes for failover</source>
+        <translation>أضفه ضمن أسماء المضيفين. إن كان nameservice فأدخل خوادم NameNode لتجاوز الفشل</translation>
+    </message>
+    <message>
+        <source>Remove it from the plan file, unless it is a note</source>
+        <translation>احذفه من ملف الخطة ما لم يكن ملاحظة</translation>
+    </message>
+    <message>
+        <source>This product does not use %1</source>
+        <translation>لا يستخدم هذا المنتج %1</translation>
+    </message>
+    <message>
+        <source>With its other settings, the plan does not use %1</source>
+        <translation>مع إعداداتها الأخرى، لا تستخدم الخطة %1</translation>
+    </message>
+    <message>
+        <source>The URL parameter %1 must be a number without a unit</source>
+        <translation>يجب أن تكون معلمة العنوان %1 رقمًا بلا وحدة</translation>
+    </message>
+    <message>
+        <source>Without a connectTimeout, the driver waits minutes for a silent host</source>
+        <translation>دون connectTimeout ينتظر برنامج التشغيل دقائق مضيفًا لا يستجيب</translation>
+    </message>
+    <message>
+        <source>With loadbalance in the URL, the nodes write through several servers, and keep using one that has lost its quorum</source>
+        <translation>مع loadbalance في العنوان تكتب العقد عبر عدة خوادم، وتواصل استخدام خادم فقد النصاب</translation>
+    </message>
+    <message>
+        <source>Unless failOverReadOnly is false, every write fails after a failover</source>
+        <translation>ما لم تكن failOverReadOnly تساوي false تفشل كل كتابة بعد تجاوز الفشل</translation>
+    </message>
+    <message>
+        <source>%1 cannot find the primary server in a list of hosts</source>
+        <translation>لا يستطيع %1 العثور على الخادم الأساسي في قائمة مضيفين</translation>
+    </message>
+    <message>
+        <source>%1 rejects targetServerType=primary</source>
+        <translation>يرفض %1 القيمة targetServerType=primary</translation>
+    </message>
+    <message>
+        <source>The URL does not restrict the driver to the primary server, and a standby loses events without an error</source>
+        <translation>لا يقصر العنوان برنامج التشغيل على الخادم الأساسي، والاحتياطي يفقد الأحداث دون خطأ</translation>
+    </message>
+    <message>
+        <source>Correct the JDBC URL</source>
+        <translation>صحّح عنوان JDBC</translation>
+    </message>
+    <message>
+        <source>the administrator exists, and has the password of this plan</source>
+        <translation>المسؤول موجود وله كلمة مرور هذه الخطة</translation>
+    </message>
+    <message>
+        <source>the user database already has an administrator, so a new or generated password has no effect</source>
+        <translation>لقاعدة المستخدمين مسؤول بالفعل، فلا أثر لكلمة مرور جديدة أو مولّدة</translation>
+    </message>
+    <message>
+        <source>Enter the administrator&apos;s present password (admin.password), or use a new user database</source>
+        <translation>أدخل كلمة مرور المسؤول الحالية (admin.password) أو استخدم قاعدة مستخدمين جديدة</translation>
+    </message>
+    <message>
+        <source>%1 works, but could not fail over to this server</source>
+        <translation>يعمل %1، لكن لا يمكن تجاوز فشله إلى هذا الخادم</translation>
+    </message>
+    <message>
+        <source>%1 is read-only</source>
+        <translation>%1 للقراءة فقط</translation>
+    </message>
+    <message>
+        <source>No host of the list accepts writes: %1</source>
+        <translation>لا يقبل أي مضيف في القائمة الكتابة: %1</translation>
+    </message>
+    <message>
+        <source>If it is a nameservice, enter its NameNodes for failover (eventStore/nameNodes)</source>
+        <translation>إن كان nameservice فأدخل خوادم NameNode لتجاوز الفشل (eventStore/nameNodes)</translation>
+    </message>
+    <message>
+        <source>Enter both NameNodes for failover (eventStore/nameNodes), and make one of them active</source>
+        <translation>أدخل خادمي NameNode لتجاوز الفشل (eventStore/nameNodes) وفعّل أحدهما</translation>
+    </message>
+    <message>
+        <source>A standby NameNode; %1 is active</source>
+        <translation>خادم NameNode احتياطي؛ %1 هو النشط</translation>
+    </message>
+    <message>
+        <source>The driver does not skip a read-only server. After a failover, writes fail until you turn off read_only</source>
+        <translation>لا يتخطى برنامج التشغيل خادمًا للقراءة فقط. بعد تجاوز الفشل تفشل الكتابة حتى توقف read_only</translation>
+    </message>
+    <message>
+        <source>Galera does not replicate these MyISAM tables: %1</source>
+        <translation>لا ينسخ Galera جداول MyISAM هذه: %1</translation>
+    </message>
+    <message>
+        <source>Enter the primary server, or all servers as a list of hosts</source>
+        <translation>أدخل الخادم الأساسي، أو كل الخوادم في قائمة مضيفين</translation>
+    </message>
+    <message>
+        <source>A shard of the index is closed, so searches fail and new events are not indexed</source>
+        <translation>أحد أجزاء الفهرس مغلق، لذا يفشل البحث ولا تُفهرس الأحداث الجديدة</translation>
+    </message>
+    <message>
+        <source>A table of API Manager&apos;s statistics is missing</source>
+        <translation>أحد جداول إحصاءات API Manager مفقود</translation>
+    </message>
+    <message>
+        <source>Events are lost, because the database server is a standby</source>
+        <translation>تُفقد أحداث لأن خادم قاعدة البيانات احتياطي</translation>
+    </message>
+    <message>
+        <source>Events were lost, because the database server was a standby</source>
+        <translation>فُقدت أحداث لأن خادم قاعدة البيانات كان احتياطيًا</translation>
+    </message>
+    <message>
+        <source>Rebuild the index, as the page &quot;What is supported&quot; of the guide describes</source>
+        <translation>أعد بناء الفهرس كما تصف صفحة &quot;What is supported&quot; في الدليل</translation>
+    </message>
+    <message>
+        <source>Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive</source>
+        <translation>أعد تشغيل الخادم. إذا أُعيد تشغيل قاعدة البيانات قبل ذلك فاضبط testOnBorrow على true و validationInterval على 0 في مصدر البيانات، وإلا فزد maxActive</translation>
+    </message>
+    <message>
+        <source>Restart this server. Then rebuild the index, as the page &quot;What is supported&quot; of the guide describes</source>
+        <translation>أعد تشغيل هذا الخادم، ثم أعد بناء الفهرس كما تصف صفحة &quot;What is supported&quot; في الدليل</translation>
+    </message>
+    <message>
+        <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
+        <translation>شغّل das-setup test لفحص الامتيازات وإعدادات الخادم. إذا نجح بعد تبديل قاعدة البيانات فأعد تشغيل الخادم لأن مجمّعه ما زال يستخدم الخادم الأساسي القديم، وإلا فقارن rdbms-config.xml بالملف الأصلي</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s scripts create it at their first run. Check that a script has run, and that WSO2AM_STATS_DB leads to the same database in both products. With DAS 3.0, create the tables with API Manager&apos;s SQL script</source>
+        <translation>تنشئه برامج Spark عند أول تشغيل. تحقق من تشغيل أحدها ومن أن WSO2AM_STATS_DB يشير إلى القاعدة نفسها في المنتجين. مع DAS 3.0 أنشئ الجداول ببرنامج SQL الخاص بـ API Manager</translation>
+    </message>
+    <message>
+        <source>Stored events are missing from a copy of the index, so searches can miss them</source>
+        <translation>تنقص نسخةً من الفهرس أحداثٌ مخزنة، فقد لا يجدها البحث</translation>
+    </message>
+    <message>
+        <source>Stored events were left out of a copy of the index, so searches can miss them</source>
+        <translation>لم تُضف أحداث مخزنة إلى نسخة من الفهرس، فقد لا يجدها البحث</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -12474,6 +12725,10 @@ before: %2</source>
         <source>If you enter a number, the servers permanently delete older events and Spark results every night.</source>
         <translation>إذا أدخلت رقمًا، تحذف الخوادم كل ليلة الأحداث ونتائج Spark الأقدم نهائيًا.</translation>
     </message>
+    <message>
+        <source>optional: host:port, host:port</source>
+        <translation>اختياري: host:port, host:port</translation>
+    </message>
 </context>
 <context>
     <name>das::FieldIssue</name>
@@ -12625,10 +12880,6 @@ before: %2</source>
     <message>
         <source>The list was read from the nodes.</source>
         <translation>قُرئت القائمة من العقد.</translation>
-    </message>
-    <message>
-        <source>Close the event ports while a receiver restarts</source>
-        <translation>إغلاق منافذ الأحداث أثناء إعادة تشغيل المستقبِل</translation>
     </message>
     <message>
         <source>View</source>
@@ -14787,16 +15038,8 @@ before: %2</source>
         <translation>يكوّن العقد ويشغّل خوادمها.</translation>
     </message>
     <message>
-        <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
-        <translation>يقبل المستقبِل الأحداث أثناء إعادة تشغيله ثم يفقدها. تحجب قاعدة جدار حماية مؤقتة العملاء إلى أن يعود إلى تخزين الأحداث. تتطلب امتيازات root، وnft أو iptables على المضيف.</translation>
-    </message>
-    <message>
         <source>The sample pack contains no server to start.</source>
         <translation>لا تحتوي الحزمة النموذجية على خادم يمكن تشغيله.</translation>
-    </message>
-    <message>
-        <source>Keep publishers away from a restarting receiver with a temporary firewall rule</source>
-        <translation>إبعاد الناشرين عن المستقبِل أثناء إعادة تشغيله بقاعدة جدار حماية مؤقتة</translation>
     </message>
     <message>
         <source>Change SSH settings</source>
@@ -14821,6 +15064,10 @@ before: %2</source>
     <message>
         <source>Next, send a test event on the Cluster page.</source>
         <translation>بعد ذلك، أرسل حدث اختبار من صفحة العنقود.</translation>
+    </message>
+    <message>
+        <source>change of the event ports</source>
+        <translation>تغيير منافذ الأحداث</translation>
     </message>
 </context>
 <context>
@@ -15636,6 +15883,18 @@ before: %2</source>
     <message>
         <source>With fewer threads, Spark&apos;s driver can hang</source>
         <translation>مع خيوط تنفيذ أقل، قد يتجمد مشغّل Spark</translation>
+    </message>
+    <message>
+        <source>Statistics of API Manager</source>
+        <translation>إحصاءات API Manager</translation>
+    </message>
+    <message>
+        <source>The nodes follow a failover of the NameNode</source>
+        <translation>تتبع العقد تجاوز فشل NameNode</translation>
+    </message>
+    <message>
+        <source>The pool replaces connections that a failure of the database has broken</source>
+        <translation>يستبدل المجمّع الاتصالات التي قطعها عطل في قاعدة البيانات</translation>
     </message>
 </context>
 </TS>

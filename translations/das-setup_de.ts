@@ -1143,10 +1143,6 @@
         <translation>Der NameNode ist im Zustand %1 und liefert keine Dateien aus</translation>
     </message>
     <message>
-        <source>Enter the active NameNode in the plan</source>
-        <translation>Tragen Sie den aktiven NameNode in den Plan ein</translation>
-    </message>
-    <message>
         <source>Only the active NameNode provides this</source>
         <translation>Nur der aktive NameNode liefert diese Angabe</translation>
     </message>
@@ -1721,10 +1717,6 @@
     <message>
         <source>%1 is %2, but the script of this version expects latin1</source>
         <translation>%1 verwendet %2, das Skript dieser Version erwartet aber latin1</translation>
-    </message>
-    <message>
-        <source>Use a server with a simple replica, or the same cluster member for all nodes</source>
-        <translation>Verwenden Sie einen Server mit einem einfachen Replikat oder für alle Knoten dasselbe Clustermitglied</translation>
     </message>
     <message>
         <source>MyISAM is disabled on the server, but the stores use it</source>
@@ -4218,10 +4210,6 @@
         <translation>nicht die Adresse eines HBase-Servers</translation>
     </message>
     <message>
-        <source>For an HA nameservice, enter the active NameNode as host:port. DAS does not follow a failover</source>
-        <translation>Geben Sie bei einem HA-Nameservice den aktiven NameNode als host:port ein. DAS folgt keinem Failover</translation>
-    </message>
-    <message>
         <source>The NameNode does not show the permissions</source>
         <translation>Der NameNode zeigt die Berechtigungen nicht an</translation>
     </message>
@@ -4542,10 +4530,6 @@
         <translation>Nichts zu tun, sofern es sich nicht wiederholt</translation>
     </message>
     <message>
-        <source>Increase maxActive of the datasource and max_connections of the database</source>
-        <translation>Erhöhen Sie maxActive der Datenquelle und max_connections der Datenbank</translation>
-    </message>
-    <message>
         <source>Increase the user&apos;s limit (nofile), then restart the server</source>
         <translation>Erhöhen Sie das Limit des Benutzers (nofile) und starten Sie dann den Server neu</translation>
     </message>
@@ -4734,10 +4718,6 @@
         <translation>Ereignisse von API Manager senden</translation>
     </message>
     <message>
-        <source>On every API Manager node, replace these elements of &lt;Analytics&gt; in repository/conf/api-manager.xml. API Manager&apos;s administrator must exist on the analytics nodes, with the same password.</source>
-        <translation>Ersetzen Sie auf jedem Knoten von API Manager diese Elemente von &lt;Analytics&gt; in repository/conf/api-manager.xml. Der Administrator von API Manager muss mit demselben Passwort auf den Analytics-Knoten existieren.</translation>
-    </message>
-    <message>
         <source>Show statistics in API Manager</source>
         <translation>Statistiken in API Manager anzeigen</translation>
     </message>
@@ -4764,10 +4744,6 @@
     <message>
         <source>Collect statistics in the ESB</source>
         <translation>Statistiken im ESB erfassen</translation>
-    </message>
-    <message>
-        <source>On every ESB node, replace this line in repository/conf/synapse.properties. Then restart the ESB.</source>
-        <translation>Ersetzen Sie auf jedem ESB-Knoten diese Zeile in repository/conf/synapse.properties. Starten Sie dann den ESB neu.</translation>
     </message>
     <message>
         <source>Statistics of API Manager</source>
@@ -4892,10 +4868,6 @@
     <message>
         <source>The databases are missing</source>
         <translation>Die Datenbanken fehlen</translation>
-    </message>
-    <message>
-        <source>Enter the primary server, not a standby. Or add targetServerType=primary to the JDBC URL</source>
-        <translation>Geben Sie den primären Server ein, keinen Standby-Server. Oder fügen Sie der JDBC-URL targetServerType=primary hinzu</translation>
     </message>
     <message>
         <source>PostgreSQL %1 does not support ON CONFLICT, which Spark and the event store use</source>
@@ -5429,10 +5401,6 @@
     <message>
         <source>Downloads missing jars with Maven and includes them</source>
         <translation>Lädt fehlende JAR-Dateien mit Maven herunter und nimmt sie auf</translation>
-    </message>
-    <message>
-        <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
-        <translation>Ersetzen Sie auf jedem ESB-Knoten diese Zeile in conf/synapse.properties. Starten Sie dann den ESB neu.</translation>
     </message>
     <message>
         <source>%1 is a standalone server</source>
@@ -7976,10 +7944,6 @@
         <translation>Verringern Sie im Plan die Heap-Größe dieses Knotens oder erweitern Sie den Arbeitsspeicher</translation>
     </message>
     <message>
-        <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes, compare rdbms-config.xml with the original file</source>
-        <translation>Führen Sie das-setup test aus, um die Rechte und die Servereinstellungen zu prüfen. Wird der Test bestanden, vergleichen Sie rdbms-config.xml mit der Originaldatei</translation>
-    </message>
-    <message>
         <source>Run the script again. If this repeats, let each Spark worker run only one executor</source>
         <translation>Führen Sie das Skript erneut aus. Falls sich dies wiederholt, lassen Sie jeden Spark-Worker nur einen Executor ausführen</translation>
     </message>
@@ -8052,20 +8016,8 @@
         <translation>Prüft den Plan, das Produktpaket, den Keystore und die Installationsordner</translation>
     </message>
     <message>
-        <source>A restarting receiver loses events. Close its event ports with a temporary firewall rule until it stores events again?</source>
-        <translation>Ein Receiver verliert beim Neustart Ereignisse. Seine Ereignisports mit einer temporären Firewall-Regel schließen, bis er wieder Ereignisse speichert?</translation>
-    </message>
-    <message>
-        <source>The event ports stay open during restarts. To close them, use --close-event-ports.</source>
-        <translation>Die Ereignisports bleiben bei Neustarts geöffnet. Um sie zu schließen, verwenden Sie --close-event-ports.</translation>
-    </message>
-    <message>
         <source>Move these nodes to their new installation folders: %1?</source>
         <translation>Diese Knoten in ihre neuen Installationsordner verschieben: %1?</translation>
-    </message>
-    <message>
-        <source>Keeps clients away from each restarting receiver with a temporary firewall rule. This needs root on the hosts</source>
-        <translation>Hält Clients mit einer temporären Firewall-Regel von jedem neu startenden Receiver fern. Dies erfordert root-Rechte auf den Hosts</translation>
     </message>
     <message>
         <source>The password of the product&apos;s administrator</source>
@@ -8208,20 +8160,8 @@
         <translation>Prüfen Sie das Administratorpasswort (%1) und ob dieser Benutzer Ereignisse veröffentlichen darf. Nach dem ersten Start des Clusters lässt sich das Passwort nur noch in der Managementkonsole ändern</translation>
     </message>
     <message>
-        <source>A temporary firewall rule keeps Thrift and binary clients away from each restarting receiver. Events can still be lost if a client&apos;s queue fills up, or if they arrive in another way.</source>
-        <translation>Eine temporäre Firewall-Regel hält Thrift- und Binär-Clients von jedem neu startenden Receiver fern. Ereignisse können dennoch verloren gehen, wenn die Warteschlange eines Clients vollläuft oder sie auf anderem Weg eintreffen.</translation>
-    </message>
-    <message>
-        <source>While a receiver restarts, the events of up to a minute can be lost without an error. Closing the event ports prevents most of that.</source>
-        <translation>Während ein Receiver neu startet, können die Ereignisse von bis zu einer Minute ohne Fehlermeldung verloren gehen. Das Schließen der Ereignisports verhindert dies weitgehend.</translation>
-    </message>
-    <message>
         <source>Events can be lost until the receivers run again. Stop the clients first if every event counts.</source>
         <translation>Bis die Receiver wieder laufen, können Ereignisse verloren gehen. Stoppen Sie zuerst die Clients, wenn es auf jedes Ereignis ankommt.</translation>
-    </message>
-    <message>
-        <source>Searches can miss events for a while, and a running Spark script can fail.</source>
-        <translation>In Suchergebnissen können eine Zeit lang Ereignisse fehlen, und ein laufendes Spark-Skript kann fehlschlagen.</translation>
     </message>
     <message>
         <source>Inspecting the nodes</source>
@@ -8723,10 +8663,6 @@
         <translation>Ein Schreibtest ist fehlgeschlagen: %1</translation>
     </message>
     <message>
-        <source>The server belongs to a Galera cluster, but some tables have no primary key</source>
-        <translation>Der Server gehört zu einem Galera-Cluster, aber einige Tabellen haben keinen Primärschlüssel</translation>
-    </message>
-    <message>
         <source>Install the Qt SQL driver QPSQL (on Debian: libqt6sql6-psql), and try again</source>
         <translation>Installieren Sie den Qt-SQL-Treiber QPSQL (unter Debian: libqt6sql6-psql) und versuchen Sie es erneut</translation>
     </message>
@@ -9022,10 +8958,6 @@
         <translation>Ändern Sie es in der Managementkonsole unter Configure, Users and Roles, Change My Password</translation>
     </message>
     <message>
-        <source>Add it under Host names. For an HA nameservice, enter the active NameNode as hdfs://host:port</source>
-        <translation>Tragen Sie ihn unter „Hostnamen“ ein. Geben Sie bei einem HA-Nameservice den aktiven NameNode als hdfs://host:port ein</translation>
-    </message>
-    <message>
         <source>A line under Host names has no name</source>
         <translation>Eine Zeile unter „Hostnamen“ hat keinen Namen</translation>
     </message>
@@ -9198,14 +9130,6 @@
     <message>
         <source>Enter one of these URLs as the receiver URL in your event publisher. Also enter the name and password of a user who exists on the nodes.</source>
         <translation>Tragen Sie eine dieser URLs in Ihrem Ereignis-Publisher als Receiver-URL ein. Tragen Sie außerdem Namen und Passwort eines Benutzers ein, der auf den Knoten existiert.</translation>
-    </message>
-    <message>
-        <source>On every ESB node, replace this property in MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. Both are in repository/deployment/server/eventpublishers. In both files, also enter a user who exists on the analytics nodes.</source>
-        <translation>Ersetzen Sie auf jedem ESB-Knoten diese Eigenschaft in MessageFlowConfigurationPublisher.xml und MessageFlowStatisticsPublisher.xml. Beide liegen in repository/deployment/server/eventpublishers. Tragen Sie in beide Dateien außerdem einen Benutzer ein, der auf den Analytics-Knoten existiert.</translation>
-    </message>
-    <message>
-        <source>On every Identity Server node, replace this property in IsAnalytics-Publisher-wso2event-AuthenticationData.xml and IsAnalytics-Publisher-wso2event-SessionData.xml. Both are in repository/deployment/server/eventpublishers. In both files, also enter a user who exists on the analytics nodes.</source>
-        <translation>Ersetzen Sie auf jedem Knoten von Identity Server diese Eigenschaft in IsAnalytics-Publisher-wso2event-AuthenticationData.xml und IsAnalytics-Publisher-wso2event-SessionData.xml. Beide liegen in repository/deployment/server/eventpublishers. Tragen Sie in beide Dateien außerdem einen Benutzer ein, der auf den Analytics-Knoten existiert.</translation>
     </message>
     <message>
         <source>Keep all addresses in one pair of braces, because with two pairs every event is counted twice. Send events only to receivers. Other nodes acknowledge events too, but then discard them.</source>
@@ -10875,6 +10799,329 @@
         <source>SSH user</source>
         <translation>SSH-Benutzer</translation>
     </message>
+    <message>
+        <source>To close the event ports in later runs too, set cluster/closeEventPorts in the plan.</source>
+        <translation>Um die Ereignis-Ports auch später zu schließen, setzen Sie cluster/closeEventPorts im Plan.</translation>
+    </message>
+    <message>
+        <source>To close the event ports, use --close-event-ports, or set cluster/closeEventPorts in the plan.</source>
+        <translation>Um die Ereignis-Ports zu schließen, verwenden Sie --close-event-ports, oder setzen Sie cluster/closeEventPorts im Plan.</translation>
+    </message>
+    <message>
+        <source>Keeps clients away from each starting receiver with a temporary firewall rule. This needs root on the hosts</source>
+        <translation>Hält Clients mit einer temporären Firewall-Regel von jedem startenden Receiver fern. Das erfordert root auf den Hosts</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace these properties in MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. Both are in repository/deployment/server/eventpublishers.</source>
+        <translation>Ersetzen Sie auf jedem ESB-Knoten diese Eigenschaften in MessageFlowConfigurationPublisher.xml und MessageFlowStatisticsPublisher.xml. Beide liegen in repository/deployment/server/eventpublishers.</translation>
+    </message>
+    <message>
+        <source>On every node of API Manager 1.10, replace or add these elements of &lt;APIUsageTracking&gt; in repository/conf/api-manager.xml, and choose APIUsageStatisticsRdbmsClientImpl as &lt;StatisticClientProvider&gt;. In version 1.9, the names begin with BAM instead of DAS. Create the statistics tables with API Manager&apos;s SQL script, and deploy the application from its folder statistics on the cluster.</source>
+        <translation>Ersetzen oder ergänzen Sie auf jedem Knoten von API Manager 1.10 diese Elemente von &lt;APIUsageTracking&gt; in repository/conf/api-manager.xml, und wählen Sie APIUsageStatisticsRdbmsClientImpl als &lt;StatisticClientProvider&gt;. In Version 1.9 beginnen die Namen mit BAM statt DAS. Erstellen Sie die Statistiktabellen mit dem SQL-Skript von API Manager, und stellen Sie die Anwendung aus dessen Ordner statistics im Cluster bereit.</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace these lines in conf/synapse.properties. Then restart the ESB.</source>
+        <translation>Ersetzen Sie auf jedem ESB-Knoten diese Zeilen in conf/synapse.properties. Starten Sie dann den ESB neu.</translation>
+    </message>
+    <message>
+        <source>On every API Manager node, replace or add these elements of &lt;Analytics&gt; in repository/conf/api-manager.xml.</source>
+        <translation>Ersetzen oder ergänzen Sie auf jedem Knoten von API Manager diese Elemente von &lt;Analytics&gt; in repository/conf/api-manager.xml.</translation>
+    </message>
+    <message>
+        <source>On every Identity Server node, replace these properties in each file IsAnalytics-Publisher-wso2event-NAME.xml in repository/deployment/server/eventpublishers.</source>
+        <translation>Ersetzen Sie auf jedem Knoten von Identity Server diese Eigenschaften in jeder Datei IsAnalytics-Publisher-wso2event-NAME.xml in repository/deployment/server/eventpublishers.</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace these lines in repository/conf/synapse.properties. Then restart the ESB.</source>
+        <translation>Ersetzen Sie auf jedem ESB-Knoten diese Zeilen in repository/conf/synapse.properties. Starten Sie dann den ESB neu.</translation>
+    </message>
+    <message>
+        <source>Replace ENTER-THE-PASSWORD with the password of the cluster&apos;s user admin, or enter another user who exists there.</source>
+        <translation>Ersetzen Sie ENTER-THE-PASSWORD durch das Passwort des Benutzers admin im Cluster, oder geben Sie einen anderen dort vorhandenen Benutzer ein.</translation>
+    </message>
+    <message>
+        <source>The node has a new host name</source>
+        <translation>Der Knoten hat einen neuen Hostnamen</translation>
+    </message>
+    <message>
+        <source>While a receiver starts, the events that reach it can be lost without an error, including all that the publishers have queued.</source>
+        <translation>Während ein Receiver startet, können eintreffende Ereignisse ohne Fehlermeldung verloren gehen, auch alle aus den Warteschlangen der Publisher.</translation>
+    </message>
+    <message>
+        <source>The event ports cannot be closed on %1.</source>
+        <translation>Die Ereignis-Ports können auf %1 nicht geschlossen werden.</translation>
+    </message>
+    <message>
+        <source>Closing the event ports prevents most of that.</source>
+        <translation>Das Schließen der Ereignis-Ports verhindert das weitgehend.</translation>
+    </message>
+    <message>
+        <source>A temporary firewall rule keeps Thrift and binary clients away from each starting receiver. Events can still be lost if a client&apos;s queue fills up, or if they arrive in another way.</source>
+        <translation>Eine temporäre Firewall-Regel hält Thrift- und Binär-Clients von jedem startenden Receiver fern. Ereignisse können dennoch verloren gehen, wenn die Warteschlange eines Clients voll ist oder sie auf anderem Weg eintreffen.</translation>
+    </message>
+    <message>
+        <source>Searches can miss events that arrive meanwhile until the index is rebuilt, and a running Spark script can fail.</source>
+        <translation>Suchen können inzwischen eintreffende Ereignisse übersehen, bis der Index neu aufgebaut ist, und ein laufendes Spark-Skript kann fehlschlagen.</translation>
+    </message>
+    <message>
+        <source>%1: %2 replaces the file %3 on %4, which holds %5.</source>
+        <translation>%1: %2 ersetzt die Datei %3 auf %4, die %5 enthält.</translation>
+    </message>
+    <message>
+        <source>%1: %2 replaces %3, whose contents are unknown.</source>
+        <translation>%1: %2 ersetzt %3, deren Inhalt unbekannt ist.</translation>
+    </message>
+    <message>
+        <source>The old databases stay untouched, and DAS Setup copies no data.</source>
+        <translation>Die alten Datenbanken bleiben unberührt, und DAS Setup kopiert keine Daten.</translation>
+    </message>
+    <message>
+        <source>The datasources get these pool settings, to survive failures of the database: %1</source>
+        <translation>Die Datenquellen erhalten diese Pool-Einstellungen, um Ausfälle der Datenbank zu überstehen: %1</translation>
+    </message>
+    <message>
+        <source>The JDBC URLs get the parameter %1.</source>
+        <translation>Die JDBC-URLs erhalten den Parameter %1.</translation>
+    </message>
+    <message>
+        <source>A server that has run gets other databases, and no longer shows what the old ones contain. To copy its events, users and dashboards, follow the page &quot;From one server to a cluster&quot; of the guide.</source>
+        <translation>Ein bereits genutzter Server erhält andere Datenbanken und zeigt den Inhalt der alten nicht mehr. Um Ereignisse, Benutzer und Dashboards zu kopieren, folgen Sie der Seite „From one server to a cluster“ der Anleitung.</translation>
+    </message>
+    <message>
+        <source>Leave the data in the old databases?</source>
+        <translation>Die Daten in den alten Datenbanken lassen?</translation>
+    </message>
+    <message>
+        <source>Leave the data in the old databases</source>
+        <translation>Die Daten in den alten Datenbanken lassen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n NameNodes</source>
+        <translation>
+            <numerusform>%n NameNode</numerusform>
+            <numerusform>%n NameNodes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the NameNodes</source>
+        <translation>die NameNodes</translation>
+    </message>
+    <message>
+        <source>To import only some configuration files, name the product: das-setup import --product ID</source>
+        <translation>Um nur einige Konfigurationsdateien zu importieren, nennen Sie das Produkt: das-setup import --product ID</translation>
+    </message>
+    <message>
+        <source>%1 has only a part of an installation</source>
+        <translation>%1 hat nur einen Teil einer Installation</translation>
+    </message>
+    <message>
+        <source>What is missing counts as that of the product pack: the jars, the keystores, and %1.</source>
+        <translation>Was fehlt, gilt als das des Produktpakets: die JARs, die Keystores und %1.</translation>
+    </message>
+    <message>
+        <source>Before you deploy, enter the node&apos;s installation folder in the plan</source>
+        <translation>Tragen Sie vor der Bereitstellung den Installationsordner des Knotens in den Plan ein</translation>
+    </message>
+    <message>
+        <source>NameNodes for failover</source>
+        <translation>NameNodes für den Failover</translation>
+    </message>
+    <message>
+        <source>If HDFS has an active and a standby NameNode, enter both as host:port, separated by a comma. The nodes then follow a failover.</source>
+        <translation>Hat HDFS einen aktiven und einen Standby-NameNode, geben Sie beide als Host:Port ein, durch ein Komma getrennt. Die Knoten folgen dann einem Failover.</translation>
+    </message>
+    <message>
+        <source>Close the event ports while a receiver starts</source>
+        <translation>Ereignis-Ports beim Start eines Receivers schließen</translation>
+    </message>
+    <message>
+        <source>A starting receiver accepts events and loses them. A temporary firewall rule keeps publishers away until it stores events. This needs root, and nft or iptables on the host.</source>
+        <translation>Ein startender Receiver nimmt Ereignisse an und verliert sie. Eine temporäre Firewall-Regel hält Publisher fern, bis er Ereignisse speichert. Das erfordert root und nft oder iptables auf dem Host.</translation>
+    </message>
+    <message>
+        <source>A failover time of %1 seconds can lose all events of a failover</source>
+        <translation>Mit einer Failover-Zeit von %1 Sekunden können alle Ereignisse eines Failovers verloren gehen</translation>
+    </message>
+    <message>
+        <source>After 30 seconds, publishers send their whole queue to the standby receiver, which discards it unless it is active by then.</source>
+        <translation>Nach 30 Sekunden senden Publisher ihre ganze Warteschlange an den Standby-Receiver, der sie verwirft, wenn er noch nicht aktiv ist.</translation>
+    </message>
+    <message>
+        <source>Set %1 in the JDBC URL</source>
+        <translation>%1 in der JDBC-URL setzen</translation>
+    </message>
+    <message>
+        <source>Open connections wait many minutes for a host that has fallen silent</source>
+        <translation>Offene Verbindungen warten viele Minuten auf einen Host, der nicht mehr antwortet</translation>
+    </message>
+    <message>
+        <source>A socketTimeout of two minutes ends that wait, but also every query that takes longer.</source>
+        <translation>Ein socketTimeout von zwei Minuten beendet dieses Warten, aber auch jede längere Abfrage.</translation>
+    </message>
+    <message>
+        <source>The stores may not recover from restarts or a switchover of their database, on %1</source>
+        <translation>Die Speicher erholen sich auf %1 womöglich nicht von Neustarts oder einem Umschalten ihrer Datenbank</translation>
+    </message>
+    <message>
+        <source>Their pools keep broken connections. A deployment corrects only the datasources that DAS Setup has set up.</source>
+        <translation>Ihre Pools behalten unterbrochene Verbindungen. Eine Bereitstellung korrigiert nur Datenquellen, die DAS Setup eingerichtet hat.</translation>
+    </message>
+    <message>
+        <source>Set these values for each database in analytics-datasources.xml, and restart the servers: %1</source>
+        <translation>Setzen Sie diese Werte für jede Datenbank in analytics-datasources.xml, und starten Sie die Server neu: %1</translation>
+    </message>
+    <message>
+        <source>A failover needs two different NameNodes</source>
+        <translation>Ein Failover braucht zwei verschiedene NameNodes</translation>
+    </message>
+    <message>
+        <source>Enter the active and the standby NameNode</source>
+        <translation>Geben Sie den aktiven und den Standby-NameNode ein</translation>
+    </message>
+    <message>
+        <source>The NameNodes for failover replace %1</source>
+        <translation>Die NameNodes für den Failover ersetzen %1</translation>
+    </message>
+    <message>
+        <source>Add it under Host names. If it is a nameservice, enter its NameNodes for failover</source>
+        <translation>Tragen Sie ihn unter Hostnamen ein. Ist es ein Nameservice, geben Sie seine NameNodes für den Failover ein</translation>
+    </message>
+    <message>
+        <source>Remove it from the plan file, unless it is a note</source>
+        <translation>Entfernen Sie ihn aus der Plandatei, sofern er keine Notiz ist</translation>
+    </message>
+    <message>
+        <source>This product does not use %1</source>
+        <translation>Dieses Produkt verwendet %1 nicht</translation>
+    </message>
+    <message>
+        <source>With its other settings, the plan does not use %1</source>
+        <translation>Mit seinen übrigen Einstellungen verwendet der Plan %1 nicht</translation>
+    </message>
+    <message>
+        <source>The URL parameter %1 must be a number without a unit</source>
+        <translation>Der URL-Parameter %1 muss eine Zahl ohne Einheit sein</translation>
+    </message>
+    <message>
+        <source>Without a connectTimeout, the driver waits minutes for a silent host</source>
+        <translation>Ohne connectTimeout wartet der Treiber minutenlang auf einen Host, der nicht antwortet</translation>
+    </message>
+    <message>
+        <source>With loadbalance in the URL, the nodes write through several servers, and keep using one that has lost its quorum</source>
+        <translation>Mit loadbalance in der URL schreiben die Knoten über mehrere Server und nutzen weiter einen, der sein Quorum verloren hat</translation>
+    </message>
+    <message>
+        <source>Unless failOverReadOnly is false, every write fails after a failover</source>
+        <translation>Ist failOverReadOnly nicht false, schlägt nach einem Failover jedes Schreiben fehl</translation>
+    </message>
+    <message>
+        <source>%1 cannot find the primary server in a list of hosts</source>
+        <translation>%1 findet in einer Hostliste den primären Server nicht</translation>
+    </message>
+    <message>
+        <source>%1 rejects targetServerType=primary</source>
+        <translation>%1 lehnt targetServerType=primary ab</translation>
+    </message>
+    <message>
+        <source>The URL does not restrict the driver to the primary server, and a standby loses events without an error</source>
+        <translation>Die URL beschränkt den Treiber nicht auf den primären Server, und ein Standby verliert Ereignisse ohne Fehlermeldung</translation>
+    </message>
+    <message>
+        <source>Correct the JDBC URL</source>
+        <translation>Korrigieren Sie die JDBC-URL</translation>
+    </message>
+    <message>
+        <source>the administrator exists, and has the password of this plan</source>
+        <translation>der Administrator existiert und hat das Passwort dieses Plans</translation>
+    </message>
+    <message>
+        <source>the user database already has an administrator, so a new or generated password has no effect</source>
+        <translation>die Benutzerdatenbank hat bereits einen Administrator, daher hat ein neues oder erzeugtes Passwort keine Wirkung</translation>
+    </message>
+    <message>
+        <source>Enter the administrator&apos;s present password (admin.password), or use a new user database</source>
+        <translation>Geben Sie das jetzige Passwort des Administrators ein (admin.password), oder verwenden Sie eine neue Benutzerdatenbank</translation>
+    </message>
+    <message>
+        <source>%1 works, but could not fail over to this server</source>
+        <translation>%1 funktioniert, könnte aber nicht auf diesen Server umschalten</translation>
+    </message>
+    <message>
+        <source>%1 is read-only</source>
+        <translation>%1 ist schreibgeschützt</translation>
+    </message>
+    <message>
+        <source>No host of the list accepts writes: %1</source>
+        <translation>Kein Host der Liste nimmt Schreibzugriffe an: %1</translation>
+    </message>
+    <message>
+        <source>If it is a nameservice, enter its NameNodes for failover (eventStore/nameNodes)</source>
+        <translation>Ist es ein Nameservice, geben Sie seine NameNodes für den Failover ein (eventStore/nameNodes)</translation>
+    </message>
+    <message>
+        <source>Enter both NameNodes for failover (eventStore/nameNodes), and make one of them active</source>
+        <translation>Geben Sie beide NameNodes für den Failover ein (eventStore/nameNodes), und aktivieren Sie einen davon</translation>
+    </message>
+    <message>
+        <source>A standby NameNode; %1 is active</source>
+        <translation>Ein Standby-NameNode; %1 ist aktiv</translation>
+    </message>
+    <message>
+        <source>The driver does not skip a read-only server. After a failover, writes fail until you turn off read_only</source>
+        <translation>Der Treiber überspringt keinen schreibgeschützten Server. Nach einem Failover schlägt das Schreiben fehl, bis Sie read_only ausschalten</translation>
+    </message>
+    <message>
+        <source>Galera does not replicate these MyISAM tables: %1</source>
+        <translation>Galera repliziert diese MyISAM-Tabellen nicht: %1</translation>
+    </message>
+    <message>
+        <source>Enter the primary server, or all servers as a list of hosts</source>
+        <translation>Geben Sie den primären Server ein, oder alle Server als Hostliste</translation>
+    </message>
+    <message>
+        <source>A shard of the index is closed, so searches fail and new events are not indexed</source>
+        <translation>Ein Shard des Index ist geschlossen, daher schlagen Suchen fehl und neue Ereignisse werden nicht indiziert</translation>
+    </message>
+    <message>
+        <source>A table of API Manager&apos;s statistics is missing</source>
+        <translation>Eine Statistiktabelle von API Manager fehlt</translation>
+    </message>
+    <message>
+        <source>Events are lost, because the database server is a standby</source>
+        <translation>Ereignisse gehen verloren, weil der Datenbankserver ein Standby ist</translation>
+    </message>
+    <message>
+        <source>Events were lost, because the database server was a standby</source>
+        <translation>Ereignisse gingen verloren, weil der Datenbankserver ein Standby war</translation>
+    </message>
+    <message>
+        <source>Rebuild the index, as the page &quot;What is supported&quot; of the guide describes</source>
+        <translation>Bauen Sie den Index neu auf, wie es die Seite „What is supported“ der Anleitung beschreibt</translation>
+    </message>
+    <message>
+        <source>Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive</source>
+        <translation>Starten Sie den Server neu. Wurde zuvor die Datenbank neu gestartet, setzen Sie in der Datenquelle testOnBorrow auf true und validationInterval auf 0. Erhöhen Sie sonst ihr maxActive</translation>
+    </message>
+    <message>
+        <source>Restart this server. Then rebuild the index, as the page &quot;What is supported&quot; of the guide describes</source>
+        <translation>Starten Sie diesen Server neu. Bauen Sie dann den Index neu auf, wie es die Seite „What is supported“ der Anleitung beschreibt</translation>
+    </message>
+    <message>
+        <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
+        <translation>Führen Sie das-setup test aus, das Rechte und Servereinstellungen prüft. Besteht der Test nach einem Umschalten der Datenbank, starten Sie den Server neu, dessen Pool noch den alten primären Server nutzt. Vergleichen Sie sonst rdbms-config.xml mit der Originaldatei</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s scripts create it at their first run. Check that a script has run, and that WSO2AM_STATS_DB leads to the same database in both products. With DAS 3.0, create the tables with API Manager&apos;s SQL script</source>
+        <translation>Die Spark-Skripte erstellen sie beim ersten Lauf. Prüfen Sie, ob ein Skript gelaufen ist und ob WSO2AM_STATS_DB in beiden Produkten zur selben Datenbank führt. Erstellen Sie bei DAS 3.0 die Tabellen mit dem SQL-Skript von API Manager</translation>
+    </message>
+    <message>
+        <source>Stored events are missing from a copy of the index, so searches can miss them</source>
+        <translation>Gespeicherte Ereignisse fehlen in einer Kopie des Index, daher können Suchen sie übersehen</translation>
+    </message>
+    <message>
+        <source>Stored events were left out of a copy of the index, so searches can miss them</source>
+        <translation>Gespeicherte Ereignisse wurden in einer Kopie des Index ausgelassen, daher können Suchen sie übersehen</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -12246,6 +12493,10 @@ vorher: %2</translation>
         <source>If you enter a number, the servers permanently delete older events and Spark results every night.</source>
         <translation>Wenn Sie eine Zahl eingeben, löschen die Server jede Nacht ältere Ereignisse und Spark-Ergebnisse endgültig.</translation>
     </message>
+    <message>
+        <source>optional: host:port, host:port</source>
+        <translation>optional: Host:Port, Host:Port</translation>
+    </message>
 </context>
 <context>
     <name>das::FieldIssue</name>
@@ -12389,10 +12640,6 @@ vorher: %2</translation>
     <message>
         <source>The list was read from the nodes.</source>
         <translation>Die Liste wurde von den Knoten gelesen.</translation>
-    </message>
-    <message>
-        <source>Close the event ports while a receiver restarts</source>
-        <translation>Ereignisports beim Neustart eines Receivers schließen</translation>
     </message>
     <message>
         <source>View</source>
@@ -14395,16 +14642,8 @@ vorher: %2</translation>
         <translation>Konfiguriert die Knoten und startet ihre Server.</translation>
     </message>
     <message>
-        <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
-        <translation>Ein neu startender Receiver nimmt Ereignisse an und verliert sie. Eine temporäre Firewall-Regel hält Clients fern, bis er wieder Ereignisse speichert. Sie erfordert root-Rechte sowie nft oder iptables auf dem Host.</translation>
-    </message>
-    <message>
         <source>The sample pack contains no server to start.</source>
         <translation>Das Beispielpaket enthält keinen Server, der gestartet werden kann.</translation>
-    </message>
-    <message>
-        <source>Keep publishers away from a restarting receiver with a temporary firewall rule</source>
-        <translation>Publisher mit einer vorübergehenden Firewall-Regel von einem neu startenden Receiver fernhalten</translation>
     </message>
     <message>
         <source>Change SSH settings</source>
@@ -14429,6 +14668,10 @@ vorher: %2</translation>
     <message>
         <source>Next, send a test event on the Cluster page.</source>
         <translation>Senden Sie nun auf der Seite Cluster ein Testereignis.</translation>
+    </message>
+    <message>
+        <source>change of the event ports</source>
+        <translation>Änderung der Ereignis-Ports</translation>
     </message>
 </context>
 <context>
@@ -15240,6 +15483,18 @@ vorher: %2</translation>
     <message>
         <source>With fewer threads, Spark&apos;s driver can hang</source>
         <translation>Mit weniger Threads kann der Spark-Driver hängen bleiben</translation>
+    </message>
+    <message>
+        <source>Statistics of API Manager</source>
+        <translation>Statistiken von API Manager</translation>
+    </message>
+    <message>
+        <source>The nodes follow a failover of the NameNode</source>
+        <translation>Die Knoten folgen einem Failover des NameNode</translation>
+    </message>
+    <message>
+        <source>The pool replaces connections that a failure of the database has broken</source>
+        <translation>Der Pool ersetzt Verbindungen, die ein Ausfall der Datenbank unterbrochen hat</translation>
     </message>
 </context>
 </TS>

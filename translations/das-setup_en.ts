@@ -262,6 +262,13 @@
             <numerusform>Stop and remove %n nodes.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n NameNodes</source>
+        <translation>
+            <numerusform>%n NameNode</numerusform>
+            <numerusform>%n NameNodes</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::BundlesTarget</name>

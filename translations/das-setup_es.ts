@@ -1143,10 +1143,6 @@
         <translation>El NameNode está en estado %1 y no sirve archivos</translation>
     </message>
     <message>
-        <source>Enter the active NameNode in the plan</source>
-        <translation>Introduzca el NameNode activo en el plan</translation>
-    </message>
-    <message>
         <source>Only the active NameNode provides this</source>
         <translation>Solo el NameNode activo proporciona este dato</translation>
     </message>
@@ -1721,10 +1717,6 @@
     <message>
         <source>%1 is %2, but the script of this version expects latin1</source>
         <translation>%1 usa %2, pero el script de esta versión espera latin1</translation>
-    </message>
-    <message>
-        <source>Use a server with a simple replica, or the same cluster member for all nodes</source>
-        <translation>Use un servidor con una réplica simple, o el mismo miembro del clúster para todos los nodos</translation>
     </message>
     <message>
         <source>MyISAM is disabled on the server, but the stores use it</source>
@@ -4218,10 +4210,6 @@
         <translation>no es la dirección de un servidor de HBase</translation>
     </message>
     <message>
-        <source>For an HA nameservice, enter the active NameNode as host:port. DAS does not follow a failover</source>
-        <translation>Para un nameservice de HA, introduzca el NameNode activo como host:puerto. DAS no sigue una conmutación por error</translation>
-    </message>
-    <message>
         <source>The NameNode does not show the permissions</source>
         <translation>El NameNode no muestra los permisos</translation>
     </message>
@@ -4542,10 +4530,6 @@
         <translation>No hay que hacer nada, salvo que se repita</translation>
     </message>
     <message>
-        <source>Increase maxActive of the datasource and max_connections of the database</source>
-        <translation>Aumente maxActive de la fuente de datos y max_connections de la base de datos</translation>
-    </message>
-    <message>
         <source>Increase the user&apos;s limit (nofile), then restart the server</source>
         <translation>Aumente el límite del usuario (nofile) y reinicie el servidor</translation>
     </message>
@@ -4734,10 +4718,6 @@
         <translation>Enviar eventos desde API Manager</translation>
     </message>
     <message>
-        <source>On every API Manager node, replace these elements of &lt;Analytics&gt; in repository/conf/api-manager.xml. API Manager&apos;s administrator must exist on the analytics nodes, with the same password.</source>
-        <translation>En cada nodo de API Manager, reemplace estos elementos de &lt;Analytics&gt; en repository/conf/api-manager.xml. El administrador de API Manager debe existir en los nodos de analítica, con la misma contraseña.</translation>
-    </message>
-    <message>
         <source>Show statistics in API Manager</source>
         <translation>Mostrar estadísticas en API Manager</translation>
     </message>
@@ -4764,10 +4744,6 @@
     <message>
         <source>Collect statistics in the ESB</source>
         <translation>Recopilar estadísticas en el ESB</translation>
-    </message>
-    <message>
-        <source>On every ESB node, replace this line in repository/conf/synapse.properties. Then restart the ESB.</source>
-        <translation>En cada nodo del ESB, reemplace esta línea en repository/conf/synapse.properties. Después reinicie el ESB.</translation>
     </message>
     <message>
         <source>Statistics of API Manager</source>
@@ -4892,10 +4868,6 @@
     <message>
         <source>The databases are missing</source>
         <translation>Faltan las bases de datos</translation>
-    </message>
-    <message>
-        <source>Enter the primary server, not a standby. Or add targetServerType=primary to the JDBC URL</source>
-        <translation>Introduzca el servidor principal, no uno en espera. O agregue targetServerType=primary a la URL JDBC</translation>
     </message>
     <message>
         <source>PostgreSQL %1 does not support ON CONFLICT, which Spark and the event store use</source>
@@ -5429,10 +5401,6 @@
     <message>
         <source>Downloads missing jars with Maven and includes them</source>
         <translation>Descarga con Maven los jars que faltan y los incluye</translation>
-    </message>
-    <message>
-        <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
-        <translation>En cada nodo del ESB, reemplace esta línea en conf/synapse.properties. Después reinicie el ESB.</translation>
     </message>
     <message>
         <source>%1 is a standalone server</source>
@@ -7976,10 +7944,6 @@
         <translation>Reduzca el tamaño de heap de este nodo en el plan o agregue memoria</translation>
     </message>
     <message>
-        <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes, compare rdbms-config.xml with the original file</source>
-        <translation>Ejecute das-setup test, que comprueba los privilegios y la configuración del servidor. Si se supera, compare rdbms-config.xml con el archivo original</translation>
-    </message>
-    <message>
         <source>Run the script again. If this repeats, let each Spark worker run only one executor</source>
         <translation>Vuelva a ejecutar el script. Si se repite, haga que cada worker de Spark tenga un solo ejecutor</translation>
     </message>
@@ -8052,20 +8016,8 @@
         <translation>Comprueba el plan, la distribución del producto, el keystore y las carpetas de instalación</translation>
     </message>
     <message>
-        <source>A restarting receiver loses events. Close its event ports with a temporary firewall rule until it stores events again?</source>
-        <translation>Un receptor pierde eventos mientras se reinicia. ¿Cerrar sus puertos de eventos con una regla de firewall temporal hasta que vuelva a almacenar eventos?</translation>
-    </message>
-    <message>
-        <source>The event ports stay open during restarts. To close them, use --close-event-ports.</source>
-        <translation>Los puertos de eventos quedan abiertos durante los reinicios. Para cerrarlos, use --close-event-ports.</translation>
-    </message>
-    <message>
         <source>Move these nodes to their new installation folders: %1?</source>
         <translation>¿Mover estos nodos a sus nuevas carpetas de instalación: %1?</translation>
-    </message>
-    <message>
-        <source>Keeps clients away from each restarting receiver with a temporary firewall rule. This needs root on the hosts</source>
-        <translation>Bloquea con una regla de firewall temporal el acceso de los clientes a cada receptor que se reinicia. Requiere root en los hosts</translation>
     </message>
     <message>
         <source>The password of the product&apos;s administrator</source>
@@ -8208,20 +8160,8 @@
         <translation>Compruebe la contraseña del administrador (%1) y que este usuario tenga permiso para publicar eventos. Tras el primer inicio del clúster, la contraseña solo se puede cambiar en la consola de administración</translation>
     </message>
     <message>
-        <source>A temporary firewall rule keeps Thrift and binary clients away from each restarting receiver. Events can still be lost if a client&apos;s queue fills up, or if they arrive in another way.</source>
-        <translation>Una regla de firewall temporal bloquea el acceso de los clientes Thrift y binarios a cada receptor que se reinicia. Aun así, pueden perderse eventos si se llena la cola de un cliente o si llegan por otra vía.</translation>
-    </message>
-    <message>
-        <source>While a receiver restarts, the events of up to a minute can be lost without an error. Closing the event ports prevents most of that.</source>
-        <translation>Mientras un receptor se reinicia, puede perderse hasta un minuto de eventos sin ningún error. Cerrar los puertos de eventos lo evita en su mayor parte.</translation>
-    </message>
-    <message>
         <source>Events can be lost until the receivers run again. Stop the clients first if every event counts.</source>
         <translation>Pueden perderse eventos hasta que los receptores vuelvan a ejecutarse. Si no puede perder ninguno, detenga primero los clientes.</translation>
-    </message>
-    <message>
-        <source>Searches can miss events for a while, and a running Spark script can fail.</source>
-        <translation>Las búsquedas pueden omitir eventos durante un tiempo, y un script de Spark en ejecución puede fallar.</translation>
     </message>
     <message>
         <source>Inspecting the nodes</source>
@@ -8723,10 +8663,6 @@
         <translation>Falló una escritura de prueba: %1</translation>
     </message>
     <message>
-        <source>The server belongs to a Galera cluster, but some tables have no primary key</source>
-        <translation>El servidor pertenece a un clúster Galera, pero algunas tablas no tienen clave primaria</translation>
-    </message>
-    <message>
         <source>Install the Qt SQL driver QPSQL (on Debian: libqt6sql6-psql), and try again</source>
         <translation>Instale el controlador QPSQL de Qt SQL (en Debian: libqt6sql6-psql) e inténtelo de nuevo</translation>
     </message>
@@ -9022,10 +8958,6 @@
         <translation>Cámbiela en la consola de administración, en Configure, Users and Roles, Change My Password</translation>
     </message>
     <message>
-        <source>Add it under Host names. For an HA nameservice, enter the active NameNode as hdfs://host:port</source>
-        <translation>Agréguelo en Nombres de host. Para un nameservice de HA, introduzca el NameNode activo como hdfs://host:puerto</translation>
-    </message>
-    <message>
         <source>A line under Host names has no name</source>
         <translation>Una línea de Nombres de host no tiene nombre</translation>
     </message>
@@ -9198,14 +9130,6 @@
     <message>
         <source>Enter one of these URLs as the receiver URL in your event publisher. Also enter the name and password of a user who exists on the nodes.</source>
         <translation>Introduzca una de estas URL como URL del receptor en su publicador de eventos. Introduzca también el nombre y la contraseña de un usuario que exista en los nodos.</translation>
-    </message>
-    <message>
-        <source>On every ESB node, replace this property in MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. Both are in repository/deployment/server/eventpublishers. In both files, also enter a user who exists on the analytics nodes.</source>
-        <translation>En cada nodo del ESB, reemplace esta propiedad en MessageFlowConfigurationPublisher.xml y MessageFlowStatisticsPublisher.xml. Ambos están en repository/deployment/server/eventpublishers. Introduzca también en ambos archivos un usuario que exista en los nodos de analítica.</translation>
-    </message>
-    <message>
-        <source>On every Identity Server node, replace this property in IsAnalytics-Publisher-wso2event-AuthenticationData.xml and IsAnalytics-Publisher-wso2event-SessionData.xml. Both are in repository/deployment/server/eventpublishers. In both files, also enter a user who exists on the analytics nodes.</source>
-        <translation>En cada nodo de Identity Server, reemplace esta propiedad en IsAnalytics-Publisher-wso2event-AuthenticationData.xml e IsAnalytics-Publisher-wso2event-SessionData.xml. Ambos están en repository/deployment/server/eventpublishers. Introduzca también en ambos archivos un usuario que exista en los nodos de analítica.</translation>
     </message>
     <message>
         <source>Keep all addresses in one pair of braces, because with two pairs every event is counted twice. Send events only to receivers. Other nodes acknowledge events too, but then discard them.</source>
@@ -10875,6 +10799,329 @@
         <source>SSH user</source>
         <translation>Usuario SSH</translation>
     </message>
+    <message>
+        <source>To close the event ports in later runs too, set cluster/closeEventPorts in the plan.</source>
+        <translation>Para cerrar los puertos de eventos también en adelante, establezca cluster/closeEventPorts en el plan.</translation>
+    </message>
+    <message>
+        <source>To close the event ports, use --close-event-ports, or set cluster/closeEventPorts in the plan.</source>
+        <translation>Para cerrar los puertos de eventos, use --close-event-ports o establezca cluster/closeEventPorts en el plan.</translation>
+    </message>
+    <message>
+        <source>Keeps clients away from each starting receiver with a temporary firewall rule. This needs root on the hosts</source>
+        <translation>Aparta a los clientes de cada receptor que se inicia con una regla temporal del cortafuegos. Requiere root en los hosts</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace these properties in MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. Both are in repository/deployment/server/eventpublishers.</source>
+        <translation>En cada nodo del ESB, reemplace estas propiedades en MessageFlowConfigurationPublisher.xml y MessageFlowStatisticsPublisher.xml. Ambos están en repository/deployment/server/eventpublishers.</translation>
+    </message>
+    <message>
+        <source>On every node of API Manager 1.10, replace or add these elements of &lt;APIUsageTracking&gt; in repository/conf/api-manager.xml, and choose APIUsageStatisticsRdbmsClientImpl as &lt;StatisticClientProvider&gt;. In version 1.9, the names begin with BAM instead of DAS. Create the statistics tables with API Manager&apos;s SQL script, and deploy the application from its folder statistics on the cluster.</source>
+        <translation>En cada nodo de API Manager 1.10, reemplace o añada estos elementos de &lt;APIUsageTracking&gt; en repository/conf/api-manager.xml y elija APIUsageStatisticsRdbmsClientImpl como &lt;StatisticClientProvider&gt;. En la versión 1.9, los nombres empiezan por BAM en vez de DAS. Cree las tablas de estadísticas con el script SQL de API Manager y despliegue en el clúster la aplicación de su carpeta statistics.</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace these lines in conf/synapse.properties. Then restart the ESB.</source>
+        <translation>En cada nodo del ESB, reemplace estas líneas en conf/synapse.properties. Luego reinicie el ESB.</translation>
+    </message>
+    <message>
+        <source>On every API Manager node, replace or add these elements of &lt;Analytics&gt; in repository/conf/api-manager.xml.</source>
+        <translation>En cada nodo de API Manager, reemplace o añada estos elementos de &lt;Analytics&gt; en repository/conf/api-manager.xml.</translation>
+    </message>
+    <message>
+        <source>On every Identity Server node, replace these properties in each file IsAnalytics-Publisher-wso2event-NAME.xml in repository/deployment/server/eventpublishers.</source>
+        <translation>En cada nodo de Identity Server, reemplace estas propiedades en cada archivo IsAnalytics-Publisher-wso2event-NAME.xml de repository/deployment/server/eventpublishers.</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace these lines in repository/conf/synapse.properties. Then restart the ESB.</source>
+        <translation>En cada nodo del ESB, reemplace estas líneas en repository/conf/synapse.properties. Luego reinicie el ESB.</translation>
+    </message>
+    <message>
+        <source>Replace ENTER-THE-PASSWORD with the password of the cluster&apos;s user admin, or enter another user who exists there.</source>
+        <translation>Reemplace ENTER-THE-PASSWORD por la contraseña del usuario admin del clúster, o introduzca otro usuario que exista allí.</translation>
+    </message>
+    <message>
+        <source>The node has a new host name</source>
+        <translation>El nodo tiene un nombre de host nuevo</translation>
+    </message>
+    <message>
+        <source>While a receiver starts, the events that reach it can be lost without an error, including all that the publishers have queued.</source>
+        <translation>Mientras se inicia un receptor, los eventos que le llegan pueden perderse sin error, incluidos todos los que los publicadores tienen en cola.</translation>
+    </message>
+    <message>
+        <source>The event ports cannot be closed on %1.</source>
+        <translation>Los puertos de eventos no pueden cerrarse en %1.</translation>
+    </message>
+    <message>
+        <source>Closing the event ports prevents most of that.</source>
+        <translation>Cerrar los puertos de eventos lo evita en gran parte.</translation>
+    </message>
+    <message>
+        <source>A temporary firewall rule keeps Thrift and binary clients away from each starting receiver. Events can still be lost if a client&apos;s queue fills up, or if they arrive in another way.</source>
+        <translation>Una regla temporal del cortafuegos aparta a los clientes Thrift y binarios de cada receptor que se inicia. Aún pueden perderse eventos si se llena la cola de un cliente o si llegan por otra vía.</translation>
+    </message>
+    <message>
+        <source>Searches can miss events that arrive meanwhile until the index is rebuilt, and a running Spark script can fail.</source>
+        <translation>Las búsquedas pueden omitir los eventos que lleguen entretanto hasta reconstruir el índice, y un script de Spark en curso puede fallar.</translation>
+    </message>
+    <message>
+        <source>%1: %2 replaces the file %3 on %4, which holds %5.</source>
+        <translation>%1: %2 reemplaza al archivo %3 de %4, que contiene %5.</translation>
+    </message>
+    <message>
+        <source>%1: %2 replaces %3, whose contents are unknown.</source>
+        <translation>%1: %2 reemplaza a %3, cuyo contenido se desconoce.</translation>
+    </message>
+    <message>
+        <source>The old databases stay untouched, and DAS Setup copies no data.</source>
+        <translation>Las bases de datos anteriores quedan intactas y DAS Setup no copia datos.</translation>
+    </message>
+    <message>
+        <source>The datasources get these pool settings, to survive failures of the database: %1</source>
+        <translation>Las fuentes de datos reciben estos ajustes del pool para superar fallos de la base de datos: %1</translation>
+    </message>
+    <message>
+        <source>The JDBC URLs get the parameter %1.</source>
+        <translation>Las URL JDBC reciben el parámetro %1.</translation>
+    </message>
+    <message>
+        <source>A server that has run gets other databases, and no longer shows what the old ones contain. To copy its events, users and dashboards, follow the page &quot;From one server to a cluster&quot; of the guide.</source>
+        <translation>Un servidor ya usado recibe otras bases de datos y deja de mostrar el contenido de las anteriores. Para copiar sus eventos, usuarios y paneles, siga la página «From one server to a cluster» de la guía.</translation>
+    </message>
+    <message>
+        <source>Leave the data in the old databases?</source>
+        <translation>¿Dejar los datos en las bases de datos anteriores?</translation>
+    </message>
+    <message>
+        <source>Leave the data in the old databases</source>
+        <translation>Dejar los datos en las bases de datos anteriores</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n NameNodes</source>
+        <translation>
+            <numerusform>%n NameNode</numerusform>
+            <numerusform>%n NameNodes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the NameNodes</source>
+        <translation>los NameNodes</translation>
+    </message>
+    <message>
+        <source>To import only some configuration files, name the product: das-setup import --product ID</source>
+        <translation>Para importar solo algunos archivos de configuración, indique el producto: das-setup import --product ID</translation>
+    </message>
+    <message>
+        <source>%1 has only a part of an installation</source>
+        <translation>%1 solo tiene una parte de una instalación</translation>
+    </message>
+    <message>
+        <source>What is missing counts as that of the product pack: the jars, the keystores, and %1.</source>
+        <translation>Lo que falta se considera igual al paquete del producto: los jar, los almacenes de claves y %1.</translation>
+    </message>
+    <message>
+        <source>Before you deploy, enter the node&apos;s installation folder in the plan</source>
+        <translation>Antes de desplegar, introduzca en el plan la carpeta de instalación del nodo</translation>
+    </message>
+    <message>
+        <source>NameNodes for failover</source>
+        <translation>NameNodes de conmutación</translation>
+    </message>
+    <message>
+        <source>If HDFS has an active and a standby NameNode, enter both as host:port, separated by a comma. The nodes then follow a failover.</source>
+        <translation>Si HDFS tiene un NameNode activo y otro en espera, introduzca ambos como host:puerto, separados por una coma. Los nodos seguirán entonces una conmutación.</translation>
+    </message>
+    <message>
+        <source>Close the event ports while a receiver starts</source>
+        <translation>Cerrar los puertos de eventos al iniciar un receptor</translation>
+    </message>
+    <message>
+        <source>A starting receiver accepts events and loses them. A temporary firewall rule keeps publishers away until it stores events. This needs root, and nft or iptables on the host.</source>
+        <translation>Un receptor que se inicia acepta eventos y los pierde. Una regla temporal del cortafuegos aparta a los publicadores hasta que almacene eventos. Requiere root, y nft o iptables en el host.</translation>
+    </message>
+    <message>
+        <source>A failover time of %1 seconds can lose all events of a failover</source>
+        <translation>Con un tiempo de conmutación de %1 segundos pueden perderse todos sus eventos</translation>
+    </message>
+    <message>
+        <source>After 30 seconds, publishers send their whole queue to the standby receiver, which discards it unless it is active by then.</source>
+        <translation>Tras 30 segundos, los publicadores envían toda su cola al receptor en espera, que la descarta si aún no está activo.</translation>
+    </message>
+    <message>
+        <source>Set %1 in the JDBC URL</source>
+        <translation>Establecer %1 en la URL JDBC</translation>
+    </message>
+    <message>
+        <source>Open connections wait many minutes for a host that has fallen silent</source>
+        <translation>Las conexiones abiertas esperan muchos minutos a un host que ya no responde</translation>
+    </message>
+    <message>
+        <source>A socketTimeout of two minutes ends that wait, but also every query that takes longer.</source>
+        <translation>Un socketTimeout de dos minutos termina esa espera, pero también toda consulta más larga.</translation>
+    </message>
+    <message>
+        <source>The stores may not recover from restarts or a switchover of their database, on %1</source>
+        <translation>Los almacenes podrían no recuperarse de reinicios o una conmutación de su base de datos, en %1</translation>
+    </message>
+    <message>
+        <source>Their pools keep broken connections. A deployment corrects only the datasources that DAS Setup has set up.</source>
+        <translation>Sus pools conservan conexiones rotas. Un despliegue solo corrige las fuentes de datos que configuró DAS Setup.</translation>
+    </message>
+    <message>
+        <source>Set these values for each database in analytics-datasources.xml, and restart the servers: %1</source>
+        <translation>Establezca estos valores para cada base de datos en analytics-datasources.xml y reinicie los servidores: %1</translation>
+    </message>
+    <message>
+        <source>A failover needs two different NameNodes</source>
+        <translation>Una conmutación por error necesita dos NameNodes distintos</translation>
+    </message>
+    <message>
+        <source>Enter the active and the standby NameNode</source>
+        <translation>Introduzca el NameNode activo y el de espera</translation>
+    </message>
+    <message>
+        <source>The NameNodes for failover replace %1</source>
+        <translation>Los NameNodes de conmutación reemplazan a %1</translation>
+    </message>
+    <message>
+        <source>Add it under Host names. If it is a nameservice, enter its NameNodes for failover</source>
+        <translation>Añádalo en Nombres de host. Si es un nameservice, introduzca sus NameNodes de conmutación</translation>
+    </message>
+    <message>
+        <source>Remove it from the plan file, unless it is a note</source>
+        <translation>Quítela del archivo del plan, salvo que sea una nota</translation>
+    </message>
+    <message>
+        <source>This product does not use %1</source>
+        <translation>Este producto no usa %1</translation>
+    </message>
+    <message>
+        <source>With its other settings, the plan does not use %1</source>
+        <translation>Con sus demás ajustes, el plan no usa %1</translation>
+    </message>
+    <message>
+        <source>The URL parameter %1 must be a number without a unit</source>
+        <translation>El parámetro de URL %1 debe ser un número sin unidad</translation>
+    </message>
+    <message>
+        <source>Without a connectTimeout, the driver waits minutes for a silent host</source>
+        <translation>Sin connectTimeout, el controlador espera minutos a un host que no responde</translation>
+    </message>
+    <message>
+        <source>With loadbalance in the URL, the nodes write through several servers, and keep using one that has lost its quorum</source>
+        <translation>Con loadbalance en la URL, los nodos escriben en varios servidores y siguen usando uno que perdió el cuórum</translation>
+    </message>
+    <message>
+        <source>Unless failOverReadOnly is false, every write fails after a failover</source>
+        <translation>Si failOverReadOnly no es false, toda escritura falla tras una conmutación</translation>
+    </message>
+    <message>
+        <source>%1 cannot find the primary server in a list of hosts</source>
+        <translation>%1 no encuentra el servidor primario en una lista de hosts</translation>
+    </message>
+    <message>
+        <source>%1 rejects targetServerType=primary</source>
+        <translation>%1 rechaza targetServerType=primary</translation>
+    </message>
+    <message>
+        <source>The URL does not restrict the driver to the primary server, and a standby loses events without an error</source>
+        <translation>La URL no limita el controlador al servidor primario, y uno en espera pierde eventos sin error</translation>
+    </message>
+    <message>
+        <source>Correct the JDBC URL</source>
+        <translation>Corrija la URL JDBC</translation>
+    </message>
+    <message>
+        <source>the administrator exists, and has the password of this plan</source>
+        <translation>el administrador existe y tiene la contraseña de este plan</translation>
+    </message>
+    <message>
+        <source>the user database already has an administrator, so a new or generated password has no effect</source>
+        <translation>la base de datos de usuarios ya tiene un administrador, así que una contraseña nueva o generada no tiene efecto</translation>
+    </message>
+    <message>
+        <source>Enter the administrator&apos;s present password (admin.password), or use a new user database</source>
+        <translation>Introduzca la contraseña actual del administrador (admin.password) o use una base de datos de usuarios nueva</translation>
+    </message>
+    <message>
+        <source>%1 works, but could not fail over to this server</source>
+        <translation>%1 funciona, pero no podría conmutar a este servidor</translation>
+    </message>
+    <message>
+        <source>%1 is read-only</source>
+        <translation>%1 es de solo lectura</translation>
+    </message>
+    <message>
+        <source>No host of the list accepts writes: %1</source>
+        <translation>Ningún host de la lista acepta escrituras: %1</translation>
+    </message>
+    <message>
+        <source>If it is a nameservice, enter its NameNodes for failover (eventStore/nameNodes)</source>
+        <translation>Si es un nameservice, introduzca sus NameNodes de conmutación (eventStore/nameNodes)</translation>
+    </message>
+    <message>
+        <source>Enter both NameNodes for failover (eventStore/nameNodes), and make one of them active</source>
+        <translation>Introduzca ambos NameNodes de conmutación (eventStore/nameNodes) y active uno</translation>
+    </message>
+    <message>
+        <source>A standby NameNode; %1 is active</source>
+        <translation>Un NameNode en espera; %1 está activo</translation>
+    </message>
+    <message>
+        <source>The driver does not skip a read-only server. After a failover, writes fail until you turn off read_only</source>
+        <translation>El controlador no omite un servidor de solo lectura. Tras una conmutación, las escrituras fallan hasta que desactive read_only</translation>
+    </message>
+    <message>
+        <source>Galera does not replicate these MyISAM tables: %1</source>
+        <translation>Galera no replica estas tablas MyISAM: %1</translation>
+    </message>
+    <message>
+        <source>Enter the primary server, or all servers as a list of hosts</source>
+        <translation>Introduzca el servidor primario, o todos los servidores como lista de hosts</translation>
+    </message>
+    <message>
+        <source>A shard of the index is closed, so searches fail and new events are not indexed</source>
+        <translation>Un fragmento del índice está cerrado: las búsquedas fallan y los eventos nuevos no se indexan</translation>
+    </message>
+    <message>
+        <source>A table of API Manager&apos;s statistics is missing</source>
+        <translation>Falta una tabla de estadísticas de API Manager</translation>
+    </message>
+    <message>
+        <source>Events are lost, because the database server is a standby</source>
+        <translation>Se pierden eventos porque el servidor de base de datos está en espera</translation>
+    </message>
+    <message>
+        <source>Events were lost, because the database server was a standby</source>
+        <translation>Se perdieron eventos porque el servidor de base de datos estaba en espera</translation>
+    </message>
+    <message>
+        <source>Rebuild the index, as the page &quot;What is supported&quot; of the guide describes</source>
+        <translation>Reconstruya el índice como describe la página «What is supported» de la guía</translation>
+    </message>
+    <message>
+        <source>Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive</source>
+        <translation>Reinicie el servidor. Si antes se reinició la base de datos, ponga testOnBorrow a true y validationInterval a 0 en la fuente de datos. Si no, aumente su maxActive</translation>
+    </message>
+    <message>
+        <source>Restart this server. Then rebuild the index, as the page &quot;What is supported&quot; of the guide describes</source>
+        <translation>Reinicie este servidor. Luego reconstruya el índice como describe la página «What is supported» de la guía</translation>
+    </message>
+    <message>
+        <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
+        <translation>Ejecute das-setup test, que comprueba los privilegios y los ajustes del servidor. Si pasa tras una conmutación de la base de datos, reinicie el servidor, cuyo pool aún usa el primario anterior. Si no, compare rdbms-config.xml con el archivo original</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s scripts create it at their first run. Check that a script has run, and that WSO2AM_STATS_DB leads to the same database in both products. With DAS 3.0, create the tables with API Manager&apos;s SQL script</source>
+        <translation>Los scripts de Spark la crean en su primera ejecución. Compruebe que se ha ejecutado un script y que WSO2AM_STATS_DB lleva a la misma base de datos en ambos productos. Con DAS 3.0, cree las tablas con el script SQL de API Manager</translation>
+    </message>
+    <message>
+        <source>Stored events are missing from a copy of the index, so searches can miss them</source>
+        <translation>Faltan eventos almacenados en una copia del índice y las búsquedas pueden omitirlos</translation>
+    </message>
+    <message>
+        <source>Stored events were left out of a copy of the index, so searches can miss them</source>
+        <translation>Quedaron eventos almacenados fuera de una copia del índice y las búsquedas pueden omitirlos</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -12246,6 +12493,10 @@ antes: %2</translation>
         <source>If you enter a number, the servers permanently delete older events and Spark results every night.</source>
         <translation>Si introduce un número, los servidores eliminan definitivamente cada noche los eventos y resultados de Spark más antiguos.</translation>
     </message>
+    <message>
+        <source>optional: host:port, host:port</source>
+        <translation>opcional: host:puerto, host:puerto</translation>
+    </message>
 </context>
 <context>
     <name>das::FieldIssue</name>
@@ -12389,10 +12640,6 @@ antes: %2</translation>
     <message>
         <source>The list was read from the nodes.</source>
         <translation>La lista se leyó de los nodos.</translation>
-    </message>
-    <message>
-        <source>Close the event ports while a receiver restarts</source>
-        <translation>Cerrar los puertos de eventos al reiniciar un receptor</translation>
     </message>
     <message>
         <source>View</source>
@@ -14395,16 +14642,8 @@ antes: %2</translation>
         <translation>Configura los nodos e inicia sus servidores.</translation>
     </message>
     <message>
-        <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
-        <translation>Un receptor que se reinicia acepta eventos y los pierde. Una regla de firewall temporal bloquea a los clientes hasta que vuelve a almacenar eventos. Requiere root y nft o iptables en el host.</translation>
-    </message>
-    <message>
         <source>The sample pack contains no server to start.</source>
         <translation>La distribución de ejemplo no contiene ningún servidor que iniciar.</translation>
-    </message>
-    <message>
-        <source>Keep publishers away from a restarting receiver with a temporary firewall rule</source>
-        <translation>Apartar a los publicadores de un receptor que se reinicia con una regla temporal del cortafuegos</translation>
     </message>
     <message>
         <source>Change SSH settings</source>
@@ -14429,6 +14668,10 @@ antes: %2</translation>
     <message>
         <source>Next, send a test event on the Cluster page.</source>
         <translation>A continuación, envíe un evento de prueba en la página Clúster.</translation>
+    </message>
+    <message>
+        <source>change of the event ports</source>
+        <translation>cambio de los puertos de eventos</translation>
     </message>
 </context>
 <context>
@@ -15240,6 +15483,18 @@ antes: %2</translation>
     <message>
         <source>With fewer threads, Spark&apos;s driver can hang</source>
         <translation>Con menos hilos, el driver de Spark puede bloquearse</translation>
+    </message>
+    <message>
+        <source>Statistics of API Manager</source>
+        <translation>Estadísticas de API Manager</translation>
+    </message>
+    <message>
+        <source>The nodes follow a failover of the NameNode</source>
+        <translation>Los nodos siguen una conmutación del NameNode</translation>
+    </message>
+    <message>
+        <source>The pool replaces connections that a failure of the database has broken</source>
+        <translation>El pool reemplaza las conexiones rotas por un fallo de la base de datos</translation>
     </message>
 </context>
 </TS>

@@ -1143,10 +1143,6 @@
         <translation>O NameNode está no estado %1 e não fornece arquivos</translation>
     </message>
     <message>
-        <source>Enter the active NameNode in the plan</source>
-        <translation>Informe o NameNode ativo no plano</translation>
-    </message>
-    <message>
         <source>Only the active NameNode provides this</source>
         <translation>Somente o NameNode ativo fornece esta informação</translation>
     </message>
@@ -1721,10 +1717,6 @@
     <message>
         <source>%1 is %2, but the script of this version expects latin1</source>
         <translation>%1 usa %2, mas o script desta versão espera latin1</translation>
-    </message>
-    <message>
-        <source>Use a server with a simple replica, or the same cluster member for all nodes</source>
-        <translation>Use um servidor com uma réplica simples, ou o mesmo membro do cluster para todos os nós</translation>
     </message>
     <message>
         <source>MyISAM is disabled on the server, but the stores use it</source>
@@ -4218,10 +4210,6 @@
         <translation>não é o endereço de um servidor do HBase</translation>
     </message>
     <message>
-        <source>For an HA nameservice, enter the active NameNode as host:port. DAS does not follow a failover</source>
-        <translation>Para um nameservice HA, informe o NameNode ativo como host:porta. O DAS não acompanha um failover</translation>
-    </message>
-    <message>
         <source>The NameNode does not show the permissions</source>
         <translation>O NameNode não mostra as permissões</translation>
     </message>
@@ -4542,10 +4530,6 @@
         <translation>Nada a fazer, a menos que se repita</translation>
     </message>
     <message>
-        <source>Increase maxActive of the datasource and max_connections of the database</source>
-        <translation>Aumente o maxActive do datasource e o max_connections do banco de dados</translation>
-    </message>
-    <message>
         <source>Increase the user&apos;s limit (nofile), then restart the server</source>
         <translation>Aumente o limite do usuário (nofile) e reinicie o servidor</translation>
     </message>
@@ -4734,10 +4718,6 @@
         <translation>Enviar eventos do API Manager</translation>
     </message>
     <message>
-        <source>On every API Manager node, replace these elements of &lt;Analytics&gt; in repository/conf/api-manager.xml. API Manager&apos;s administrator must exist on the analytics nodes, with the same password.</source>
-        <translation>Em cada nó do API Manager, substitua estes elementos de &lt;Analytics&gt; em repository/conf/api-manager.xml. O administrador do API Manager deve existir nos nós de analytics, com a mesma senha.</translation>
-    </message>
-    <message>
         <source>Show statistics in API Manager</source>
         <translation>Mostrar estatísticas no API Manager</translation>
     </message>
@@ -4764,10 +4744,6 @@
     <message>
         <source>Collect statistics in the ESB</source>
         <translation>Coletar estatísticas no ESB</translation>
-    </message>
-    <message>
-        <source>On every ESB node, replace this line in repository/conf/synapse.properties. Then restart the ESB.</source>
-        <translation>Em cada nó do ESB, substitua esta linha em repository/conf/synapse.properties. Depois, reinicie o ESB.</translation>
     </message>
     <message>
         <source>Statistics of API Manager</source>
@@ -4892,10 +4868,6 @@
     <message>
         <source>The databases are missing</source>
         <translation>Os bancos de dados não existem</translation>
-    </message>
-    <message>
-        <source>Enter the primary server, not a standby. Or add targetServerType=primary to the JDBC URL</source>
-        <translation>Informe o servidor primário, não um standby. Ou adicione targetServerType=primary à URL JDBC</translation>
     </message>
     <message>
         <source>PostgreSQL %1 does not support ON CONFLICT, which Spark and the event store use</source>
@@ -5429,10 +5401,6 @@
     <message>
         <source>Downloads missing jars with Maven and includes them</source>
         <translation>Baixa com o Maven os jars que faltam e os inclui</translation>
-    </message>
-    <message>
-        <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
-        <translation>Em cada nó do ESB, substitua esta linha em conf/synapse.properties. Depois, reinicie o ESB.</translation>
     </message>
     <message>
         <source>%1 is a standalone server</source>
@@ -7976,10 +7944,6 @@
         <translation>Reduza o tamanho do heap deste nó no plano ou adicione memória</translation>
     </message>
     <message>
-        <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes, compare rdbms-config.xml with the original file</source>
-        <translation>Execute das-setup test, que verifica os privilégios e as configurações do servidor. Se o teste for aprovado, compare o rdbms-config.xml com o arquivo original</translation>
-    </message>
-    <message>
         <source>Run the script again. If this repeats, let each Spark worker run only one executor</source>
         <translation>Execute o script novamente. Se isso se repetir, limite cada worker do Spark a um executor</translation>
     </message>
@@ -8052,20 +8016,8 @@
         <translation>Verifica o plano, o pacote do produto, o keystore e as pastas de instalação</translation>
     </message>
     <message>
-        <source>A restarting receiver loses events. Close its event ports with a temporary firewall rule until it stores events again?</source>
-        <translation>Um receptor perde eventos enquanto reinicia. Fechar suas portas de eventos com uma regra de firewall temporária até que ele volte a armazenar eventos?</translation>
-    </message>
-    <message>
-        <source>The event ports stay open during restarts. To close them, use --close-event-ports.</source>
-        <translation>As portas de eventos ficam abertas durante as reinicializações. Para fechá-las, use --close-event-ports.</translation>
-    </message>
-    <message>
         <source>Move these nodes to their new installation folders: %1?</source>
         <translation>Mover estes nós para suas novas pastas de instalação: %1?</translation>
-    </message>
-    <message>
-        <source>Keeps clients away from each restarting receiver with a temporary firewall rule. This needs root on the hosts</source>
-        <translation>Bloqueia o acesso dos clientes a cada receptor em reinicialização com uma regra de firewall temporária. Requer root nos hosts</translation>
     </message>
     <message>
         <source>The password of the product&apos;s administrator</source>
@@ -8208,20 +8160,8 @@
         <translation>Verifique a senha do administrador (%1) e se este usuário tem permissão para publicar eventos. Após a primeira inicialização do cluster, a senha só pode ser alterada no console de gerenciamento</translation>
     </message>
     <message>
-        <source>A temporary firewall rule keeps Thrift and binary clients away from each restarting receiver. Events can still be lost if a client&apos;s queue fills up, or if they arrive in another way.</source>
-        <translation>Uma regra de firewall temporária bloqueia o acesso de clientes Thrift e binários a cada receptor em reinicialização. Ainda pode haver perda de eventos se a fila de um cliente encher ou se eles chegarem por outro meio.</translation>
-    </message>
-    <message>
-        <source>While a receiver restarts, the events of up to a minute can be lost without an error. Closing the event ports prevents most of that.</source>
-        <translation>Enquanto um receptor reinicia, até um minuto de eventos pode ser perdido sem nenhum erro. Fechar as portas de eventos evita a maior parte dessa perda.</translation>
-    </message>
-    <message>
         <source>Events can be lost until the receivers run again. Stop the clients first if every event counts.</source>
         <translation>Pode haver perda de eventos até os receptores voltarem a funcionar. Pare os clientes antes se nenhum evento puder ser perdido.</translation>
-    </message>
-    <message>
-        <source>Searches can miss events for a while, and a running Spark script can fail.</source>
-        <translation>As pesquisas podem omitir eventos por algum tempo, e um script Spark em execução pode falhar.</translation>
     </message>
     <message>
         <source>Inspecting the nodes</source>
@@ -8723,10 +8663,6 @@
         <translation>Uma gravação de teste falhou: %1</translation>
     </message>
     <message>
-        <source>The server belongs to a Galera cluster, but some tables have no primary key</source>
-        <translation>O servidor pertence a um cluster Galera, mas algumas tabelas não têm chave primária</translation>
-    </message>
-    <message>
         <source>Install the Qt SQL driver QPSQL (on Debian: libqt6sql6-psql), and try again</source>
         <translation>Instale o driver Qt SQL QPSQL (no Debian: libqt6sql6-psql) e tente novamente</translation>
     </message>
@@ -9022,10 +8958,6 @@
         <translation>Altere-a no console de gerenciamento, em Configure, Users and Roles, Change My Password</translation>
     </message>
     <message>
-        <source>Add it under Host names. For an HA nameservice, enter the active NameNode as hdfs://host:port</source>
-        <translation>Adicione-o em Nomes de host. Para um nameservice HA, informe o NameNode ativo como hdfs://host:porta</translation>
-    </message>
-    <message>
         <source>A line under Host names has no name</source>
         <translation>Uma linha em Nomes de host não tem nome</translation>
     </message>
@@ -9198,14 +9130,6 @@
     <message>
         <source>Enter one of these URLs as the receiver URL in your event publisher. Also enter the name and password of a user who exists on the nodes.</source>
         <translation>Informe uma destas URLs como URL do receptor no seu publicador de eventos. Informe também o nome e a senha de um usuário que exista nos nós.</translation>
-    </message>
-    <message>
-        <source>On every ESB node, replace this property in MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. Both are in repository/deployment/server/eventpublishers. In both files, also enter a user who exists on the analytics nodes.</source>
-        <translation>Em cada nó do ESB, substitua esta propriedade em MessageFlowConfigurationPublisher.xml e MessageFlowStatisticsPublisher.xml. Ambos ficam em repository/deployment/server/eventpublishers. Nos dois arquivos, informe também um usuário que exista nos nós de analytics.</translation>
-    </message>
-    <message>
-        <source>On every Identity Server node, replace this property in IsAnalytics-Publisher-wso2event-AuthenticationData.xml and IsAnalytics-Publisher-wso2event-SessionData.xml. Both are in repository/deployment/server/eventpublishers. In both files, also enter a user who exists on the analytics nodes.</source>
-        <translation>Em cada nó do Identity Server, substitua esta propriedade em IsAnalytics-Publisher-wso2event-AuthenticationData.xml e IsAnalytics-Publisher-wso2event-SessionData.xml. Ambos ficam em repository/deployment/server/eventpublishers. Nos dois arquivos, informe também um usuário que exista nos nós de analytics.</translation>
     </message>
     <message>
         <source>Keep all addresses in one pair of braces, because with two pairs every event is counted twice. Send events only to receivers. Other nodes acknowledge events too, but then discard them.</source>
@@ -10875,6 +10799,329 @@
         <source>SSH user</source>
         <translation>Usuário SSH</translation>
     </message>
+    <message>
+        <source>To close the event ports in later runs too, set cluster/closeEventPorts in the plan.</source>
+        <translation>Para fechar as portas de eventos também nas próximas execuções, defina cluster/closeEventPorts no plano.</translation>
+    </message>
+    <message>
+        <source>To close the event ports, use --close-event-ports, or set cluster/closeEventPorts in the plan.</source>
+        <translation>Para fechar as portas de eventos, use --close-event-ports ou defina cluster/closeEventPorts no plano.</translation>
+    </message>
+    <message>
+        <source>Keeps clients away from each starting receiver with a temporary firewall rule. This needs root on the hosts</source>
+        <translation>Afasta os clientes de cada receptor que inicia com uma regra temporária de firewall. Requer root nos hosts</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace these properties in MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. Both are in repository/deployment/server/eventpublishers.</source>
+        <translation>Em cada nó do ESB, substitua estas propriedades em MessageFlowConfigurationPublisher.xml e MessageFlowStatisticsPublisher.xml. Ambos estão em repository/deployment/server/eventpublishers.</translation>
+    </message>
+    <message>
+        <source>On every node of API Manager 1.10, replace or add these elements of &lt;APIUsageTracking&gt; in repository/conf/api-manager.xml, and choose APIUsageStatisticsRdbmsClientImpl as &lt;StatisticClientProvider&gt;. In version 1.9, the names begin with BAM instead of DAS. Create the statistics tables with API Manager&apos;s SQL script, and deploy the application from its folder statistics on the cluster.</source>
+        <translation>Em cada nó do API Manager 1.10, substitua ou adicione estes elementos de &lt;APIUsageTracking&gt; em repository/conf/api-manager.xml e escolha APIUsageStatisticsRdbmsClientImpl como &lt;StatisticClientProvider&gt;. Na versão 1.9, os nomes começam com BAM em vez de DAS. Crie as tabelas de estatísticas com o script SQL do API Manager e implante no cluster o aplicativo da pasta statistics.</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace these lines in conf/synapse.properties. Then restart the ESB.</source>
+        <translation>Em cada nó do ESB, substitua estas linhas em conf/synapse.properties. Depois reinicie o ESB.</translation>
+    </message>
+    <message>
+        <source>On every API Manager node, replace or add these elements of &lt;Analytics&gt; in repository/conf/api-manager.xml.</source>
+        <translation>Em cada nó do API Manager, substitua ou adicione estes elementos de &lt;Analytics&gt; em repository/conf/api-manager.xml.</translation>
+    </message>
+    <message>
+        <source>On every Identity Server node, replace these properties in each file IsAnalytics-Publisher-wso2event-NAME.xml in repository/deployment/server/eventpublishers.</source>
+        <translation>Em cada nó do Identity Server, substitua estas propriedades em cada arquivo IsAnalytics-Publisher-wso2event-NAME.xml em repository/deployment/server/eventpublishers.</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace these lines in repository/conf/synapse.properties. Then restart the ESB.</source>
+        <translation>Em cada nó do ESB, substitua estas linhas em repository/conf/synapse.properties. Depois reinicie o ESB.</translation>
+    </message>
+    <message>
+        <source>Replace ENTER-THE-PASSWORD with the password of the cluster&apos;s user admin, or enter another user who exists there.</source>
+        <translation>Substitua ENTER-THE-PASSWORD pela senha do usuário admin do cluster, ou informe outro usuário existente nele.</translation>
+    </message>
+    <message>
+        <source>The node has a new host name</source>
+        <translation>O nó tem um novo nome de host</translation>
+    </message>
+    <message>
+        <source>While a receiver starts, the events that reach it can be lost without an error, including all that the publishers have queued.</source>
+        <translation>Enquanto um receptor inicia, os eventos que chegam podem ser perdidos sem erro, inclusive todos os que os publicadores enfileiraram.</translation>
+    </message>
+    <message>
+        <source>The event ports cannot be closed on %1.</source>
+        <translation>As portas de eventos não podem ser fechadas em %1.</translation>
+    </message>
+    <message>
+        <source>Closing the event ports prevents most of that.</source>
+        <translation>Fechar as portas de eventos evita a maior parte disso.</translation>
+    </message>
+    <message>
+        <source>A temporary firewall rule keeps Thrift and binary clients away from each starting receiver. Events can still be lost if a client&apos;s queue fills up, or if they arrive in another way.</source>
+        <translation>Uma regra temporária de firewall afasta os clientes Thrift e binários de cada receptor que inicia. Eventos ainda podem ser perdidos se a fila de um cliente encher ou se chegarem por outro meio.</translation>
+    </message>
+    <message>
+        <source>Searches can miss events that arrive meanwhile until the index is rebuilt, and a running Spark script can fail.</source>
+        <translation>As buscas podem omitir eventos que chegarem nesse período até o índice ser reconstruído, e um script do Spark em execução pode falhar.</translation>
+    </message>
+    <message>
+        <source>%1: %2 replaces the file %3 on %4, which holds %5.</source>
+        <translation>%1: %2 substitui o arquivo %3 em %4, que contém %5.</translation>
+    </message>
+    <message>
+        <source>%1: %2 replaces %3, whose contents are unknown.</source>
+        <translation>%1: %2 substitui %3, cujo conteúdo é desconhecido.</translation>
+    </message>
+    <message>
+        <source>The old databases stay untouched, and DAS Setup copies no data.</source>
+        <translation>Os bancos antigos ficam intactos, e o DAS Setup não copia dados.</translation>
+    </message>
+    <message>
+        <source>The datasources get these pool settings, to survive failures of the database: %1</source>
+        <translation>As fontes de dados recebem estas configurações de pool para resistir a falhas do banco: %1</translation>
+    </message>
+    <message>
+        <source>The JDBC URLs get the parameter %1.</source>
+        <translation>As URLs JDBC recebem o parâmetro %1.</translation>
+    </message>
+    <message>
+        <source>A server that has run gets other databases, and no longer shows what the old ones contain. To copy its events, users and dashboards, follow the page &quot;From one server to a cluster&quot; of the guide.</source>
+        <translation>Um servidor já usado recebe outros bancos de dados e deixa de mostrar o conteúdo dos antigos. Para copiar seus eventos, usuários e painéis, siga a página “From one server to a cluster” do guia.</translation>
+    </message>
+    <message>
+        <source>Leave the data in the old databases?</source>
+        <translation>Deixar os dados nos bancos antigos?</translation>
+    </message>
+    <message>
+        <source>Leave the data in the old databases</source>
+        <translation>Deixar os dados nos bancos antigos</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n NameNodes</source>
+        <translation>
+            <numerusform>%n NameNode</numerusform>
+            <numerusform>%n NameNodes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the NameNodes</source>
+        <translation>os NameNodes</translation>
+    </message>
+    <message>
+        <source>To import only some configuration files, name the product: das-setup import --product ID</source>
+        <translation>Para importar apenas alguns arquivos de configuração, informe o produto: das-setup import --product ID</translation>
+    </message>
+    <message>
+        <source>%1 has only a part of an installation</source>
+        <translation>%1 tem apenas parte de uma instalação</translation>
+    </message>
+    <message>
+        <source>What is missing counts as that of the product pack: the jars, the keystores, and %1.</source>
+        <translation>O que falta conta como o do pacote do produto: os jars, os keystores e %1.</translation>
+    </message>
+    <message>
+        <source>Before you deploy, enter the node&apos;s installation folder in the plan</source>
+        <translation>Antes de implantar, informe no plano a pasta de instalação do nó</translation>
+    </message>
+    <message>
+        <source>NameNodes for failover</source>
+        <translation>NameNodes para failover</translation>
+    </message>
+    <message>
+        <source>If HDFS has an active and a standby NameNode, enter both as host:port, separated by a comma. The nodes then follow a failover.</source>
+        <translation>Se o HDFS tiver um NameNode ativo e um em espera, informe ambos como host:porta, separados por vírgula. Os nós então acompanham um failover.</translation>
+    </message>
+    <message>
+        <source>Close the event ports while a receiver starts</source>
+        <translation>Fechar as portas de eventos enquanto um receptor inicia</translation>
+    </message>
+    <message>
+        <source>A starting receiver accepts events and loses them. A temporary firewall rule keeps publishers away until it stores events. This needs root, and nft or iptables on the host.</source>
+        <translation>Um receptor que está iniciando aceita eventos e os perde. Uma regra temporária de firewall afasta os publicadores até que ele armazene eventos. Requer root, e nft ou iptables no host.</translation>
+    </message>
+    <message>
+        <source>A failover time of %1 seconds can lose all events of a failover</source>
+        <translation>Um tempo de failover de %1 segundos pode perder todos os eventos do failover</translation>
+    </message>
+    <message>
+        <source>After 30 seconds, publishers send their whole queue to the standby receiver, which discards it unless it is active by then.</source>
+        <translation>Após 30 segundos, os publicadores enviam toda a fila ao receptor em espera, que a descarta se ainda não estiver ativo.</translation>
+    </message>
+    <message>
+        <source>Set %1 in the JDBC URL</source>
+        <translation>Definir %1 na URL JDBC</translation>
+    </message>
+    <message>
+        <source>Open connections wait many minutes for a host that has fallen silent</source>
+        <translation>Conexões abertas esperam muitos minutos por um host que não responde mais</translation>
+    </message>
+    <message>
+        <source>A socketTimeout of two minutes ends that wait, but also every query that takes longer.</source>
+        <translation>Um socketTimeout de dois minutos encerra essa espera, mas também toda consulta mais longa.</translation>
+    </message>
+    <message>
+        <source>The stores may not recover from restarts or a switchover of their database, on %1</source>
+        <translation>Os armazenamentos podem não se recuperar de reinícios ou de uma troca do banco, em %1</translation>
+    </message>
+    <message>
+        <source>Their pools keep broken connections. A deployment corrects only the datasources that DAS Setup has set up.</source>
+        <translation>Seus pools mantêm conexões interrompidas. Uma implantação só corrige as fontes de dados que o DAS Setup configurou.</translation>
+    </message>
+    <message>
+        <source>Set these values for each database in analytics-datasources.xml, and restart the servers: %1</source>
+        <translation>Defina estes valores para cada banco em analytics-datasources.xml e reinicie os servidores: %1</translation>
+    </message>
+    <message>
+        <source>A failover needs two different NameNodes</source>
+        <translation>Um failover precisa de dois NameNodes diferentes</translation>
+    </message>
+    <message>
+        <source>Enter the active and the standby NameNode</source>
+        <translation>Informe o NameNode ativo e o de espera</translation>
+    </message>
+    <message>
+        <source>The NameNodes for failover replace %1</source>
+        <translation>Os NameNodes para failover substituem %1</translation>
+    </message>
+    <message>
+        <source>Add it under Host names. If it is a nameservice, enter its NameNodes for failover</source>
+        <translation>Adicione-o em Nomes de host. Se for um nameservice, informe seus NameNodes para failover</translation>
+    </message>
+    <message>
+        <source>Remove it from the plan file, unless it is a note</source>
+        <translation>Remova-a do arquivo do plano, a menos que seja uma nota</translation>
+    </message>
+    <message>
+        <source>This product does not use %1</source>
+        <translation>Este produto não usa %1</translation>
+    </message>
+    <message>
+        <source>With its other settings, the plan does not use %1</source>
+        <translation>Com as demais configurações, o plano não usa %1</translation>
+    </message>
+    <message>
+        <source>The URL parameter %1 must be a number without a unit</source>
+        <translation>O parâmetro de URL %1 deve ser um número sem unidade</translation>
+    </message>
+    <message>
+        <source>Without a connectTimeout, the driver waits minutes for a silent host</source>
+        <translation>Sem connectTimeout, o driver espera minutos por um host que não responde</translation>
+    </message>
+    <message>
+        <source>With loadbalance in the URL, the nodes write through several servers, and keep using one that has lost its quorum</source>
+        <translation>Com loadbalance na URL, os nós gravam por vários servidores e continuam usando um que perdeu o quórum</translation>
+    </message>
+    <message>
+        <source>Unless failOverReadOnly is false, every write fails after a failover</source>
+        <translation>Se failOverReadOnly não for false, toda gravação falha após um failover</translation>
+    </message>
+    <message>
+        <source>%1 cannot find the primary server in a list of hosts</source>
+        <translation>%1 não encontra o servidor primário em uma lista de hosts</translation>
+    </message>
+    <message>
+        <source>%1 rejects targetServerType=primary</source>
+        <translation>%1 rejeita targetServerType=primary</translation>
+    </message>
+    <message>
+        <source>The URL does not restrict the driver to the primary server, and a standby loses events without an error</source>
+        <translation>A URL não restringe o driver ao servidor primário, e um em espera perde eventos sem erro</translation>
+    </message>
+    <message>
+        <source>Correct the JDBC URL</source>
+        <translation>Corrija a URL JDBC</translation>
+    </message>
+    <message>
+        <source>the administrator exists, and has the password of this plan</source>
+        <translation>o administrador existe e tem a senha deste plano</translation>
+    </message>
+    <message>
+        <source>the user database already has an administrator, so a new or generated password has no effect</source>
+        <translation>o banco de usuários já tem um administrador, então uma senha nova ou gerada não tem efeito</translation>
+    </message>
+    <message>
+        <source>Enter the administrator&apos;s present password (admin.password), or use a new user database</source>
+        <translation>Informe a senha atual do administrador (admin.password) ou use um novo banco de usuários</translation>
+    </message>
+    <message>
+        <source>%1 works, but could not fail over to this server</source>
+        <translation>%1 funciona, mas não poderia fazer failover para este servidor</translation>
+    </message>
+    <message>
+        <source>%1 is read-only</source>
+        <translation>%1 é somente leitura</translation>
+    </message>
+    <message>
+        <source>No host of the list accepts writes: %1</source>
+        <translation>Nenhum host da lista aceita gravações: %1</translation>
+    </message>
+    <message>
+        <source>If it is a nameservice, enter its NameNodes for failover (eventStore/nameNodes)</source>
+        <translation>Se for um nameservice, informe seus NameNodes para failover (eventStore/nameNodes)</translation>
+    </message>
+    <message>
+        <source>Enter both NameNodes for failover (eventStore/nameNodes), and make one of them active</source>
+        <translation>Informe os dois NameNodes para failover (eventStore/nameNodes) e ative um deles</translation>
+    </message>
+    <message>
+        <source>A standby NameNode; %1 is active</source>
+        <translation>Um NameNode em espera; %1 está ativo</translation>
+    </message>
+    <message>
+        <source>The driver does not skip a read-only server. After a failover, writes fail until you turn off read_only</source>
+        <translation>O driver não ignora um servidor somente leitura. Após um failover, as gravações falham até você desativar read_only</translation>
+    </message>
+    <message>
+        <source>Galera does not replicate these MyISAM tables: %1</source>
+        <translation>O Galera não replica estas tabelas MyISAM: %1</translation>
+    </message>
+    <message>
+        <source>Enter the primary server, or all servers as a list of hosts</source>
+        <translation>Informe o servidor primário, ou todos os servidores como lista de hosts</translation>
+    </message>
+    <message>
+        <source>A shard of the index is closed, so searches fail and new events are not indexed</source>
+        <translation>Um shard do índice está fechado: as buscas falham e novos eventos não são indexados</translation>
+    </message>
+    <message>
+        <source>A table of API Manager&apos;s statistics is missing</source>
+        <translation>Falta uma tabela de estatísticas do API Manager</translation>
+    </message>
+    <message>
+        <source>Events are lost, because the database server is a standby</source>
+        <translation>Eventos são perdidos porque o servidor de banco de dados está em espera</translation>
+    </message>
+    <message>
+        <source>Events were lost, because the database server was a standby</source>
+        <translation>Eventos foram perdidos porque o servidor de banco de dados estava em espera</translation>
+    </message>
+    <message>
+        <source>Rebuild the index, as the page &quot;What is supported&quot; of the guide describes</source>
+        <translation>Reconstrua o índice como descreve a página “What is supported” do guia</translation>
+    </message>
+    <message>
+        <source>Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive</source>
+        <translation>Reinicie o servidor. Se o banco foi reiniciado antes, defina testOnBorrow como true e validationInterval como 0 na fonte de dados. Senão, aumente seu maxActive</translation>
+    </message>
+    <message>
+        <source>Restart this server. Then rebuild the index, as the page &quot;What is supported&quot; of the guide describes</source>
+        <translation>Reinicie este servidor. Depois reconstrua o índice como descreve a página “What is supported” do guia</translation>
+    </message>
+    <message>
+        <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
+        <translation>Execute das-setup test, que verifica os privilégios e as configurações do servidor. Se passar após uma troca do banco primário, reinicie o servidor, cujo pool ainda usa o antigo. Senão, compare rdbms-config.xml com o arquivo original</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s scripts create it at their first run. Check that a script has run, and that WSO2AM_STATS_DB leads to the same database in both products. With DAS 3.0, create the tables with API Manager&apos;s SQL script</source>
+        <translation>Os scripts do Spark a criam na primeira execução. Verifique se um script foi executado e se WSO2AM_STATS_DB leva ao mesmo banco nos dois produtos. Com o DAS 3.0, crie as tabelas com o script SQL do API Manager</translation>
+    </message>
+    <message>
+        <source>Stored events are missing from a copy of the index, so searches can miss them</source>
+        <translation>Faltam eventos armazenados em uma cópia do índice, e as buscas podem omiti-los</translation>
+    </message>
+    <message>
+        <source>Stored events were left out of a copy of the index, so searches can miss them</source>
+        <translation>Eventos armazenados ficaram fora de uma cópia do índice, e as buscas podem omiti-los</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -12246,6 +12493,10 @@ antes: %2</translation>
         <source>If you enter a number, the servers permanently delete older events and Spark results every night.</source>
         <translation>Se você informar um número, os servidores excluem permanentemente, toda noite, os eventos e resultados do Spark mais antigos.</translation>
     </message>
+    <message>
+        <source>optional: host:port, host:port</source>
+        <translation>opcional: host:porta, host:porta</translation>
+    </message>
 </context>
 <context>
     <name>das::FieldIssue</name>
@@ -12389,10 +12640,6 @@ antes: %2</translation>
     <message>
         <source>The list was read from the nodes.</source>
         <translation>A lista foi lida dos nós.</translation>
-    </message>
-    <message>
-        <source>Close the event ports while a receiver restarts</source>
-        <translation>Fechar as portas de eventos enquanto um receptor reinicia</translation>
     </message>
     <message>
         <source>View</source>
@@ -14395,16 +14642,8 @@ antes: %2</translation>
         <translation>Configura os nós e inicia seus servidores.</translation>
     </message>
     <message>
-        <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
-        <translation>Um receptor em reinicialização aceita eventos e os perde. Uma regra de firewall temporária bloqueia os clientes até que ele volte a armazenar eventos. Requer root e nft ou iptables no host.</translation>
-    </message>
-    <message>
         <source>The sample pack contains no server to start.</source>
         <translation>O pacote de exemplo não contém nenhum servidor para iniciar.</translation>
-    </message>
-    <message>
-        <source>Keep publishers away from a restarting receiver with a temporary firewall rule</source>
-        <translation>Afastar os publicadores de um receptor que reinicia com uma regra temporária de firewall</translation>
     </message>
     <message>
         <source>Change SSH settings</source>
@@ -14429,6 +14668,10 @@ antes: %2</translation>
     <message>
         <source>Next, send a test event on the Cluster page.</source>
         <translation>Em seguida, envie um evento de teste na página Cluster.</translation>
+    </message>
+    <message>
+        <source>change of the event ports</source>
+        <translation>alteração das portas de eventos</translation>
     </message>
 </context>
 <context>
@@ -15240,6 +15483,18 @@ antes: %2</translation>
     <message>
         <source>With fewer threads, Spark&apos;s driver can hang</source>
         <translation>Com menos threads, o driver do Spark pode travar</translation>
+    </message>
+    <message>
+        <source>Statistics of API Manager</source>
+        <translation>Estatísticas do API Manager</translation>
+    </message>
+    <message>
+        <source>The nodes follow a failover of the NameNode</source>
+        <translation>Os nós acompanham um failover do NameNode</translation>
+    </message>
+    <message>
+        <source>The pool replaces connections that a failure of the database has broken</source>
+        <translation>O pool substitui conexões interrompidas por uma falha do banco</translation>
     </message>
 </context>
 </TS>

@@ -1142,10 +1142,6 @@
         <translation>NameNode 处于 %1 状态，不提供文件服务</translation>
     </message>
     <message>
-        <source>Enter the active NameNode in the plan</source>
-        <translation>请将主用 NameNode 填入方案</translation>
-    </message>
-    <message>
         <source>Only the active NameNode provides this</source>
         <translation>只有主用 NameNode 提供此信息</translation>
     </message>
@@ -1720,10 +1716,6 @@
     <message>
         <source>%1 is %2, but the script of this version expects latin1</source>
         <translation>%1 的字符集为 %2，但此版本的脚本需要 latin1</translation>
-    </message>
-    <message>
-        <source>Use a server with a simple replica, or the same cluster member for all nodes</source>
-        <translation>请使用普通主从复制的服务器，或让所有节点使用同一个集群成员</translation>
     </message>
     <message>
         <source>MyISAM is disabled on the server, but the stores use it</source>
@@ -4216,10 +4208,6 @@
         <translation>不是 HBase 服务器的地址</translation>
     </message>
     <message>
-        <source>For an HA nameservice, enter the active NameNode as host:port. DAS does not follow a failover</source>
-        <translation>对于 HA nameservice，请以 host:port 格式输入主用 NameNode。DAS 不会随故障转移切换</translation>
-    </message>
-    <message>
         <source>The NameNode does not show the permissions</source>
         <translation>NameNode 未显示权限</translation>
     </message>
@@ -4540,10 +4528,6 @@
         <translation>除非反复出现，否则无需处理</translation>
     </message>
     <message>
-        <source>Increase maxActive of the datasource and max_connections of the database</source>
-        <translation>请增大数据源的 maxActive 和数据库的 max_connections</translation>
-    </message>
-    <message>
         <source>Increase the user&apos;s limit (nofile), then restart the server</source>
         <translation>请提高该用户的上限（nofile），然后重启服务器</translation>
     </message>
@@ -4732,10 +4716,6 @@
         <translation>从 API Manager 发送事件</translation>
     </message>
     <message>
-        <source>On every API Manager node, replace these elements of &lt;Analytics&gt; in repository/conf/api-manager.xml. API Manager&apos;s administrator must exist on the analytics nodes, with the same password.</source>
-        <translation>在每个 API Manager 节点上，替换 repository/conf/api-manager.xml 中 &lt;Analytics&gt; 的这些元素。分析节点上必须存在 API Manager 的管理员，且密码相同。</translation>
-    </message>
-    <message>
         <source>Show statistics in API Manager</source>
         <translation>在 API Manager 中显示统计数据</translation>
     </message>
@@ -4762,10 +4742,6 @@
     <message>
         <source>Collect statistics in the ESB</source>
         <translation>在 ESB 中收集统计数据</translation>
-    </message>
-    <message>
-        <source>On every ESB node, replace this line in repository/conf/synapse.properties. Then restart the ESB.</source>
-        <translation>在每个 ESB 节点上，替换 repository/conf/synapse.properties 中的这一行，然后重启 ESB。</translation>
     </message>
     <message>
         <source>Statistics of API Manager</source>
@@ -4890,10 +4866,6 @@
     <message>
         <source>The databases are missing</source>
         <translation>数据库不存在</translation>
-    </message>
-    <message>
-        <source>Enter the primary server, not a standby. Or add targetServerType=primary to the JDBC URL</source>
-        <translation>请输入主库而非备库，或在 JDBC URL 中添加 targetServerType=primary</translation>
     </message>
     <message>
         <source>PostgreSQL %1 does not support ON CONFLICT, which Spark and the event store use</source>
@@ -5424,10 +5396,6 @@
     <message>
         <source>Downloads missing jars with Maven and includes them</source>
         <translation>用 Maven 下载缺少的 jar 并将其包含在内</translation>
-    </message>
-    <message>
-        <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
-        <translation>在每个 ESB 节点上，替换 conf/synapse.properties 中的这一行，然后重启 ESB。</translation>
     </message>
     <message>
         <source>%1 is a standalone server</source>
@@ -7958,10 +7926,6 @@
         <translation>请在方案中减小此节点的堆大小，或增加内存</translation>
     </message>
     <message>
-        <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes, compare rdbms-config.xml with the original file</source>
-        <translation>请运行 das-setup test 检查权限和服务器设置。如果通过，请将 rdbms-config.xml 与原始文件比较</translation>
-    </message>
-    <message>
         <source>Run the script again. If this repeats, let each Spark worker run only one executor</source>
         <translation>请再次运行脚本。如果反复出现，请让每个 Spark Worker 只运行一个 Executor</translation>
     </message>
@@ -8034,20 +7998,8 @@
         <translation>检查方案、产品包、密钥库和安装目录</translation>
     </message>
     <message>
-        <source>A restarting receiver loses events. Close its event ports with a temporary firewall rule until it stores events again?</source>
-        <translation>接收器重启时会丢失事件。是否用临时防火墙规则关闭其事件端口，直到它恢复存储事件？</translation>
-    </message>
-    <message>
-        <source>The event ports stay open during restarts. To close them, use --close-event-ports.</source>
-        <translation>重启期间事件端口保持开放。若要关闭，请使用 --close-event-ports。</translation>
-    </message>
-    <message>
         <source>Move these nodes to their new installation folders: %1?</source>
         <translation>是否将以下节点迁移到新的安装目录：%1？</translation>
-    </message>
-    <message>
-        <source>Keeps clients away from each restarting receiver with a temporary firewall rule. This needs root on the hosts</source>
-        <translation>用临时防火墙规则阻止客户端连接正在重启的接收器。需要主机的 root 权限</translation>
     </message>
     <message>
         <source>The password of the product&apos;s administrator</source>
@@ -8190,20 +8142,8 @@
         <translation>请检查管理员密码（%1），并确认该用户有发布事件的权限。集群首次启动后，只能在管理控制台中更改密码</translation>
     </message>
     <message>
-        <source>A temporary firewall rule keeps Thrift and binary clients away from each restarting receiver. Events can still be lost if a client&apos;s queue fills up, or if they arrive in another way.</source>
-        <translation>临时防火墙规则会阻止 Thrift 和二进制客户端连接正在重启的接收器。如果客户端队列已满，或事件通过其他方式到达，事件仍可能丢失。</translation>
-    </message>
-    <message>
-        <source>While a receiver restarts, the events of up to a minute can be lost without an error. Closing the event ports prevents most of that.</source>
-        <translation>接收器重启期间，最多一分钟的事件可能丢失且不报错。关闭事件端口可避免其中大部分丢失。</translation>
-    </message>
-    <message>
         <source>Events can be lost until the receivers run again. Stop the clients first if every event counts.</source>
         <translation>在接收器恢复运行之前，事件可能丢失。如果不允许丢失任何事件，请先停止客户端。</translation>
-    </message>
-    <message>
-        <source>Searches can miss events for a while, and a running Spark script can fail.</source>
-        <translation>搜索可能暂时遗漏事件，正在运行的 Spark 脚本可能失败。</translation>
     </message>
     <message>
         <source>Inspecting the nodes</source>
@@ -8704,10 +8644,6 @@
         <translation>写入测试失败：%1</translation>
     </message>
     <message>
-        <source>The server belongs to a Galera cluster, but some tables have no primary key</source>
-        <translation>服务器属于 Galera 集群，但部分表没有主键</translation>
-    </message>
-    <message>
         <source>Install the Qt SQL driver QPSQL (on Debian: libqt6sql6-psql), and try again</source>
         <translation>请安装 Qt SQL 驱动 QPSQL（Debian 上为 libqt6sql6-psql），然后重试</translation>
     </message>
@@ -9002,10 +8938,6 @@
         <translation>请在管理控制台的 Configure &gt; Users and Roles &gt; Change My Password 中更改</translation>
     </message>
     <message>
-        <source>Add it under Host names. For an HA nameservice, enter the active NameNode as hdfs://host:port</source>
-        <translation>请将其添加到“主机名”。对于 HA nameservice，请以 hdfs://host:port 格式输入主用 NameNode</translation>
-    </message>
-    <message>
         <source>A line under Host names has no name</source>
         <translation>“主机名”中有一行没有名称</translation>
     </message>
@@ -9176,14 +9108,6 @@
     <message>
         <source>Enter one of these URLs as the receiver URL in your event publisher. Also enter the name and password of a user who exists on the nodes.</source>
         <translation>在事件发布端中，将以下任一 URL 填为接收器 URL。同时填写节点上已有用户的用户名和密码。</translation>
-    </message>
-    <message>
-        <source>On every ESB node, replace this property in MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. Both are in repository/deployment/server/eventpublishers. In both files, also enter a user who exists on the analytics nodes.</source>
-        <translation>在每个 ESB 节点上，替换 MessageFlowConfigurationPublisher.xml 和 MessageFlowStatisticsPublisher.xml 中的此属性。这两个文件位于 repository/deployment/server/eventpublishers。同时在两个文件中填写分析节点上已有的用户。</translation>
-    </message>
-    <message>
-        <source>On every Identity Server node, replace this property in IsAnalytics-Publisher-wso2event-AuthenticationData.xml and IsAnalytics-Publisher-wso2event-SessionData.xml. Both are in repository/deployment/server/eventpublishers. In both files, also enter a user who exists on the analytics nodes.</source>
-        <translation>在每个 Identity Server 节点上，替换 IsAnalytics-Publisher-wso2event-AuthenticationData.xml 和 IsAnalytics-Publisher-wso2event-SessionData.xml 中的此属性。这两个文件位于 repository/deployment/server/eventpublishers。同时在两个文件中填写分析节点上已有的用户。</translation>
     </message>
     <message>
         <source>Keep all addresses in one pair of braces, because with two pairs every event is counted twice. Send events only to receivers. Other nodes acknowledge events too, but then discard them.</source>
@@ -10838,6 +10762,328 @@
         <source>SSH user</source>
         <translation>SSH 用户</translation>
     </message>
+    <message>
+        <source>To close the event ports in later runs too, set cluster/closeEventPorts in the plan.</source>
+        <translation>要在以后的运行中也关闭事件端口，请在方案中设置 cluster/closeEventPorts。</translation>
+    </message>
+    <message>
+        <source>To close the event ports, use --close-event-ports, or set cluster/closeEventPorts in the plan.</source>
+        <translation>要关闭事件端口，请使用 --close-event-ports，或在方案中设置 cluster/closeEventPorts。</translation>
+    </message>
+    <message>
+        <source>Keeps clients away from each starting receiver with a temporary firewall rule. This needs root on the hosts</source>
+        <translation>用临时防火墙规则阻止客户端连接启动中的接收器。需要主机上的 root 权限</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace these properties in MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. Both are in repository/deployment/server/eventpublishers.</source>
+        <translation>在每个 ESB 节点上，替换 MessageFlowConfigurationPublisher.xml 和 MessageFlowStatisticsPublisher.xml 中的这些属性。两者都位于 repository/deployment/server/eventpublishers。</translation>
+    </message>
+    <message>
+        <source>On every node of API Manager 1.10, replace or add these elements of &lt;APIUsageTracking&gt; in repository/conf/api-manager.xml, and choose APIUsageStatisticsRdbmsClientImpl as &lt;StatisticClientProvider&gt;. In version 1.9, the names begin with BAM instead of DAS. Create the statistics tables with API Manager&apos;s SQL script, and deploy the application from its folder statistics on the cluster.</source>
+        <translation>在每个 API Manager 1.10 节点上，替换或添加 repository/conf/api-manager.xml 中 &lt;APIUsageTracking&gt; 的这些元素，并选择 APIUsageStatisticsRdbmsClientImpl 作为 &lt;StatisticClientProvider&gt;。在 1.9 版中，名称以 BAM 而非 DAS 开头。用 API Manager 的 SQL 脚本创建统计表，并将其 statistics 文件夹中的应用部署到集群。</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace these lines in conf/synapse.properties. Then restart the ESB.</source>
+        <translation>在每个 ESB 节点上，替换 conf/synapse.properties 中的这些行，然后重启 ESB。</translation>
+    </message>
+    <message>
+        <source>On every API Manager node, replace or add these elements of &lt;Analytics&gt; in repository/conf/api-manager.xml.</source>
+        <translation>在每个 API Manager 节点上，替换或添加 repository/conf/api-manager.xml 中 &lt;Analytics&gt; 的这些元素。</translation>
+    </message>
+    <message>
+        <source>On every Identity Server node, replace these properties in each file IsAnalytics-Publisher-wso2event-NAME.xml in repository/deployment/server/eventpublishers.</source>
+        <translation>在每个 Identity Server 节点上，替换 repository/deployment/server/eventpublishers 中每个 IsAnalytics-Publisher-wso2event-NAME.xml 文件的这些属性。</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace these lines in repository/conf/synapse.properties. Then restart the ESB.</source>
+        <translation>在每个 ESB 节点上，替换 repository/conf/synapse.properties 中的这些行，然后重启 ESB。</translation>
+    </message>
+    <message>
+        <source>Replace ENTER-THE-PASSWORD with the password of the cluster&apos;s user admin, or enter another user who exists there.</source>
+        <translation>请将 ENTER-THE-PASSWORD 替换为集群用户 admin 的密码，或输入集群中已有的其他用户。</translation>
+    </message>
+    <message>
+        <source>The node has a new host name</source>
+        <translation>节点有新的主机名</translation>
+    </message>
+    <message>
+        <source>While a receiver starts, the events that reach it can be lost without an error, including all that the publishers have queued.</source>
+        <translation>接收器启动期间，到达的事件可能丢失且不报错，包括发布者队列中的所有事件。</translation>
+    </message>
+    <message>
+        <source>The event ports cannot be closed on %1.</source>
+        <translation>无法关闭 %1 上的事件端口。</translation>
+    </message>
+    <message>
+        <source>Closing the event ports prevents most of that.</source>
+        <translation>关闭事件端口可避免大部分丢失。</translation>
+    </message>
+    <message>
+        <source>A temporary firewall rule keeps Thrift and binary clients away from each starting receiver. Events can still be lost if a client&apos;s queue fills up, or if they arrive in another way.</source>
+        <translation>临时防火墙规则会阻止 Thrift 和二进制客户端连接启动中的接收器。如果客户端队列已满或事件通过其他方式到达，仍可能丢失事件。</translation>
+    </message>
+    <message>
+        <source>Searches can miss events that arrive meanwhile until the index is rebuilt, and a running Spark script can fail.</source>
+        <translation>在重建索引之前，搜索可能遗漏此期间到达的事件，正在运行的 Spark 脚本也可能失败。</translation>
+    </message>
+    <message>
+        <source>%1: %2 replaces the file %3 on %4, which holds %5.</source>
+        <translation>%1：%2 将取代 %4 上的文件 %3（%5）。</translation>
+    </message>
+    <message>
+        <source>%1: %2 replaces %3, whose contents are unknown.</source>
+        <translation>%1：%2 将取代内容未知的 %3。</translation>
+    </message>
+    <message>
+        <source>The old databases stay untouched, and DAS Setup copies no data.</source>
+        <translation>旧数据库保持不变，DAS Setup 不复制任何数据。</translation>
+    </message>
+    <message>
+        <source>The datasources get these pool settings, to survive failures of the database: %1</source>
+        <translation>数据源将获得这些连接池设置，以应对数据库故障：%1</translation>
+    </message>
+    <message>
+        <source>The JDBC URLs get the parameter %1.</source>
+        <translation>JDBC URL 将添加参数 %1。</translation>
+    </message>
+    <message>
+        <source>A server that has run gets other databases, and no longer shows what the old ones contain. To copy its events, users and dashboards, follow the page &quot;From one server to a cluster&quot; of the guide.</source>
+        <translation>已运行过的服务器将改用其他数据库，不再显示旧数据库的内容。要复制其事件、用户和仪表板，请参阅指南中的“From one server to a cluster”页面。</translation>
+    </message>
+    <message>
+        <source>Leave the data in the old databases?</source>
+        <translation>将数据留在旧数据库中？</translation>
+    </message>
+    <message>
+        <source>Leave the data in the old databases</source>
+        <translation>将数据留在旧数据库中</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n NameNodes</source>
+        <translation>
+            <numerusform>%n 个 NameNode</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the NameNodes</source>
+        <translation>NameNode 列表</translation>
+    </message>
+    <message>
+        <source>To import only some configuration files, name the product: das-setup import --product ID</source>
+        <translation>要只导入部分配置文件，请指定产品：das-setup import --product ID</translation>
+    </message>
+    <message>
+        <source>%1 has only a part of an installation</source>
+        <translation>%1 只包含部分安装文件</translation>
+    </message>
+    <message>
+        <source>What is missing counts as that of the product pack: the jars, the keystores, and %1.</source>
+        <translation>缺少的内容视为与产品包相同：jar、密钥库以及 %1。</translation>
+    </message>
+    <message>
+        <source>Before you deploy, enter the node&apos;s installation folder in the plan</source>
+        <translation>部署前，请在方案中输入节点的安装文件夹</translation>
+    </message>
+    <message>
+        <source>NameNodes for failover</source>
+        <translation>用于故障转移的 NameNode</translation>
+    </message>
+    <message>
+        <source>If HDFS has an active and a standby NameNode, enter both as host:port, separated by a comma. The nodes then follow a failover.</source>
+        <translation>如果 HDFS 有活动和备用 NameNode，请以“主机:端口”输入两者并用逗号分隔。节点随后会跟随故障转移。</translation>
+    </message>
+    <message>
+        <source>Close the event ports while a receiver starts</source>
+        <translation>接收器启动时关闭事件端口</translation>
+    </message>
+    <message>
+        <source>A starting receiver accepts events and loses them. A temporary firewall rule keeps publishers away until it stores events. This needs root, and nft or iptables on the host.</source>
+        <translation>启动中的接收器会接受事件但将其丢失。临时防火墙规则会阻止发布者，直到它能存储事件。需要 root 权限以及主机上的 nft 或 iptables。</translation>
+    </message>
+    <message>
+        <source>A failover time of %1 seconds can lose all events of a failover</source>
+        <translation>%1 秒的故障转移时间可能丢失转移期间的所有事件</translation>
+    </message>
+    <message>
+        <source>After 30 seconds, publishers send their whole queue to the standby receiver, which discards it unless it is active by then.</source>
+        <translation>30 秒后，发布者会将整个队列发送给备用接收器；若其尚未激活，则会丢弃这些事件。</translation>
+    </message>
+    <message>
+        <source>Set %1 in the JDBC URL</source>
+        <translation>在 JDBC URL 中设置 %1</translation>
+    </message>
+    <message>
+        <source>Open connections wait many minutes for a host that has fallen silent</source>
+        <translation>已打开的连接会长时间等待不再响应的主机</translation>
+    </message>
+    <message>
+        <source>A socketTimeout of two minutes ends that wait, but also every query that takes longer.</source>
+        <translation>两分钟的 socketTimeout 会结束等待，但也会终止耗时更长的查询。</translation>
+    </message>
+    <message>
+        <source>The stores may not recover from restarts or a switchover of their database, on %1</source>
+        <translation>%1 上的存储可能无法从数据库重启或切换中恢复</translation>
+    </message>
+    <message>
+        <source>Their pools keep broken connections. A deployment corrects only the datasources that DAS Setup has set up.</source>
+        <translation>其连接池会保留已中断的连接。部署只会更正由 DAS Setup 配置的数据源。</translation>
+    </message>
+    <message>
+        <source>Set these values for each database in analytics-datasources.xml, and restart the servers: %1</source>
+        <translation>请为 analytics-datasources.xml 中的每个数据库设置这些值并重启服务器：%1</translation>
+    </message>
+    <message>
+        <source>A failover needs two different NameNodes</source>
+        <translation>故障转移需要两个不同的 NameNode</translation>
+    </message>
+    <message>
+        <source>Enter the active and the standby NameNode</source>
+        <translation>请输入活动和备用 NameNode</translation>
+    </message>
+    <message>
+        <source>The NameNodes for failover replace %1</source>
+        <translation>用于故障转移的 NameNode 将取代 %1</translation>
+    </message>
+    <message>
+        <source>Add it under Host names. If it is a nameservice, enter its NameNodes for failover</source>
+        <translation>请将其添加到主机名下。如果它是 nameservice，请输入其用于故障转移的 NameNode</translation>
+    </message>
+    <message>
+        <source>Remove it from the plan file, unless it is a note</source>
+        <translation>如果它不是备注，请将其从方案文件中删除</translation>
+    </message>
+    <message>
+        <source>This product does not use %1</source>
+        <translation>此产品不使用 %1</translation>
+    </message>
+    <message>
+        <source>With its other settings, the plan does not use %1</source>
+        <translation>根据其他设置，方案不使用 %1</translation>
+    </message>
+    <message>
+        <source>The URL parameter %1 must be a number without a unit</source>
+        <translation>URL 参数 %1 必须是不带单位的数字</translation>
+    </message>
+    <message>
+        <source>Without a connectTimeout, the driver waits minutes for a silent host</source>
+        <translation>没有 connectTimeout 时，驱动会等待无响应的主机数分钟</translation>
+    </message>
+    <message>
+        <source>With loadbalance in the URL, the nodes write through several servers, and keep using one that has lost its quorum</source>
+        <translation>URL 含 loadbalance 时，节点会通过多台服务器写入，并继续使用已失去仲裁的服务器</translation>
+    </message>
+    <message>
+        <source>Unless failOverReadOnly is false, every write fails after a failover</source>
+        <translation>除非 failOverReadOnly 为 false，否则故障转移后所有写入都会失败</translation>
+    </message>
+    <message>
+        <source>%1 cannot find the primary server in a list of hosts</source>
+        <translation>%1 无法在主机列表中找到主服务器</translation>
+    </message>
+    <message>
+        <source>%1 rejects targetServerType=primary</source>
+        <translation>%1 不接受 targetServerType=primary</translation>
+    </message>
+    <message>
+        <source>The URL does not restrict the driver to the primary server, and a standby loses events without an error</source>
+        <translation>URL 未将驱动限制到主服务器，而备用服务器会丢失事件且不报错</translation>
+    </message>
+    <message>
+        <source>Correct the JDBC URL</source>
+        <translation>请更正 JDBC URL</translation>
+    </message>
+    <message>
+        <source>the administrator exists, and has the password of this plan</source>
+        <translation>管理员已存在，且使用此方案的密码</translation>
+    </message>
+    <message>
+        <source>the user database already has an administrator, so a new or generated password has no effect</source>
+        <translation>用户数据库已有管理员，因此新密码或生成的密码不会生效</translation>
+    </message>
+    <message>
+        <source>Enter the administrator&apos;s present password (admin.password), or use a new user database</source>
+        <translation>请输入管理员的当前密码（admin.password），或使用新的用户数据库</translation>
+    </message>
+    <message>
+        <source>%1 works, but could not fail over to this server</source>
+        <translation>%1 正常，但无法故障转移到此服务器</translation>
+    </message>
+    <message>
+        <source>%1 is read-only</source>
+        <translation>%1 为只读</translation>
+    </message>
+    <message>
+        <source>No host of the list accepts writes: %1</source>
+        <translation>列表中没有主机接受写入：%1</translation>
+    </message>
+    <message>
+        <source>If it is a nameservice, enter its NameNodes for failover (eventStore/nameNodes)</source>
+        <translation>如果它是 nameservice，请输入其用于故障转移的 NameNode（eventStore/nameNodes）</translation>
+    </message>
+    <message>
+        <source>Enter both NameNodes for failover (eventStore/nameNodes), and make one of them active</source>
+        <translation>请输入两个用于故障转移的 NameNode（eventStore/nameNodes），并激活其中一个</translation>
+    </message>
+    <message>
+        <source>A standby NameNode; %1 is active</source>
+        <translation>备用 NameNode；%1 处于活动状态</translation>
+    </message>
+    <message>
+        <source>The driver does not skip a read-only server. After a failover, writes fail until you turn off read_only</source>
+        <translation>驱动不会跳过只读服务器。故障转移后，写入会失败，直到关闭 read_only</translation>
+    </message>
+    <message>
+        <source>Galera does not replicate these MyISAM tables: %1</source>
+        <translation>Galera 不复制这些 MyISAM 表：%1</translation>
+    </message>
+    <message>
+        <source>Enter the primary server, or all servers as a list of hosts</source>
+        <translation>请输入主服务器，或以主机列表输入所有服务器</translation>
+    </message>
+    <message>
+        <source>A shard of the index is closed, so searches fail and new events are not indexed</source>
+        <translation>索引的一个分片已关闭，因此搜索失败且新事件不会被索引</translation>
+    </message>
+    <message>
+        <source>A table of API Manager&apos;s statistics is missing</source>
+        <translation>缺少 API Manager 的一个统计表</translation>
+    </message>
+    <message>
+        <source>Events are lost, because the database server is a standby</source>
+        <translation>数据库服务器是备用服务器，事件正在丢失</translation>
+    </message>
+    <message>
+        <source>Events were lost, because the database server was a standby</source>
+        <translation>数据库服务器曾是备用服务器，事件已丢失</translation>
+    </message>
+    <message>
+        <source>Rebuild the index, as the page &quot;What is supported&quot; of the guide describes</source>
+        <translation>请按指南中“What is supported”页面的说明重建索引</translation>
+    </message>
+    <message>
+        <source>Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive</source>
+        <translation>请重启服务器。如果数据库此前重启过，请在数据源中将 testOnBorrow 设为 true、validationInterval 设为 0，否则请增大 maxActive</translation>
+    </message>
+    <message>
+        <source>Restart this server. Then rebuild the index, as the page &quot;What is supported&quot; of the guide describes</source>
+        <translation>请重启此服务器，然后按指南中“What is supported”页面的说明重建索引</translation>
+    </message>
+    <message>
+        <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
+        <translation>请运行 das-setup test 检查权限和服务器设置。如果数据库切换后测试通过，请重启服务器，因为其连接池仍在使用旧主库。否则请将 rdbms-config.xml 与原始文件比较</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s scripts create it at their first run. Check that a script has run, and that WSO2AM_STATS_DB leads to the same database in both products. With DAS 3.0, create the tables with API Manager&apos;s SQL script</source>
+        <translation>Spark 脚本首次运行时会创建该表。请确认脚本已运行，且两个产品中的 WSO2AM_STATS_DB 指向同一数据库。对于 DAS 3.0，请用 API Manager 的 SQL 脚本建表</translation>
+    </message>
+    <message>
+        <source>Stored events are missing from a copy of the index, so searches can miss them</source>
+        <translation>索引的一个副本缺少已存储的事件，搜索可能遗漏它们</translation>
+    </message>
+    <message>
+        <source>Stored events were left out of a copy of the index, so searches can miss them</source>
+        <translation>已存储的事件未写入索引的一个副本，搜索可能遗漏它们</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -12189,6 +12435,10 @@ before: %2</source>
         <source>If you enter a number, the servers permanently delete older events and Spark results every night.</source>
         <translation>如果输入数字，服务器每晚会永久删除更早的事件和 Spark 结果。</translation>
     </message>
+    <message>
+        <source>optional: host:port, host:port</source>
+        <translation>可选：主机:端口, 主机:端口</translation>
+    </message>
 </context>
 <context>
     <name>das::FieldIssue</name>
@@ -12330,10 +12580,6 @@ before: %2</source>
     <message>
         <source>The list was read from the nodes.</source>
         <translation>此列表读取自节点。</translation>
-    </message>
-    <message>
-        <source>Close the event ports while a receiver restarts</source>
-        <translation>接收器重启期间关闭事件端口</translation>
     </message>
     <message>
         <source>View</source>
@@ -14297,16 +14543,8 @@ before: %2</source>
         <translation>配置节点并启动其服务器。</translation>
     </message>
     <message>
-        <source>A restarting receiver accepts events and loses them. A temporary firewall rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
-        <translation>正在重启的接收器会接受事件却将其丢失。一条临时防火墙规则会阻止客户端连接，直到它恢复存储事件。需要 root 权限，且主机上须有 nft 或 iptables。</translation>
-    </message>
-    <message>
         <source>The sample pack contains no server to start.</source>
         <translation>示例产品包不含可启动的服务器。</translation>
-    </message>
-    <message>
-        <source>Keep publishers away from a restarting receiver with a temporary firewall rule</source>
-        <translation>使用临时防火墙规则阻止发布方连接正在重启的接收节点</translation>
     </message>
     <message>
         <source>Change SSH settings</source>
@@ -14331,6 +14569,10 @@ before: %2</source>
     <message>
         <source>Next, send a test event on the Cluster page.</source>
         <translation>接下来，请在“集群”页面发送测试事件。</translation>
+    </message>
+    <message>
+        <source>change of the event ports</source>
+        <translation>更改事件端口</translation>
     </message>
 </context>
 <context>
@@ -15141,6 +15383,18 @@ before: %2</source>
     <message>
         <source>With fewer threads, Spark&apos;s driver can hang</source>
         <translation>线程更少时，Spark Driver 可能卡住</translation>
+    </message>
+    <message>
+        <source>Statistics of API Manager</source>
+        <translation>API Manager 统计数据</translation>
+    </message>
+    <message>
+        <source>The nodes follow a failover of the NameNode</source>
+        <translation>节点会跟随 NameNode 的故障转移</translation>
+    </message>
+    <message>
+        <source>The pool replaces connections that a failure of the database has broken</source>
+        <translation>连接池会替换因数据库故障而中断的连接</translation>
     </message>
 </context>
 </TS>
