@@ -14,3 +14,5 @@ das_pack_zip: ""
 
 # Whether memory, names, ports and connections are checked on every host before any host is changed. Java is always checked.
 das_check_hosts: true
+
+# To give other databases to servers that have run, run the playbook once with "-e das_accept=data-left-behind". No data is copied.
