@@ -119,6 +119,20 @@ bool isCopiedFromTemplateNode(const ProductProfile &profile, const QString &path
            !path.contains("/patch0000/"_L1);
 }
 
+/// Returns the paths of the OSGi bundles that a server with `files` generates when it starts
+/// (facts: files, own files of a node).
+QStringList generatedBundlePaths(const ProductProfile &profile, const PackSource &files)
+{
+    QStringList names{u"com.typesafe.config.config"_s, u"hadoop-client.config"_s,
+                      u"org.wso2.carbon.logging.propfile"_s};
+    for (const QString &jar : files.fileNames(profile.driverFolder))
+        names.append(jar.section(u'.', 0, -2).replace(u'-', u'_'));
+    QStringList paths;
+    for (const QString &name : std::as_const(names))
+        paths.append(u"%1/%2_1.0.0.jar"_s.arg(profile.osgiBundleFolder, name));
+    return paths;
+}
+
 /// Replaces the IP address and host names of `templateNode`, the node from which `files` were
 /// copied, with those of `node`. The cluster member list in axis2.xml is left unchanged.
 void replaceTemplateNodeAddresses(Snapshot &files, const ClusterPlan &plan,
@@ -190,6 +204,8 @@ Result<Snapshot> readTemplateNodeFiles(const ProductProfile &profile, const Clus
     const QStringList applications = files && plan.deploymentSync.kind != DeploymentSyncKind::Svn
                                          ? artifactPathsToCopy(profile, *files)
                                          : QStringList();
+    for (const QString &path : files ? generatedBundlePaths(profile, *files) : QStringList())
+        files->files.remove(path);
     for (const QString &path : files ? files->files.keys() : QStringList()) {
         // Copy the start script only if both nodes have the same roles, because the script may
         // contain Java options that select the roles (facts: launcher, flags).

@@ -174,6 +174,9 @@ class TestSnapshots : public QObject {
                    "backup");
         createFile(home(templateNodeId) + u"/repository/components/patches/patch0042/a.jar"_s,
                    "patched");
+        for (const QString &jar : {u"lib/own-udf.jar"_s, u"dropins/own_udf_1.0.0.jar"_s,
+                                   u"dropins/own_bundle_1.0.0.jar"_s})
+            createFile(home(templateNodeId) + u"/repository/components/"_s + jar, "classes");
         createFile(home(templateNodeId) + kUserStoreXml, "<UserStoreManager/>");
         const QString registryXml = home(templateNodeId) + kConfFolder + u"registry.xml"_s;
         createFile(
@@ -208,6 +211,8 @@ class TestSnapshots : public QObject {
         QVERIFY(!QFile::exists(newNodeHome + kConfFolder +
                                u"analytics/local-shard-allocation-config.conf"_s));
         QVERIFY(!QFile::exists(newNodeHome + u"/repository/components/patches/patch0000"_s));
+        QCOMPARE(QDir(newNodeHome + u"/repository/components/dropins"_s).entryList({u"own*"_s}),
+                 {u"own_bundle_1.0.0.jar"_s});
     }
 
 private slots:
