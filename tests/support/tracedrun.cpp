@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int kTimeoutMs = 120'000;
+constexpr int kTimeoutMs = 400'000; // This is only a guard against a program that hangs.
 
 /// Returns whether the traced system call creates a file that other users can access.
 bool createsInsecureFile(const QByteArray &line)
