@@ -172,8 +172,8 @@ void addDatasourceVariables(TemplateVariables &variables, const NodeDatabaseSett
         isDatabaseTypeChanged && type.name == "postgresql"_L1 && holdsAnalyticsRecords;
 }
 
-/// Returns true if somebody else has pointed `datasource` to its database server. It then gets only
-/// what the plan says, and none of the settings that DAS Setup recommends.
+/// Returns true if somebody else has pointed `datasource` to its database server. Such a datasource
+/// gets the values of the plan, but not the recommended pool settings and URL parameters.
 bool isImportedDatasource(const ClusterPlan &plan, const NodePlan &node,
                           const NodeDatabaseSettings &nodeDatabase,
                           const DatasourceInfo &datasource)

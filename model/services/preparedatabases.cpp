@@ -47,8 +47,8 @@ Result<TableScriptsByPath> readTableScripts(const DeploymentInput &work)
     return scripts;
 }
 
-/// Returns the report of `check` for each database host. The later checks do not run, because some
-/// of them write.
+/// Returns the report of `check` for each database host. The connection test ends after `check`,
+/// because some later checks write to the database.
 QList<ProbeReport> testDatabasesUpTo(const QString &check, const ProbeInput &input,
                                      const CancelCheck &isCancelled)
 {

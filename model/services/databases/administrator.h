@@ -18,7 +18,7 @@ QString administratorQuery(const QString &quotedSchema);
 
 /// Returns `result` with a remark about the administrator. `row` is the row that
 /// administratorQuery() has found, or is empty. The remark is a warning if the plan sets a password
-/// which is not known to be the present one.
+/// that was not seen to match the hash in the user database.
 CheckResult withAdministrator(CheckResult result, const ProbeInput &input, const QStringList &row);
 
 } // namespace das
