@@ -166,7 +166,7 @@ class Availability(EventPair):
         """Reports how many of all stored events the index finds, once it has found all or has stopped catching up."""
         stored_count, best_count, last_progress = self.event_count(), 0, time.monotonic()
         while best_count < stored_count and time.monotonic() < last_progress + INDEX_PATIENCE_SECONDS:
-            time.sleep(5)
+            time.sleep(5)  # Searches without a pause would slow the indexer down.
             try:
                 counts = [self.call_rest_api('search_count', {'tableName': 'ORDERS', 'query': '*:*'}) for _ in range(10)]
             except Failure as failure:

@@ -118,7 +118,7 @@ class Writers:
         self.process.communicate()
         end = time.monotonic() + 20
         while (stored := server.record_count(self.name)) < counts.acknowledged and time.monotonic() < end:
-            time.sleep(1)
+            time.sleep(1)  # A replica may still be catching up.
         print_result(self.title, state, is_good and stored >= counts.acknowledged,
                      f'{result}; {counts.acknowledged} acknowledged, {stored} stored, {counts.failed} failed, {counts.borrowed} connections not returned')
 

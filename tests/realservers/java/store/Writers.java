@@ -41,7 +41,7 @@ public class Writers extends RDBMSAnalyticsRecordStore {
     private void write() {
         while (!isStopped) {
             try {
-                Thread.sleep(5);
+                Thread.sleep(5); // The pause limits each thread to 200 writes a second.
                 put(Collections.singletonList(new Record("" + lastNumber.incrementAndGet(), TENANT, "EVENTS", new HashMap<>(), 1000)));
                 acknowledged.incrementAndGet();
             } catch (Exception error) {
