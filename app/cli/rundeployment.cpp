@@ -330,7 +330,7 @@ std::optional<DeploymentResult> askNodes(DeploymentInput work, DeploymentOptions
     const Interruption interruption;
     options.access = *access;
     options.signIn = terminalSignInCallbacks(context);
-    options.hasAdministrator = hasAdministratorInDatabase;
+    options.hasOtherAdminPassword = hasOtherAdminPasswordInDatabase;
     options.testDatabasePasswords = testDatabasePasswords;
     options.requestPasswords = [&](const PasswordRequest &request) {
         return requestPasswords(request, work.plan, context);

@@ -246,7 +246,13 @@ Result<QString> obtainAdminPasswordOffline(const DeploymentInput &work,
     });
     if (mayGenerate && (work.isPreview || context.hasFlag(u"--dry-run"_s)))
         return generatePassword();
-    return obtainAdminPassword(mayGenerate, context);
+    const Result<QString> password = obtainAdminPassword(mayGenerate, context);
+    if (password && mayGenerate)
+        context.printMessage(
+            Text::tr("This password has no effect if the user database already has an "
+                     "administrator. This command does not connect to it, but `das-setup test` "
+                     "does"));
+    return password;
 }
 
 /// Returns the names of the passwords that the user has passed to this command.

@@ -119,17 +119,26 @@ Result<> requestPasswords(DeploymentRun &run, const PasswordRequest &request)
 }
 
 /// Asks for the passwords of `request`. That of the administrator comes last, because the others
-/// are needed to see whether a generated one would have an effect.
+/// are needed to see whether a generated one would have an effect. Fails if one without an effect
+/// was generated earlier, as the window does for a new plan.
 Result<> requestAdminPasswordLast(DeploymentRun &run, PasswordRequest request)
 {
-    const DeploymentOptions &options = run.options;
-    if (!request.mayGenerateAdminPassword || !options.hasAdministrator ||
-        !request.requiredNames.removeOne(kAdminPasswordName))
-        return requestPasswords(run, request);
-    return requestPasswords(run, request).and_then([&] {
-        return requestPasswords(run,
-                                {.requiredNames = {kAdminPasswordName},
-                                 .mayGenerateAdminPassword = !options.hasAdministrator(run.work)});
+    const bool isMissing = request.requiredNames.removeOne(kAdminPasswordName);
+    const bool isFirstUse = request.mayGenerateAdminPassword &&
+                            run.work.plan.security.hasCustomAdminPassword &&
+                            !run.work.newPasswordNames.contains(kAdminPasswordName);
+    const bool needsOthers = !(request.requiredNames + request.optionalNames).isEmpty();
+    return (needsOthers ? requestPasswords(run, request) : Result<>()).and_then([&]() -> Result<> {
+        const bool hasNoEffect = isFirstUse && run.options.hasOtherAdminPassword &&
+                                 run.options.hasOtherAdminPassword(run.work);
+        if (isMissing)
+            return requestPasswords(run, {.requiredNames = {kAdminPasswordName},
+                                          .mayGenerateAdminPassword = isFirstUse && !hasNoEffect});
+        if (hasNoEffect)
+            return fail(Text::tr("Enter the administrator's present password (admin.password), or "
+                                 "use a new user database. The plan's user database already has "
+                                 "an administrator, so the saved password would have no effect"));
+        return {};
     });
 }
 
@@ -151,7 +160,7 @@ Result<> choosePasswords(DeploymentRun &run, DeploymentInput &sources)
     if (run.work.isPreview && !chosen.missing.isEmpty())
         run.notes.append(Text::tr("The deployment needs these passwords: %1.")
                              .arg(chosen.missing.join(u", "_s)));
-    if (run.work.isPreview || (request.requiredNames + request.optionalNames).isEmpty())
+    if (run.work.isPreview)
         return {};
     return requestAdminPasswordLast(run, request).map([&] {
         for (const QString &name : request.requiredNames + request.optionalNames) {

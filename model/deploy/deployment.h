@@ -57,9 +57,9 @@ struct DeploymentOptions {
     /// Tests a changed database password if no databases are created. It returns a warning if the
     /// password could not be tested, and fails if a server rejects it.
     DatabasePreparation testDatabasePasswords = {};
-    /// Returns true if the user database has an administrator, so that no password may be generated
-    /// for it.
-    std::function<bool(const DeploymentInput &work)> hasAdministrator = {};
+    /// Returns true if the user database has an administrator whose password `work` lacks. A
+    /// generated password would have no effect then.
+    std::function<bool(const DeploymentInput &work)> hasOtherAdminPassword = {};
     /// Returns the passwords that the run needs and DeploymentInput::secrets lacks. It must fail
     /// unless it has all required ones. If the callback is empty, such a run fails.
     std::function<Result<Secrets>(const PasswordRequest &request)> requestPasswords = {};

@@ -135,12 +135,12 @@ Result<QString> testDatabasePasswords(const DeploymentInput &work, const CancelC
                : QString();
 }
 
-bool hasAdministratorInDatabase(const DeploymentInput &work)
+bool hasOtherAdminPasswordInDatabase(const DeploymentInput &work)
 {
     return std::ranges::any_of(
         testDatabasesUpTo(u"databases"_s, {work.plan, work.profile, work.secrets}, {}),
         [](const ProbeReport &report) {
-            return report.facts.value(kHasAdministratorJsonKey).toBool();
+            return !report.facts.value(kIsAdminPasswordRightJsonKey).toBool(true);
         });
 }
 

@@ -35,7 +35,8 @@ Result<QString> createDatabasesForDeployment(const DeploymentInput &work,
 /// refuses that. Returns a warning if a server could not be asked, and otherwise an empty string.
 Result<QString> testDatabasePasswords(const DeploymentInput &work, const CancelCheck &isCancelled);
 
-/// Returns true if this computer sees an administrator in the plan's user database.
-bool hasAdministratorInDatabase(const DeploymentInput &work);
+/// Returns true if this computer sees an administrator in the plan's user database, and
+/// `work.secrets` does not have that administrator's password.
+bool hasOtherAdminPasswordInDatabase(const DeploymentInput &work);
 
 } // namespace das

@@ -112,6 +112,7 @@ private slots:
         QVERIFY(!QFileInfo::exists(file));
         const CliRun deployment = pair.deploy();
         QVERIFY2(deployment.err.contains(file.toUtf8()), deployment.err.constData());
+        QVERIFY(deployment.err.contains("no effect if the user database already has"));
         const Result<Secrets> savedSecrets = readSecretsFile(file);
         QVERIFY_OK(savedSecrets);
         const QByteArray password = savedSecrets->value(kAdminPasswordName).toUtf8();

@@ -1,6 +1,7 @@
 #include "cli/cli.h"
 #include "plan/planjson.h"
 #include "plan/secrets.h"
+#include "plan/secretsfile.h"
 #include "plan/storedplan.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
@@ -167,6 +168,7 @@ private slots:
 
     void nobody_undoes_the_work_of_the_other_unasked()
     {
+        DAS_RUN_STEP(no_password_is_used_that_the_user_database_would_ignore());
         DAS_RUN_STEP(first_deployment_stores_the_plan_and_saves_the_user());
         DAS_RUN_STEP(colleague_finds_nothing_to_change());
         DAS_RUN_STEP(colleague_changes_a_setting_without_any_password());
@@ -192,6 +194,30 @@ private slots:
 
 private:
     // The steps of the scenario, in order.
+
+    void no_password_is_used_that_the_user_database_would_ignore()
+    {
+        QVERIFY(m_mysql.execute({u"CREATE DATABASE userdb"_s,
+                                 u"CREATE TABLE userdb.UM_USER AS SELECT 'admin' UM_USER_NAME, "
+                                 u"'hash' UM_USER_PASSWORD, "
+                                 "'salt' UM_SALT_VALUE, -1234 UM_TENANT_ID"_s}));
+        const QString planFile = m_cluster.path(m_alice.planFile);
+        const QString secretsFile = secretsFilePathForPlan(planFile);
+        const QByteArray secretsBefore = readFile(secretsFile).value();
+        const QStringList options{u"--user"_s, u"root"_s};
+        const test::CliRun runWithoutPassword = run(m_alice, u"deploy"_s, options);
+        VERIFY_PRINTS(runWithoutPassword, "admin.password is missing, and the cluster has one");
+        QCOMPARE(readFile(secretsFile).value(), secretsBefore);
+
+        QVERIFY(saveSecretForPlan(planFile, kAdminPasswordName, u"generated-earlier"_s));
+        const test::CliRun runWithPassword = run(m_alice, u"deploy"_s, options);
+        VERIFY_PRINTS(runWithPassword, "the saved password would have no effect");
+        QVERIFY(runWithPassword.exitCode != ExitDone);
+        QVERIFY(!fileOf(firstNode(), kUserStore).contains("generated-earlier"));
+
+        QVERIFY(writeFile(secretsFile, secretsBefore, kPrivateFileMode));
+        QVERIFY(m_mysql.execute({u"DROP DATABASE userdb"_s}));
+    }
 
     void first_deployment_stores_the_plan_and_saves_the_user()
     {

@@ -181,7 +181,7 @@ DeploymentOptions SshDeployTarget::createOptions(DeploymentKind kind) const
     if (m_createDatabasesCheckBox->isChecked())
         options.prepareDatabases = createDatabasesForDeployment;
     options.allowsMissingDriver = kind == DeploymentKind::DryRun && m_jarDownload.isDownloadDue();
-    options.hasAdministrator = hasAdministratorInDatabase;
+    options.hasOtherAdminPassword = hasOtherAdminPasswordInDatabase;
     options.testDatabasePasswords = testDatabasePasswords;
     return options;
 }

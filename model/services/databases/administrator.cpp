@@ -17,12 +17,12 @@ CheckResult withAdministrator(CheckResult result, const ProbeInput &input, const
 {
     if (row.isEmpty())
         return result;
-    result.facts.insert(kHasAdministratorJsonKey, true);
     const QByteArray saltedPassword =
         (input.secrets.value(kAdminPasswordName) + row.value(1)).toUtf8();
     const bool isPasswordRight =
         QCryptographicHash::hash(saltedPassword, QCryptographicHash::Sha256).toBase64() ==
         row.first().toLatin1();
+    result.facts.insert(kIsAdminPasswordRightJsonKey, isPasswordRight);
     result.summary +=
         u"; "_s + (isPasswordRight
                        ? Text::tr("the administrator exists, and has the password of this plan")
