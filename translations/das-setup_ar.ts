@@ -11274,6 +11274,14 @@
         <source>Stored events were left out of a copy of the index, so searches can miss them</source>
         <translation>لم تُضف أحداث مخزنة إلى نسخة من الفهرس، فقد لا يجدها البحث</translation>
     </message>
+    <message>
+        <source>This password has no effect if the user database already has an administrator. This command does not connect to it, but `das-setup test` does</source>
+        <translation>لا تأثير لكلمة المرور هذه إذا كان في قاعدة المستخدمين مسؤول بالفعل. لا يتصل هذا الأمر بها، لكن `das-setup test` يتصل</translation>
+    </message>
+    <message>
+        <source>Enter the administrator&apos;s present password (admin.password), or use a new user database. The plan&apos;s user database already has an administrator, so the saved password would have no effect</source>
+        <translation>أدخل كلمة مرور المسؤول الحالية (admin.password) أو استخدم قاعدة مستخدمين جديدة. في قاعدة مستخدمي الخطة مسؤول بالفعل، لذا لن يكون لكلمة المرور المحفوظة أي تأثير</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -15224,6 +15232,257 @@ before: %2</source>
     <message>
         <source>Incomplete</source>
         <translation>غير مكتملة</translation>
+    </message>
+</context>
+<context>
+    <name>node.sh</name>
+    <message>
+        <source>%1 belongs to %2, but the server runs as %3. To change the owner, run: chown -R %3: &apos;%1&apos;</source>
+        <translation>%1 مملوك للمستخدم %2، لكن الخادم يعمل بصفة %3. لتغيير المالك، شغّل: chown -R %3: &apos;%1&apos;</translation>
+    </message>
+    <message>
+        <source>%1 belongs to root, so the server will run as root: give the folder to another user with chown -R</source>
+        <translation>%1 مملوك للمستخدم root، لذا سيعمل الخادم بصفة root: انقل ملكية المجلد إلى مستخدم آخر باستخدام chown -R</translation>
+    </message>
+    <message>
+        <source>%1 cannot be run by %2</source>
+        <translation>يتعذر على %2 تشغيل %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written: make it writable, or add the names to DNS and set ssh.manageHostsFile to false in the plan</source>
+        <translation>تتعذر الكتابة في %1: اجعله قابلًا للكتابة، أو أضف الأسماء إلى DNS واضبط ssh.manageHostsFile على false في الخطة</translation>
+    </message>
+    <message>
+        <source>%1 does not contain the product: unpack the product pack there</source>
+        <translation>لا يحتوي %1 على المنتج: فك ضغط حزمة المنتج هناك</translation>
+    </message>
+    <message>
+        <source>%1 does not resolve</source>
+        <translation>يتعذر تحليل الاسم %1</translation>
+    </message>
+    <message>
+        <source>%1 exists, but Spark needs a symbolic link to %2 there: move it to another place</source>
+        <translation>%1 موجود، لكن Spark يحتاج هناك إلى رابط رمزي إلى %2: انقله إلى مكان آخر</translation>
+    </message>
+    <message>
+        <source>%1 exists, but Spark needs a symbolic link to %2 there: move it to another place, or give all analyzers the same installation folder</source>
+        <translation>%1 موجود، لكن Spark يحتاج هناك إلى رابط رمزي إلى %2: انقله إلى مكان آخر، أو استخدم مجلد التثبيت نفسه لجميع المحللات</translation>
+    </message>
+    <message>
+        <source>%1 has %2 MB free, but %3 MB are needed: free some disk space</source>
+        <translation>المساحة الفارغة في %1 هي %2 MB، لكن المطلوب %3 MB: حرّر مساحة على القرص</translation>
+    </message>
+    <message>
+        <source>%1 has %2 MB free, but the copy of the index needs %3 MB: free some disk space</source>
+        <translation>المساحة الفارغة في %1 هي %2 MB، لكن نسخة الفهرس تحتاج إلى %3 MB: حرّر مساحة على القرص</translation>
+    </message>
+    <message>
+        <source>%1 has %2 MB free: free at least 2 GB for logs, indexes and Spark</source>
+        <translation>المساحة الفارغة في %1 هي %2 MB: حرّر 2 GB على الأقل للسجلات والفهارس وSpark</translation>
+    </message>
+    <message>
+        <source>%1 has the name %2 on this host, but %3 in the plan: correct its reverse lookup in DNS or /etc/hosts</source>
+        <translation>اسم %1 على هذا المضيف هو %2، لكنه %3 في الخطة: صحّح البحث العكسي عنه في DNS أو /etc/hosts</translation>
+    </message>
+    <message>
+        <source>%1 is disabled, and a deployment enables it. To keep it disabled, set ssh.service to false in the plan</source>
+        <translation>الوحدة %1 معطّلة، والنشر يفعّلها. لإبقائها معطّلة، اضبط ssh.service على false في الخطة</translation>
+    </message>
+    <message>
+        <source>%1 is inside %2: choose a folder next to it</source>
+        <translation>%1 يقع داخل %2: اختر مجلدًا بجواره</translation>
+    </message>
+    <message>
+        <source>%1 is missing</source>
+        <translation>%1 مفقود</translation>
+    </message>
+    <message>
+        <source>%1 is on a read-only file system: make it writable</source>
+        <translation>%1 على نظام ملفات للقراءة فقط: اجعله قابلًا للكتابة</translation>
+    </message>
+    <message>
+        <source>%1 is the address of this node in the plan, but does not resolve on this host</source>
+        <translation>%1 هو عنوان هذه العقدة في الخطة، لكن يتعذر تحليله على هذا المضيف</translation>
+    </message>
+    <message>
+        <source>%1 is version %2, but the server needs %3</source>
+        <translation>إصدار %1 هو %2، لكن الخادم يحتاج إلى %3</translation>
+    </message>
+    <message>
+        <source>%1 leads to another server, in %2, which may need that link: choose another symbolic link for Spark in the plan</source>
+        <translation>يؤدي %1 إلى خادم آخر في %2 قد يحتاج إلى هذا الرابط: اختر رابطًا رمزيًا آخر لـ Spark في الخطة</translation>
+    </message>
+    <message>
+        <source>%1 may not create %2: choose another installation folder, or enter the user who runs the servers, so that sudo is used</source>
+        <translation>لا يحق للمستخدم %1 إنشاء %2: اختر مجلد تثبيت آخر، أو أدخل المستخدم الذي يشغّل الخوادم لكي يُستخدم sudo</translation>
+    </message>
+    <message>
+        <source>%1 may not use %2, and so cannot start, stop or restart this server: use sudo for that</source>
+        <translation>لا يحق للمستخدم %1 استخدام %2، لذا لا يمكنه تشغيل هذا الخادم أو إيقافه أو إعادة تشغيله: استخدم sudo لذلك</translation>
+    </message>
+    <message>
+        <source>%1 may not write in %2: make this user the owner of that folder</source>
+        <translation>لا يحق للمستخدم %1 الكتابة في %2: اجعل هذا المستخدم مالك ذلك المجلد</translation>
+    </message>
+    <message>
+        <source>%1 names, such as %2, do not resolve</source>
+        <translation>يتعذر تحليل أسماء عددها %1، مثل %2</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <translation>%1 أو %2</translation>
+    </message>
+    <message>
+        <source>%1 resolves to %2 on this host, but is %3 in the plan: correct /etc/hosts</source>
+        <translation>يُحلَّل %1 إلى %2 على هذا المضيف، لكنه %3 في الخطة: صحّح /etc/hosts</translation>
+    </message>
+    <message>
+        <source>%1 starts this server and is left unchanged, but does not contain these options of the node: %2. Add them to the unit</source>
+        <translation>تشغّل الوحدة %1 هذا الخادم وتبقى دون تغيير، لكنها لا تحتوي على خيارات العقدة هذه: %2. أضفها إلى الوحدة</translation>
+    </message>
+    <message>
+        <source>%1 will belong to root, so the server will run as root: choose another user with --owner, or with &quot;Run servers as&quot;</source>
+        <translation>سيكون %1 مملوكًا للمستخدم root، لذا سيعمل الخادم بصفة root: اختر مستخدمًا آخر باستخدام --owner أو &quot;تشغيل الخوادم بصفة&quot;</translation>
+    </message>
+    <message>
+        <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster.closeEventPorts in the plan</source>
+        <translation>لن تغلق الوحدة %1 منافذ الأحداث أثناء بدء تشغيل الخادم بعد الآن: للإبقاء على ذلك، اضبط cluster.closeEventPorts في الخطة</translation>
+    </message>
+    <message>
+        <source>%1 would start the server in %2 at boot: disable it, or change it to %3</source>
+        <translation>ستشغّل الوحدة %1 الخادم في %2 عند الإقلاع: عطّلها أو غيّرها إلى %3</translation>
+    </message>
+    <message>
+        <source>%1/%2 would still start the server in %3: deploy over SSH or with a bundle, which also change the service</source>
+        <translation>ستظل %1/%2 تشغّل الخادم في %3: انشر عبر SSH أو باستخدام رزمة، فكلاهما يغيّر الخدمة أيضًا</translation>
+    </message>
+    <message>
+        <source>%1:%2 cannot be reached (%3): %4</source>
+        <translation>يتعذر الوصول إلى %1:%2 (%3): %4</translation>
+    </message>
+    <message>
+        <source>%1:%2 cannot be reached (%3): its name does not resolve to an IPv4 address</source>
+        <translation>يتعذر الوصول إلى %1:%2 (%3): يتعذر تحليل اسمه إلى عنوان IPv4</translation>
+    </message>
+    <message>
+        <source>%1:%2 does not respond (%3): check the firewall, and that the host is running</source>
+        <translation>%1:%2 لا يستجيب (%3): تحقق من جدار الحماية ومن أن المضيف يعمل</translation>
+    </message>
+    <message>
+        <source>%1:%2 refuses connections (%3): start that service, or correct the plan</source>
+        <translation>%1:%2 يرفض الاتصالات (%3): شغّل تلك الخدمة أو صحّح الخطة</translation>
+    </message>
+    <message>
+        <source>Java is missing</source>
+        <translation>Java غير موجودة</translation>
+    </message>
+    <message>
+        <source>Spark needs the symbolic link %1, but %2 cannot open %3 as a folder: correct that first</source>
+        <translation>يحتاج Spark إلى الرابط الرمزي %1، لكن يتعذر على %2 فتح %3 كمجلد: صحّح ذلك أولًا</translation>
+    </message>
+    <message>
+        <source>Spark needs the symbolic link %1, but root cannot write in %2: make that folder writable</source>
+        <translation>يحتاج Spark إلى الرابط الرمزي %1، لكن يتعذر على root الكتابة في %2: اجعل ذلك المجلد قابلًا للكتابة</translation>
+    </message>
+    <message>
+        <source>Spark needs the symbolic link %1: run as root first: %2</source>
+        <translation>يحتاج Spark إلى الرابط الرمزي %1: شغّل أولًا بصفة root: %2</translation>
+    </message>
+    <message>
+        <source>add each name to DNS or /etc/hosts, for example with the line &quot;%1&quot;</source>
+        <translation>أضف كل اسم إلى DNS أو /etc/hosts، مثلًا بالسطر &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>connections to other hosts were not tested: install bash or nc</source>
+        <translation>لم تُختبر الاتصالات بالمضيفات الأخرى: ثبّت bash أو nc</translation>
+    </message>
+    <message>
+        <source>create the user %1: it does not exist on this host</source>
+        <translation>أنشئ المستخدم %1: فهو غير موجود على هذا المضيف</translation>
+    </message>
+    <message>
+        <source>deploy with sudo and without &quot;ssh.service&quot;: false, or add %1 to KillExcludeUsers in logind.conf</source>
+        <translation>انشر باستخدام sudo ومن دون &quot;ssh.service&quot;: false، أو أضف %1 إلى KillExcludeUsers في logind.conf</translation>
+    </message>
+    <message>
+        <source>getent is missing: names and addresses, including the name of this host, were not looked up</source>
+        <translation>getent مفقود: لم يُبحث عن الأسماء والعناوين، ومنها اسم هذا المضيف</translation>
+    </message>
+    <message>
+        <source>install a suitable JDK, and set JAVA_HOME for this user, or javaHome in the plan</source>
+        <translation>ثبّت JDK مناسبة، واضبط JAVA_HOME لهذا المستخدم أو javaHome في الخطة</translation>
+    </message>
+    <message>
+        <source>port %1 is in use by another program: %2 needs it</source>
+        <translation>المنفذ %1 يستخدمه برنامج آخر: وهو مطلوب من أجل %2</translation>
+    </message>
+    <message>
+        <source>ps is missing: install procps. Otherwise the launcher may start a second server</source>
+        <translation>ps مفقود: ثبّت procps. وإلا فقد يشغّل سكربت التشغيل خادمًا ثانيًا</translation>
+    </message>
+    <message>
+        <source>set javaHome in the plan to %1, which has a suitable version</source>
+        <translation>اضبط javaHome في الخطة على %1، فإصداره مناسب</translation>
+    </message>
+    <message>
+        <source>systemd-logind kills the processes of this user at logout, and the server has no systemd unit</source>
+        <translation>ينهي systemd-logind عمليات هذا المستخدم عند تسجيل الخروج، وليس للخادم وحدة systemd</translation>
+    </message>
+    <message>
+        <source>the SVN client needs %1/.subversion, which %2 cannot create: create it for this user</source>
+        <translation>يحتاج عميل SVN إلى %1/.subversion، ويتعذر على %2 إنشاؤه: أنشئه لهذا المستخدم</translation>
+    </message>
+    <message>
+        <source>the Subversion URL changes, but the server would go on using the old repository. Stop all servers, and copy the repository to its new place with svnadmin dump and load. Then run &quot;svn relocate OLD-URL %1&quot; as %2 in %3, and deploy again. For a new path in the same repository, use svn move and svn switch instead</source>
+        <translation>يتغير عنوان URL لـ Subversion، لكن الخادم سيستمر في استخدام المستودع القديم. أوقف جميع الخوادم، وانسخ المستودع إلى مكانه الجديد باستخدام svnadmin dump وload. ثم شغّل &quot;svn relocate OLD-URL %1&quot; بصفة %2 في %3، وانشر مجددًا. أما لمسار جديد في المستودع نفسه فاستخدم svn move وsvn switch</translation>
+    </message>
+    <message>
+        <source>the checks could not be run as %1</source>
+        <translation>تعذر تشغيل الفحوص بصفة %1</translation>
+    </message>
+    <message>
+        <source>the clock differs by %1 s from that of the deploying computer: use one time server for all hosts</source>
+        <translation>تختلف الساعة بمقدار %1 ث عن ساعة الحاسوب الذي يجري النشر: استخدم خادم وقت واحدًا لجميع المضيفات</translation>
+    </message>
+    <message>
+        <source>the clock is not synchronized: run an NTP client on this host and on all other nodes</source>
+        <translation>الساعة غير متزامنة: شغّل عميل NTP على هذا المضيف وعلى جميع العقد الأخرى</translation>
+    </message>
+    <message>
+        <source>the event ports stay open when %1 starts the server by itself: only the unit of DAS Setup closes them, with systemd 231 or later and without an EnvironmentFile</source>
+        <translation>تبقى منافذ الأحداث مفتوحة عندما تشغّل %1 الخادم من تلقاء نفسها: لا تغلقها إلا وحدة DAS Setup، مع systemd 231 أو أحدث ومن دون EnvironmentFile</translation>
+    </message>
+    <message>
+        <source>the heap size is %1 MB of this host&apos;s %2 MB: leave 1 GB for Java itself and the system</source>
+        <translation>حجم الكومة %1 MB من أصل %2 MB لدى هذا المضيف: اترك 1 GB لـ Java نفسها وللنظام</translation>
+    </message>
+    <message>
+        <source>the heap size is %1 MB, but this host has %2 MB: add memory, or set a smaller heap size in the plan</source>
+        <translation>حجم الكومة %1 MB، لكن لدى هذا المضيف %2 MB: أضف ذاكرة، أو اضبط حجم كومة أصغر في الخطة</translation>
+    </message>
+    <message>
+        <source>the service %1 must start the server in %2: run this as root</source>
+        <translation>يجب أن تشغّل الخدمة %1 الخادم في %2: شغّل هذا بصفة root</translation>
+    </message>
+    <message>
+        <source>the symbolic link %1 must lead to %2: run this as root</source>
+        <translation>يجب أن يؤدي الرابط الرمزي %1 إلى %2: شغّل هذا بصفة root</translation>
+    </message>
+    <message>
+        <source>this host cannot resolve its own name: add the line &quot;%1&quot; to /etc/hosts</source>
+        <translation>يتعذر على هذا المضيف تحليل اسمه: أضف السطر &quot;%1&quot; إلى /etc/hosts</translation>
+    </message>
+    <message>
+        <source>this host does not have the address %1: is this the bundle of another node?</source>
+        <translation>ليس لهذا المضيف العنوان %1: هل هذه رزمة عقدة أخرى؟</translation>
+    </message>
+    <message>
+        <source>this server has run before, and its dashboards will not appear in the shared registry: save those that you need, and add them again after the deployment</source>
+        <translation>سبق تشغيل هذا الخادم، ولن تظهر لوحات معلوماته في سجل الموارد المشترك: احفظ ما تحتاج إليه منها، وأضفه مجددًا بعد النشر</translation>
+    </message>
+    <message>
+        <source>this user can open only %1 files: increase nofile to 4096 or more in /etc/security/limits.conf</source>
+        <translation>الحد الأقصى للملفات التي يمكن لهذا المستخدم فتحها هو %1: ارفع nofile إلى 4096 أو أكثر في /etc/security/limits.conf</translation>
     </message>
 </context>
 <context>

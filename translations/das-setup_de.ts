@@ -11122,6 +11122,14 @@
         <source>Stored events were left out of a copy of the index, so searches can miss them</source>
         <translation>Gespeicherte Ereignisse wurden in einer Kopie des Index ausgelassen, daher können Suchen sie übersehen</translation>
     </message>
+    <message>
+        <source>This password has no effect if the user database already has an administrator. This command does not connect to it, but `das-setup test` does</source>
+        <translation>Dieses Passwort hat keine Wirkung, wenn die Benutzerdatenbank schon einen Administrator hat. Dieser Befehl verbindet sich nicht mit ihr, wohl aber `das-setup test`</translation>
+    </message>
+    <message>
+        <source>Enter the administrator&apos;s present password (admin.password), or use a new user database. The plan&apos;s user database already has an administrator, so the saved password would have no effect</source>
+        <translation>Geben Sie das jetzige Passwort des Administrators ein (admin.password), oder verwenden Sie eine neue Benutzerdatenbank. Die Benutzerdatenbank des Plans hat schon einen Administrator, daher hätte das gespeicherte Passwort keine Wirkung</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -14824,6 +14832,257 @@ vorher: %2</translation>
     <message>
         <source>Incomplete</source>
         <translation>Unvollständig</translation>
+    </message>
+</context>
+<context>
+    <name>node.sh</name>
+    <message>
+        <source>%1 belongs to %2, but the server runs as %3. To change the owner, run: chown -R %3: &apos;%1&apos;</source>
+        <translation>%1 gehört %2, aber der Server läuft als %3. Um den Eigentümer zu ändern, führen Sie aus: chown -R %3: &apos;%1&apos;</translation>
+    </message>
+    <message>
+        <source>%1 belongs to root, so the server will run as root: give the folder to another user with chown -R</source>
+        <translation>%1 gehört root, daher wird der Server als root laufen: Übergeben Sie den Ordner mit chown -R an einen anderen Benutzer</translation>
+    </message>
+    <message>
+        <source>%1 cannot be run by %2</source>
+        <translation>%1 kann von %2 nicht ausgeführt werden</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written: make it writable, or add the names to DNS and set ssh.manageHostsFile to false in the plan</source>
+        <translation>%1 kann nicht geschrieben werden: Machen Sie die Datei beschreibbar, oder tragen Sie die Namen ins DNS ein und setzen Sie ssh.manageHostsFile im Plan auf false</translation>
+    </message>
+    <message>
+        <source>%1 does not contain the product: unpack the product pack there</source>
+        <translation>%1 enthält das Produkt nicht: Entpacken Sie das Produktpaket dort</translation>
+    </message>
+    <message>
+        <source>%1 does not resolve</source>
+        <translation>%1 lässt sich nicht auflösen</translation>
+    </message>
+    <message>
+        <source>%1 exists, but Spark needs a symbolic link to %2 there: move it to another place</source>
+        <translation>%1 existiert, aber Spark braucht dort einen symbolischen Link auf %2: Verschieben Sie es an einen anderen Ort</translation>
+    </message>
+    <message>
+        <source>%1 exists, but Spark needs a symbolic link to %2 there: move it to another place, or give all analyzers the same installation folder</source>
+        <translation>%1 existiert, aber Spark braucht dort einen symbolischen Link auf %2: Verschieben Sie es an einen anderen Ort, oder geben Sie allen Analyzern denselben Installationsordner</translation>
+    </message>
+    <message>
+        <source>%1 has %2 MB free, but %3 MB are needed: free some disk space</source>
+        <translation>%1 hat %2 MB frei, aber %3 MB werden benötigt: Geben Sie Speicherplatz frei</translation>
+    </message>
+    <message>
+        <source>%1 has %2 MB free, but the copy of the index needs %3 MB: free some disk space</source>
+        <translation>%1 hat %2 MB frei, aber die Kopie des Index braucht %3 MB: Geben Sie Speicherplatz frei</translation>
+    </message>
+    <message>
+        <source>%1 has %2 MB free: free at least 2 GB for logs, indexes and Spark</source>
+        <translation>%1 hat %2 MB frei: Geben Sie mindestens 2 GB für Logs, Indizes und Spark frei</translation>
+    </message>
+    <message>
+        <source>%1 has the name %2 on this host, but %3 in the plan: correct its reverse lookup in DNS or /etc/hosts</source>
+        <translation>%1 heißt auf diesem Host %2, im Plan aber %3: Korrigieren Sie die Rückwärtsauflösung im DNS oder in /etc/hosts</translation>
+    </message>
+    <message>
+        <source>%1 is disabled, and a deployment enables it. To keep it disabled, set ssh.service to false in the plan</source>
+        <translation>%1 ist deaktiviert, und eine Bereitstellung aktiviert die Unit. Damit sie deaktiviert bleibt, setzen Sie ssh.service im Plan auf false</translation>
+    </message>
+    <message>
+        <source>%1 is inside %2: choose a folder next to it</source>
+        <translation>%1 liegt innerhalb von %2: Wählen Sie einen Ordner daneben</translation>
+    </message>
+    <message>
+        <source>%1 is missing</source>
+        <translation>%1 fehlt</translation>
+    </message>
+    <message>
+        <source>%1 is on a read-only file system: make it writable</source>
+        <translation>%1 liegt auf einem schreibgeschützten Dateisystem: Machen Sie es beschreibbar</translation>
+    </message>
+    <message>
+        <source>%1 is the address of this node in the plan, but does not resolve on this host</source>
+        <translation>%1 ist im Plan die Adresse dieses Knotens, lässt sich aber auf diesem Host nicht auflösen</translation>
+    </message>
+    <message>
+        <source>%1 is version %2, but the server needs %3</source>
+        <translation>%1 hat die Version %2, aber der Server braucht %3</translation>
+    </message>
+    <message>
+        <source>%1 leads to another server, in %2, which may need that link: choose another symbolic link for Spark in the plan</source>
+        <translation>%1 führt zu einem anderen Server in %2, der diesen Link brauchen könnte: Wählen Sie im Plan einen anderen symbolischen Link für Spark</translation>
+    </message>
+    <message>
+        <source>%1 may not create %2: choose another installation folder, or enter the user who runs the servers, so that sudo is used</source>
+        <translation>%1 darf %2 nicht anlegen: Wählen Sie einen anderen Installationsordner, oder geben Sie den Benutzer ein, der die Server ausführt, damit sudo verwendet wird</translation>
+    </message>
+    <message>
+        <source>%1 may not use %2, and so cannot start, stop or restart this server: use sudo for that</source>
+        <translation>%1 darf %2 nicht verwenden und kann diesen Server daher nicht starten, stoppen oder neu starten: Verwenden Sie dafür sudo</translation>
+    </message>
+    <message>
+        <source>%1 may not write in %2: make this user the owner of that folder</source>
+        <translation>%1 darf nicht in %2 schreiben: Machen Sie diesen Benutzer zum Eigentümer des Ordners</translation>
+    </message>
+    <message>
+        <source>%1 names, such as %2, do not resolve</source>
+        <translation>%1 Namen, zum Beispiel %2, lassen sich nicht auflösen</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <translation>%1 oder %2</translation>
+    </message>
+    <message>
+        <source>%1 resolves to %2 on this host, but is %3 in the plan: correct /etc/hosts</source>
+        <translation>%1 wird auf diesem Host zu %2 aufgelöst, ist im Plan aber %3: Korrigieren Sie /etc/hosts</translation>
+    </message>
+    <message>
+        <source>%1 starts this server and is left unchanged, but does not contain these options of the node: %2. Add them to the unit</source>
+        <translation>%1 startet diesen Server und bleibt unverändert, enthält aber diese Optionen des Knotens nicht: %2. Fügen Sie sie der Unit hinzu</translation>
+    </message>
+    <message>
+        <source>%1 will belong to root, so the server will run as root: choose another user with --owner, or with &quot;Run servers as&quot;</source>
+        <translation>%1 wird root gehören, daher wird der Server als root laufen: Wählen Sie mit --owner oder mit „Server ausführen als“ einen anderen Benutzer</translation>
+    </message>
+    <message>
+        <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster.closeEventPorts in the plan</source>
+        <translation>%1 wird die Ereignis-Ports nicht mehr schließen, während der Server startet: Um das beizubehalten, setzen Sie cluster.closeEventPorts im Plan</translation>
+    </message>
+    <message>
+        <source>%1 would start the server in %2 at boot: disable it, or change it to %3</source>
+        <translation>%1 würde den Server beim Booten in %2 starten: Deaktivieren Sie die Unit, oder ändern Sie sie auf %3</translation>
+    </message>
+    <message>
+        <source>%1/%2 would still start the server in %3: deploy over SSH or with a bundle, which also change the service</source>
+        <translation>%1/%2 würde den Server weiterhin in %3 starten: Stellen Sie über SSH oder mit einem Bundle bereit, denn dabei wird auch der Dienst geändert</translation>
+    </message>
+    <message>
+        <source>%1:%2 cannot be reached (%3): %4</source>
+        <translation>%1:%2 ist nicht erreichbar (%3): %4</translation>
+    </message>
+    <message>
+        <source>%1:%2 cannot be reached (%3): its name does not resolve to an IPv4 address</source>
+        <translation>%1:%2 ist nicht erreichbar (%3): Der Name lässt sich nicht zu einer IPv4-Adresse auflösen</translation>
+    </message>
+    <message>
+        <source>%1:%2 does not respond (%3): check the firewall, and that the host is running</source>
+        <translation>%1:%2 antwortet nicht (%3): Prüfen Sie die Firewall und ob der Host läuft</translation>
+    </message>
+    <message>
+        <source>%1:%2 refuses connections (%3): start that service, or correct the plan</source>
+        <translation>%1:%2 lehnt Verbindungen ab (%3): Starten Sie diesen Dienst, oder korrigieren Sie den Plan</translation>
+    </message>
+    <message>
+        <source>Java is missing</source>
+        <translation>Java fehlt</translation>
+    </message>
+    <message>
+        <source>Spark needs the symbolic link %1, but %2 cannot open %3 as a folder: correct that first</source>
+        <translation>Spark braucht den symbolischen Link %1, aber %2 kann %3 nicht als Ordner öffnen: Korrigieren Sie das zuerst</translation>
+    </message>
+    <message>
+        <source>Spark needs the symbolic link %1, but root cannot write in %2: make that folder writable</source>
+        <translation>Spark braucht den symbolischen Link %1, aber root kann nicht in %2 schreiben: Machen Sie diesen Ordner beschreibbar</translation>
+    </message>
+    <message>
+        <source>Spark needs the symbolic link %1: run as root first: %2</source>
+        <translation>Spark braucht den symbolischen Link %1: Führen Sie zuerst als root aus: %2</translation>
+    </message>
+    <message>
+        <source>add each name to DNS or /etc/hosts, for example with the line &quot;%1&quot;</source>
+        <translation>Tragen Sie jeden Namen ins DNS oder in /etc/hosts ein, zum Beispiel mit der Zeile „%1“</translation>
+    </message>
+    <message>
+        <source>connections to other hosts were not tested: install bash or nc</source>
+        <translation>Verbindungen zu anderen Hosts wurden nicht getestet: Installieren Sie bash oder nc</translation>
+    </message>
+    <message>
+        <source>create the user %1: it does not exist on this host</source>
+        <translation>Legen Sie den Benutzer %1 an: Er existiert auf diesem Host nicht</translation>
+    </message>
+    <message>
+        <source>deploy with sudo and without &quot;ssh.service&quot;: false, or add %1 to KillExcludeUsers in logind.conf</source>
+        <translation>Stellen Sie mit sudo und ohne &quot;ssh.service&quot;: false bereit, oder fügen Sie %1 zu KillExcludeUsers in logind.conf hinzu</translation>
+    </message>
+    <message>
+        <source>getent is missing: names and addresses, including the name of this host, were not looked up</source>
+        <translation>getent fehlt: Namen und Adressen, auch der Name dieses Hosts, wurden nicht nachgeschlagen</translation>
+    </message>
+    <message>
+        <source>install a suitable JDK, and set JAVA_HOME for this user, or javaHome in the plan</source>
+        <translation>Installieren Sie ein passendes JDK, und setzen Sie JAVA_HOME für diesen Benutzer oder javaHome im Plan</translation>
+    </message>
+    <message>
+        <source>port %1 is in use by another program: %2 needs it</source>
+        <translation>Port %1 wird von einem anderen Programm verwendet: %2 braucht ihn</translation>
+    </message>
+    <message>
+        <source>ps is missing: install procps. Otherwise the launcher may start a second server</source>
+        <translation>ps fehlt: Installieren Sie procps. Sonst kann das Startskript einen zweiten Server starten</translation>
+    </message>
+    <message>
+        <source>set javaHome in the plan to %1, which has a suitable version</source>
+        <translation>Setzen Sie javaHome im Plan auf %1, das eine passende Version hat</translation>
+    </message>
+    <message>
+        <source>systemd-logind kills the processes of this user at logout, and the server has no systemd unit</source>
+        <translation>systemd-logind beendet die Prozesse dieses Benutzers beim Abmelden, und der Server hat keine systemd-Unit</translation>
+    </message>
+    <message>
+        <source>the SVN client needs %1/.subversion, which %2 cannot create: create it for this user</source>
+        <translation>Der SVN-Client braucht %1/.subversion, das %2 nicht anlegen kann: Legen Sie es für diesen Benutzer an</translation>
+    </message>
+    <message>
+        <source>the Subversion URL changes, but the server would go on using the old repository. Stop all servers, and copy the repository to its new place with svnadmin dump and load. Then run &quot;svn relocate OLD-URL %1&quot; as %2 in %3, and deploy again. For a new path in the same repository, use svn move and svn switch instead</source>
+        <translation>Die Subversion-URL ändert sich, aber der Server würde das alte Repository weiter verwenden. Stoppen Sie alle Server, und kopieren Sie das Repository mit svnadmin dump und load an seinen neuen Ort. Führen Sie dann „svn relocate OLD-URL %1“ als %2 in %3 aus, und stellen Sie erneut bereit. Für einen neuen Pfad im selben Repository verwenden Sie stattdessen svn move und svn switch</translation>
+    </message>
+    <message>
+        <source>the checks could not be run as %1</source>
+        <translation>Die Prüfungen konnten nicht als %1 ausgeführt werden</translation>
+    </message>
+    <message>
+        <source>the clock differs by %1 s from that of the deploying computer: use one time server for all hosts</source>
+        <translation>Die Uhr weicht um %1 s von der des bereitstellenden Computers ab: Verwenden Sie einen Zeitserver für alle Hosts</translation>
+    </message>
+    <message>
+        <source>the clock is not synchronized: run an NTP client on this host and on all other nodes</source>
+        <translation>Die Uhr ist nicht synchronisiert: Betreiben Sie einen NTP-Client auf diesem Host und auf allen anderen Knoten</translation>
+    </message>
+    <message>
+        <source>the event ports stay open when %1 starts the server by itself: only the unit of DAS Setup closes them, with systemd 231 or later and without an EnvironmentFile</source>
+        <translation>Die Ereignis-Ports bleiben offen, wenn %1 den Server selbst startet: Nur die Unit von DAS Setup schließt sie, ab systemd 231 und ohne EnvironmentFile</translation>
+    </message>
+    <message>
+        <source>the heap size is %1 MB of this host&apos;s %2 MB: leave 1 GB for Java itself and the system</source>
+        <translation>Die Heap-Größe beträgt %1 MB von den %2 MB dieses Hosts: Lassen Sie 1 GB für Java selbst und das System frei</translation>
+    </message>
+    <message>
+        <source>the heap size is %1 MB, but this host has %2 MB: add memory, or set a smaller heap size in the plan</source>
+        <translation>Die Heap-Größe beträgt %1 MB, aber dieser Host hat %2 MB: Erweitern Sie den Arbeitsspeicher, oder setzen Sie im Plan eine kleinere Heap-Größe</translation>
+    </message>
+    <message>
+        <source>the service %1 must start the server in %2: run this as root</source>
+        <translation>Der Dienst %1 muss den Server in %2 starten: Führen Sie dies als root aus</translation>
+    </message>
+    <message>
+        <source>the symbolic link %1 must lead to %2: run this as root</source>
+        <translation>Der symbolische Link %1 muss auf %2 zeigen: Führen Sie dies als root aus</translation>
+    </message>
+    <message>
+        <source>this host cannot resolve its own name: add the line &quot;%1&quot; to /etc/hosts</source>
+        <translation>Dieser Host kann seinen eigenen Namen nicht auflösen: Fügen Sie die Zeile „%1“ zu /etc/hosts hinzu</translation>
+    </message>
+    <message>
+        <source>this host does not have the address %1: is this the bundle of another node?</source>
+        <translation>Dieser Host hat nicht die Adresse %1: Ist dies das Bundle eines anderen Knotens?</translation>
+    </message>
+    <message>
+        <source>this server has run before, and its dashboards will not appear in the shared registry: save those that you need, and add them again after the deployment</source>
+        <translation>Dieser Server ist schon gelaufen, und seine Dashboards werden in der gemeinsamen Registry nicht erscheinen: Sichern Sie die benötigten, und fügen Sie sie nach der Bereitstellung wieder hinzu</translation>
+    </message>
+    <message>
+        <source>this user can open only %1 files: increase nofile to 4096 or more in /etc/security/limits.conf</source>
+        <translation>Dieser Benutzer kann nur %1 Dateien öffnen: Erhöhen Sie nofile in /etc/security/limits.conf auf mindestens 4096</translation>
     </message>
 </context>
 <context>

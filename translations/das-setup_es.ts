@@ -11122,6 +11122,14 @@
         <source>Stored events were left out of a copy of the index, so searches can miss them</source>
         <translation>Quedaron eventos almacenados fuera de una copia del índice y las búsquedas pueden omitirlos</translation>
     </message>
+    <message>
+        <source>This password has no effect if the user database already has an administrator. This command does not connect to it, but `das-setup test` does</source>
+        <translation>Esta contraseña no tiene efecto si la base de datos de usuarios ya tiene un administrador. Este comando no se conecta a ella, pero `das-setup test` sí</translation>
+    </message>
+    <message>
+        <source>Enter the administrator&apos;s present password (admin.password), or use a new user database. The plan&apos;s user database already has an administrator, so the saved password would have no effect</source>
+        <translation>Introduzca la contraseña actual del administrador (admin.password) o use una base de datos de usuarios nueva. La base de datos de usuarios del plan ya tiene un administrador, por lo que la contraseña guardada no tendría efecto</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -14824,6 +14832,257 @@ antes: %2</translation>
     <message>
         <source>Incomplete</source>
         <translation>Incompleto</translation>
+    </message>
+</context>
+<context>
+    <name>node.sh</name>
+    <message>
+        <source>%1 belongs to %2, but the server runs as %3. To change the owner, run: chown -R %3: &apos;%1&apos;</source>
+        <translation>%1 pertenece a %2, pero el servidor se ejecuta como %3. Para cambiar el propietario, ejecute: chown -R %3: &apos;%1&apos;</translation>
+    </message>
+    <message>
+        <source>%1 belongs to root, so the server will run as root: give the folder to another user with chown -R</source>
+        <translation>%1 pertenece a root, por lo que el servidor se ejecutará como root: asigne la carpeta a otro usuario con chown -R</translation>
+    </message>
+    <message>
+        <source>%1 cannot be run by %2</source>
+        <translation>%2 no puede ejecutar %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written: make it writable, or add the names to DNS and set ssh.manageHostsFile to false in the plan</source>
+        <translation>no se puede escribir en %1: permita la escritura, o agregue los nombres al DNS y establezca ssh.manageHostsFile en false en el plan</translation>
+    </message>
+    <message>
+        <source>%1 does not contain the product: unpack the product pack there</source>
+        <translation>%1 no contiene el producto: descomprima allí la distribución del producto</translation>
+    </message>
+    <message>
+        <source>%1 does not resolve</source>
+        <translation>%1 no se resuelve</translation>
+    </message>
+    <message>
+        <source>%1 exists, but Spark needs a symbolic link to %2 there: move it to another place</source>
+        <translation>%1 existe, pero Spark necesita allí un enlace simbólico a %2: muévalo a otro lugar</translation>
+    </message>
+    <message>
+        <source>%1 exists, but Spark needs a symbolic link to %2 there: move it to another place, or give all analyzers the same installation folder</source>
+        <translation>%1 existe, pero Spark necesita allí un enlace simbólico a %2: muévalo a otro lugar o use la misma carpeta de instalación en todos los analizadores</translation>
+    </message>
+    <message>
+        <source>%1 has %2 MB free, but %3 MB are needed: free some disk space</source>
+        <translation>%1 tiene %2 MB libres, pero se necesitan %3 MB: libere espacio en disco</translation>
+    </message>
+    <message>
+        <source>%1 has %2 MB free, but the copy of the index needs %3 MB: free some disk space</source>
+        <translation>%1 tiene %2 MB libres, pero la copia del índice necesita %3 MB: libere espacio en disco</translation>
+    </message>
+    <message>
+        <source>%1 has %2 MB free: free at least 2 GB for logs, indexes and Spark</source>
+        <translation>%1 tiene %2 MB libres: libere al menos 2 GB para los registros, los índices y Spark</translation>
+    </message>
+    <message>
+        <source>%1 has the name %2 on this host, but %3 in the plan: correct its reverse lookup in DNS or /etc/hosts</source>
+        <translation>%1 tiene el nombre %2 en este host, pero %3 en el plan: corrija su resolución inversa en el DNS o en /etc/hosts</translation>
+    </message>
+    <message>
+        <source>%1 is disabled, and a deployment enables it. To keep it disabled, set ssh.service to false in the plan</source>
+        <translation>%1 está deshabilitada, y un despliegue la habilita. Para mantenerla deshabilitada, establezca ssh.service en false en el plan</translation>
+    </message>
+    <message>
+        <source>%1 is inside %2: choose a folder next to it</source>
+        <translation>%1 está dentro de %2: elija una carpeta a su lado</translation>
+    </message>
+    <message>
+        <source>%1 is missing</source>
+        <translation>falta %1</translation>
+    </message>
+    <message>
+        <source>%1 is on a read-only file system: make it writable</source>
+        <translation>%1 está en un sistema de archivos de solo lectura: permita la escritura</translation>
+    </message>
+    <message>
+        <source>%1 is the address of this node in the plan, but does not resolve on this host</source>
+        <translation>%1 es la dirección de este nodo en el plan, pero no se resuelve en este host</translation>
+    </message>
+    <message>
+        <source>%1 is version %2, but the server needs %3</source>
+        <translation>%1 es la versión %2, pero el servidor necesita %3</translation>
+    </message>
+    <message>
+        <source>%1 leads to another server, in %2, which may need that link: choose another symbolic link for Spark in the plan</source>
+        <translation>%1 lleva a otro servidor, en %2, que puede necesitar ese enlace: elija otro enlace simbólico para Spark en el plan</translation>
+    </message>
+    <message>
+        <source>%1 may not create %2: choose another installation folder, or enter the user who runs the servers, so that sudo is used</source>
+        <translation>%1 no puede crear %2: elija otra carpeta de instalación o introduzca el usuario que ejecuta los servidores, para que se use sudo</translation>
+    </message>
+    <message>
+        <source>%1 may not use %2, and so cannot start, stop or restart this server: use sudo for that</source>
+        <translation>%1 no puede usar %2, por lo que no puede iniciar, detener ni reiniciar este servidor: use sudo para ello</translation>
+    </message>
+    <message>
+        <source>%1 may not write in %2: make this user the owner of that folder</source>
+        <translation>%1 no puede escribir en %2: haga que este usuario sea el propietario de esa carpeta</translation>
+    </message>
+    <message>
+        <source>%1 names, such as %2, do not resolve</source>
+        <translation>%1 nombres, como %2, no se resuelven</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <translation>%1 o %2</translation>
+    </message>
+    <message>
+        <source>%1 resolves to %2 on this host, but is %3 in the plan: correct /etc/hosts</source>
+        <translation>%1 se resuelve como %2 en este host, pero es %3 en el plan: corrija /etc/hosts</translation>
+    </message>
+    <message>
+        <source>%1 starts this server and is left unchanged, but does not contain these options of the node: %2. Add them to the unit</source>
+        <translation>%1 inicia este servidor y no se modifica, pero no contiene estas opciones del nodo: %2. Agréguelas a la unidad</translation>
+    </message>
+    <message>
+        <source>%1 will belong to root, so the server will run as root: choose another user with --owner, or with &quot;Run servers as&quot;</source>
+        <translation>%1 pertenecerá a root, por lo que el servidor se ejecutará como root: elija otro usuario con --owner o con «Ejecutar como»</translation>
+    </message>
+    <message>
+        <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster.closeEventPorts in the plan</source>
+        <translation>%1 dejará de cerrar los puertos de eventos mientras se inicia el servidor: para mantenerlo, establezca cluster.closeEventPorts en el plan</translation>
+    </message>
+    <message>
+        <source>%1 would start the server in %2 at boot: disable it, or change it to %3</source>
+        <translation>%1 iniciaría el servidor en %2 al arrancar: deshabilítela o cámbiela a %3</translation>
+    </message>
+    <message>
+        <source>%1/%2 would still start the server in %3: deploy over SSH or with a bundle, which also change the service</source>
+        <translation>%1/%2 seguiría iniciando el servidor en %3: despliegue por SSH o con un paquete, que también cambian el servicio</translation>
+    </message>
+    <message>
+        <source>%1:%2 cannot be reached (%3): %4</source>
+        <translation>no se puede acceder a %1:%2 (%3): %4</translation>
+    </message>
+    <message>
+        <source>%1:%2 cannot be reached (%3): its name does not resolve to an IPv4 address</source>
+        <translation>no se puede acceder a %1:%2 (%3): su nombre no se resuelve como una dirección IPv4</translation>
+    </message>
+    <message>
+        <source>%1:%2 does not respond (%3): check the firewall, and that the host is running</source>
+        <translation>%1:%2 no responde (%3): compruebe el cortafuegos y que el host esté en ejecución</translation>
+    </message>
+    <message>
+        <source>%1:%2 refuses connections (%3): start that service, or correct the plan</source>
+        <translation>%1:%2 rechaza las conexiones (%3): inicie ese servicio o corrija el plan</translation>
+    </message>
+    <message>
+        <source>Java is missing</source>
+        <translation>falta Java</translation>
+    </message>
+    <message>
+        <source>Spark needs the symbolic link %1, but %2 cannot open %3 as a folder: correct that first</source>
+        <translation>Spark necesita el enlace simbólico %1, pero %2 no puede abrir %3 como carpeta: corrija eso primero</translation>
+    </message>
+    <message>
+        <source>Spark needs the symbolic link %1, but root cannot write in %2: make that folder writable</source>
+        <translation>Spark necesita el enlace simbólico %1, pero root no puede escribir en %2: permita la escritura en esa carpeta</translation>
+    </message>
+    <message>
+        <source>Spark needs the symbolic link %1: run as root first: %2</source>
+        <translation>Spark necesita el enlace simbólico %1: ejecute primero como root: %2</translation>
+    </message>
+    <message>
+        <source>add each name to DNS or /etc/hosts, for example with the line &quot;%1&quot;</source>
+        <translation>agregue cada nombre al DNS o a /etc/hosts, por ejemplo con la línea «%1»</translation>
+    </message>
+    <message>
+        <source>connections to other hosts were not tested: install bash or nc</source>
+        <translation>no se probaron las conexiones a otros hosts: instale bash o nc</translation>
+    </message>
+    <message>
+        <source>create the user %1: it does not exist on this host</source>
+        <translation>cree el usuario %1: no existe en este host</translation>
+    </message>
+    <message>
+        <source>deploy with sudo and without &quot;ssh.service&quot;: false, or add %1 to KillExcludeUsers in logind.conf</source>
+        <translation>despliegue con sudo y sin &quot;ssh.service&quot;: false, o agregue %1 a KillExcludeUsers en logind.conf</translation>
+    </message>
+    <message>
+        <source>getent is missing: names and addresses, including the name of this host, were not looked up</source>
+        <translation>falta getent: no se consultaron los nombres ni las direcciones, incluido el nombre de este host</translation>
+    </message>
+    <message>
+        <source>install a suitable JDK, and set JAVA_HOME for this user, or javaHome in the plan</source>
+        <translation>instale un JDK adecuado y establezca JAVA_HOME para este usuario, o javaHome en el plan</translation>
+    </message>
+    <message>
+        <source>port %1 is in use by another program: %2 needs it</source>
+        <translation>otro programa usa el puerto %1: %2 lo necesita</translation>
+    </message>
+    <message>
+        <source>ps is missing: install procps. Otherwise the launcher may start a second server</source>
+        <translation>falta ps: instale procps. De lo contrario, el script de inicio puede iniciar un segundo servidor</translation>
+    </message>
+    <message>
+        <source>set javaHome in the plan to %1, which has a suitable version</source>
+        <translation>establezca javaHome en el plan en %1, que tiene una versión adecuada</translation>
+    </message>
+    <message>
+        <source>systemd-logind kills the processes of this user at logout, and the server has no systemd unit</source>
+        <translation>systemd-logind termina los procesos de este usuario al cerrar la sesión, y el servidor no tiene una unidad de systemd</translation>
+    </message>
+    <message>
+        <source>the SVN client needs %1/.subversion, which %2 cannot create: create it for this user</source>
+        <translation>el cliente SVN necesita %1/.subversion, que %2 no puede crear: créela para este usuario</translation>
+    </message>
+    <message>
+        <source>the Subversion URL changes, but the server would go on using the old repository. Stop all servers, and copy the repository to its new place with svnadmin dump and load. Then run &quot;svn relocate OLD-URL %1&quot; as %2 in %3, and deploy again. For a new path in the same repository, use svn move and svn switch instead</source>
+        <translation>la URL de Subversion cambia, pero el servidor seguiría usando el repositorio anterior. Detenga todos los servidores y copie el repositorio a su nueva ubicación con svnadmin dump y load. Después ejecute «svn relocate OLD-URL %1» como %2 en %3 y despliegue de nuevo. Para una ruta nueva en el mismo repositorio, use svn move y svn switch</translation>
+    </message>
+    <message>
+        <source>the checks could not be run as %1</source>
+        <translation>no se pudieron ejecutar las comprobaciones como %1</translation>
+    </message>
+    <message>
+        <source>the clock differs by %1 s from that of the deploying computer: use one time server for all hosts</source>
+        <translation>el reloj difiere en %1 s del reloj del equipo que despliega: use un mismo servidor de hora para todos los hosts</translation>
+    </message>
+    <message>
+        <source>the clock is not synchronized: run an NTP client on this host and on all other nodes</source>
+        <translation>el reloj no está sincronizado: ejecute un cliente NTP en este host y en todos los demás nodos</translation>
+    </message>
+    <message>
+        <source>the event ports stay open when %1 starts the server by itself: only the unit of DAS Setup closes them, with systemd 231 or later and without an EnvironmentFile</source>
+        <translation>los puertos de eventos quedan abiertos cuando %1 inicia el servidor por sí misma: solo la unidad de DAS Setup los cierra, con systemd 231 o posterior y sin EnvironmentFile</translation>
+    </message>
+    <message>
+        <source>the heap size is %1 MB of this host&apos;s %2 MB: leave 1 GB for Java itself and the system</source>
+        <translation>el tamaño del heap es de %1 MB de los %2 MB de este host: deje 1 GB para el propio Java y el sistema</translation>
+    </message>
+    <message>
+        <source>the heap size is %1 MB, but this host has %2 MB: add memory, or set a smaller heap size in the plan</source>
+        <translation>el tamaño del heap es de %1 MB, pero este host tiene %2 MB: agregue memoria o establezca un heap menor en el plan</translation>
+    </message>
+    <message>
+        <source>the service %1 must start the server in %2: run this as root</source>
+        <translation>el servicio %1 debe iniciar el servidor en %2: ejecute esto como root</translation>
+    </message>
+    <message>
+        <source>the symbolic link %1 must lead to %2: run this as root</source>
+        <translation>el enlace simbólico %1 debe llevar a %2: ejecute esto como root</translation>
+    </message>
+    <message>
+        <source>this host cannot resolve its own name: add the line &quot;%1&quot; to /etc/hosts</source>
+        <translation>este host no puede resolver su propio nombre: agregue la línea «%1» a /etc/hosts</translation>
+    </message>
+    <message>
+        <source>this host does not have the address %1: is this the bundle of another node?</source>
+        <translation>este host no tiene la dirección %1: ¿es este el paquete de otro nodo?</translation>
+    </message>
+    <message>
+        <source>this server has run before, and its dashboards will not appear in the shared registry: save those that you need, and add them again after the deployment</source>
+        <translation>este servidor ya se ha ejecutado, y sus paneles no aparecerán en el registro compartido: guarde los que necesite y vuelva a agregarlos después del despliegue</translation>
+    </message>
+    <message>
+        <source>this user can open only %1 files: increase nofile to 4096 or more in /etc/security/limits.conf</source>
+        <translation>este usuario solo puede abrir %1 archivos: aumente nofile a 4096 o más en /etc/security/limits.conf</translation>
     </message>
 </context>
 <context>

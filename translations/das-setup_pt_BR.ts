@@ -11122,6 +11122,14 @@
         <source>Stored events were left out of a copy of the index, so searches can miss them</source>
         <translation>Eventos armazenados ficaram fora de uma cópia do índice, e as buscas podem omiti-los</translation>
     </message>
+    <message>
+        <source>This password has no effect if the user database already has an administrator. This command does not connect to it, but `das-setup test` does</source>
+        <translation>Esta senha não tem efeito se o banco de usuários já tiver um administrador. Este comando não se conecta a ele, mas `das-setup test` sim</translation>
+    </message>
+    <message>
+        <source>Enter the administrator&apos;s present password (admin.password), or use a new user database. The plan&apos;s user database already has an administrator, so the saved password would have no effect</source>
+        <translation>Informe a senha atual do administrador (admin.password) ou use um novo banco de usuários. O banco de usuários do plano já tem um administrador, portanto a senha salva não teria efeito</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -14824,6 +14832,257 @@ antes: %2</translation>
     <message>
         <source>Incomplete</source>
         <translation>Incompleto</translation>
+    </message>
+</context>
+<context>
+    <name>node.sh</name>
+    <message>
+        <source>%1 belongs to %2, but the server runs as %3. To change the owner, run: chown -R %3: &apos;%1&apos;</source>
+        <translation>%1 pertence a %2, mas o servidor é executado como %3. Para alterar o proprietário, execute: chown -R %3: &apos;%1&apos;</translation>
+    </message>
+    <message>
+        <source>%1 belongs to root, so the server will run as root: give the folder to another user with chown -R</source>
+        <translation>%1 pertence ao root, portanto o servidor será executado como root: passe a pasta para outro usuário com chown -R</translation>
+    </message>
+    <message>
+        <source>%1 cannot be run by %2</source>
+        <translation>%2 não pode executar %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written: make it writable, or add the names to DNS and set ssh.manageHostsFile to false in the plan</source>
+        <translation>não é possível gravar em %1: permita a gravação, ou adicione os nomes ao DNS e defina ssh.manageHostsFile como false no plano</translation>
+    </message>
+    <message>
+        <source>%1 does not contain the product: unpack the product pack there</source>
+        <translation>%1 não contém o produto: descompacte o pacote do produto nesse local</translation>
+    </message>
+    <message>
+        <source>%1 does not resolve</source>
+        <translation>%1 não é resolvido</translation>
+    </message>
+    <message>
+        <source>%1 exists, but Spark needs a symbolic link to %2 there: move it to another place</source>
+        <translation>%1 existe, mas o Spark precisa de um link simbólico para %2 nesse local: mova-o para outro lugar</translation>
+    </message>
+    <message>
+        <source>%1 exists, but Spark needs a symbolic link to %2 there: move it to another place, or give all analyzers the same installation folder</source>
+        <translation>%1 existe, mas o Spark precisa de um link simbólico para %2 nesse local: mova-o para outro lugar ou use a mesma pasta de instalação em todos os analisadores</translation>
+    </message>
+    <message>
+        <source>%1 has %2 MB free, but %3 MB are needed: free some disk space</source>
+        <translation>%1 tem %2 MB livres, mas são necessários %3 MB: libere espaço em disco</translation>
+    </message>
+    <message>
+        <source>%1 has %2 MB free, but the copy of the index needs %3 MB: free some disk space</source>
+        <translation>%1 tem %2 MB livres, mas a cópia do índice precisa de %3 MB: libere espaço em disco</translation>
+    </message>
+    <message>
+        <source>%1 has %2 MB free: free at least 2 GB for logs, indexes and Spark</source>
+        <translation>%1 tem %2 MB livres: libere pelo menos 2 GB para logs, índices e o Spark</translation>
+    </message>
+    <message>
+        <source>%1 has the name %2 on this host, but %3 in the plan: correct its reverse lookup in DNS or /etc/hosts</source>
+        <translation>%1 tem o nome %2 neste host, mas %3 no plano: corrija a resolução reversa no DNS ou em /etc/hosts</translation>
+    </message>
+    <message>
+        <source>%1 is disabled, and a deployment enables it. To keep it disabled, set ssh.service to false in the plan</source>
+        <translation>%1 está desabilitada, e uma implantação a habilita. Para mantê-la desabilitada, defina ssh.service como false no plano</translation>
+    </message>
+    <message>
+        <source>%1 is inside %2: choose a folder next to it</source>
+        <translation>%1 está dentro de %2: escolha uma pasta ao lado dela</translation>
+    </message>
+    <message>
+        <source>%1 is missing</source>
+        <translation>%1 está ausente</translation>
+    </message>
+    <message>
+        <source>%1 is on a read-only file system: make it writable</source>
+        <translation>%1 está em um sistema de arquivos somente leitura: permita a gravação</translation>
+    </message>
+    <message>
+        <source>%1 is the address of this node in the plan, but does not resolve on this host</source>
+        <translation>%1 é o endereço deste nó no plano, mas não é resolvido neste host</translation>
+    </message>
+    <message>
+        <source>%1 is version %2, but the server needs %3</source>
+        <translation>%1 é a versão %2, mas o servidor precisa de %3</translation>
+    </message>
+    <message>
+        <source>%1 leads to another server, in %2, which may need that link: choose another symbolic link for Spark in the plan</source>
+        <translation>%1 leva a outro servidor, em %2, que pode precisar desse link: escolha outro link simbólico para o Spark no plano</translation>
+    </message>
+    <message>
+        <source>%1 may not create %2: choose another installation folder, or enter the user who runs the servers, so that sudo is used</source>
+        <translation>%1 não pode criar %2: escolha outra pasta de instalação ou informe o usuário que executa os servidores, para que o sudo seja usado</translation>
+    </message>
+    <message>
+        <source>%1 may not use %2, and so cannot start, stop or restart this server: use sudo for that</source>
+        <translation>%1 não pode usar %2 e, portanto, não pode iniciar, parar nem reiniciar este servidor: use o sudo para isso</translation>
+    </message>
+    <message>
+        <source>%1 may not write in %2: make this user the owner of that folder</source>
+        <translation>%1 não pode gravar em %2: torne este usuário o proprietário dessa pasta</translation>
+    </message>
+    <message>
+        <source>%1 names, such as %2, do not resolve</source>
+        <translation>%1 nomes, como %2, não são resolvidos</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <translation>%1 ou %2</translation>
+    </message>
+    <message>
+        <source>%1 resolves to %2 on this host, but is %3 in the plan: correct /etc/hosts</source>
+        <translation>%1 é resolvido como %2 neste host, mas é %3 no plano: corrija /etc/hosts</translation>
+    </message>
+    <message>
+        <source>%1 starts this server and is left unchanged, but does not contain these options of the node: %2. Add them to the unit</source>
+        <translation>%1 inicia este servidor e não é alterada, mas não contém estas opções do nó: %2. Adicione-as à unidade</translation>
+    </message>
+    <message>
+        <source>%1 will belong to root, so the server will run as root: choose another user with --owner, or with &quot;Run servers as&quot;</source>
+        <translation>%1 pertencerá ao root, portanto o servidor será executado como root: escolha outro usuário com --owner ou com &quot;Executar como&quot;</translation>
+    </message>
+    <message>
+        <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster.closeEventPorts in the plan</source>
+        <translation>%1 deixará de fechar as portas de eventos enquanto o servidor inicia: para manter isso, defina cluster.closeEventPorts no plano</translation>
+    </message>
+    <message>
+        <source>%1 would start the server in %2 at boot: disable it, or change it to %3</source>
+        <translation>%1 iniciaria o servidor em %2 na inicialização: desabilite-a ou altere-a para %3</translation>
+    </message>
+    <message>
+        <source>%1/%2 would still start the server in %3: deploy over SSH or with a bundle, which also change the service</source>
+        <translation>%1/%2 continuaria iniciando o servidor em %3: implante por SSH ou com um bundle, que também alteram o serviço</translation>
+    </message>
+    <message>
+        <source>%1:%2 cannot be reached (%3): %4</source>
+        <translation>não é possível acessar %1:%2 (%3): %4</translation>
+    </message>
+    <message>
+        <source>%1:%2 cannot be reached (%3): its name does not resolve to an IPv4 address</source>
+        <translation>não é possível acessar %1:%2 (%3): o nome não é resolvido como um endereço IPv4</translation>
+    </message>
+    <message>
+        <source>%1:%2 does not respond (%3): check the firewall, and that the host is running</source>
+        <translation>%1:%2 não responde (%3): verifique o firewall e se o host está em execução</translation>
+    </message>
+    <message>
+        <source>%1:%2 refuses connections (%3): start that service, or correct the plan</source>
+        <translation>%1:%2 recusa conexões (%3): inicie esse serviço ou corrija o plano</translation>
+    </message>
+    <message>
+        <source>Java is missing</source>
+        <translation>o Java está ausente</translation>
+    </message>
+    <message>
+        <source>Spark needs the symbolic link %1, but %2 cannot open %3 as a folder: correct that first</source>
+        <translation>o Spark precisa do link simbólico %1, mas %2 não pode abrir %3 como pasta: corrija isso primeiro</translation>
+    </message>
+    <message>
+        <source>Spark needs the symbolic link %1, but root cannot write in %2: make that folder writable</source>
+        <translation>o Spark precisa do link simbólico %1, mas o root não pode gravar em %2: permita a gravação nessa pasta</translation>
+    </message>
+    <message>
+        <source>Spark needs the symbolic link %1: run as root first: %2</source>
+        <translation>o Spark precisa do link simbólico %1: execute primeiro como root: %2</translation>
+    </message>
+    <message>
+        <source>add each name to DNS or /etc/hosts, for example with the line &quot;%1&quot;</source>
+        <translation>adicione cada nome ao DNS ou a /etc/hosts, por exemplo com a linha &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>connections to other hosts were not tested: install bash or nc</source>
+        <translation>as conexões com outros hosts não foram testadas: instale bash ou nc</translation>
+    </message>
+    <message>
+        <source>create the user %1: it does not exist on this host</source>
+        <translation>crie o usuário %1: ele não existe neste host</translation>
+    </message>
+    <message>
+        <source>deploy with sudo and without &quot;ssh.service&quot;: false, or add %1 to KillExcludeUsers in logind.conf</source>
+        <translation>implante com sudo e sem &quot;ssh.service&quot;: false, ou adicione %1 a KillExcludeUsers em logind.conf</translation>
+    </message>
+    <message>
+        <source>getent is missing: names and addresses, including the name of this host, were not looked up</source>
+        <translation>o getent está ausente: os nomes e endereços, incluindo o nome deste host, não foram consultados</translation>
+    </message>
+    <message>
+        <source>install a suitable JDK, and set JAVA_HOME for this user, or javaHome in the plan</source>
+        <translation>instale um JDK adequado e defina JAVA_HOME para este usuário, ou javaHome no plano</translation>
+    </message>
+    <message>
+        <source>port %1 is in use by another program: %2 needs it</source>
+        <translation>a porta %1 está em uso por outro programa: %2 precisa dela</translation>
+    </message>
+    <message>
+        <source>ps is missing: install procps. Otherwise the launcher may start a second server</source>
+        <translation>o ps está ausente: instale o procps. Caso contrário, o script de inicialização pode iniciar um segundo servidor</translation>
+    </message>
+    <message>
+        <source>set javaHome in the plan to %1, which has a suitable version</source>
+        <translation>defina javaHome no plano como %1, que tem uma versão adequada</translation>
+    </message>
+    <message>
+        <source>systemd-logind kills the processes of this user at logout, and the server has no systemd unit</source>
+        <translation>o systemd-logind encerra os processos deste usuário no fim da sessão, e o servidor não tem uma unidade do systemd</translation>
+    </message>
+    <message>
+        <source>the SVN client needs %1/.subversion, which %2 cannot create: create it for this user</source>
+        <translation>o cliente SVN precisa de %1/.subversion, que %2 não pode criar: crie-a para este usuário</translation>
+    </message>
+    <message>
+        <source>the Subversion URL changes, but the server would go on using the old repository. Stop all servers, and copy the repository to its new place with svnadmin dump and load. Then run &quot;svn relocate OLD-URL %1&quot; as %2 in %3, and deploy again. For a new path in the same repository, use svn move and svn switch instead</source>
+        <translation>a URL do Subversion muda, mas o servidor continuaria usando o repositório antigo. Pare todos os servidores e copie o repositório para o novo local com svnadmin dump e load. Depois execute &quot;svn relocate OLD-URL %1&quot; como %2 em %3 e implante novamente. Para um novo caminho no mesmo repositório, use svn move e svn switch</translation>
+    </message>
+    <message>
+        <source>the checks could not be run as %1</source>
+        <translation>não foi possível executar as verificações como %1</translation>
+    </message>
+    <message>
+        <source>the clock differs by %1 s from that of the deploying computer: use one time server for all hosts</source>
+        <translation>o relógio difere em %1 s do relógio do computador que implanta: use um mesmo servidor de horário para todos os hosts</translation>
+    </message>
+    <message>
+        <source>the clock is not synchronized: run an NTP client on this host and on all other nodes</source>
+        <translation>o relógio não está sincronizado: execute um cliente NTP neste host e em todos os outros nós</translation>
+    </message>
+    <message>
+        <source>the event ports stay open when %1 starts the server by itself: only the unit of DAS Setup closes them, with systemd 231 or later and without an EnvironmentFile</source>
+        <translation>as portas de eventos ficam abertas quando %1 inicia o servidor por conta própria: só a unidade do DAS Setup as fecha, com o systemd 231 ou posterior e sem EnvironmentFile</translation>
+    </message>
+    <message>
+        <source>the heap size is %1 MB of this host&apos;s %2 MB: leave 1 GB for Java itself and the system</source>
+        <translation>o tamanho do heap é de %1 MB dos %2 MB deste host: deixe 1 GB para o próprio Java e o sistema</translation>
+    </message>
+    <message>
+        <source>the heap size is %1 MB, but this host has %2 MB: add memory, or set a smaller heap size in the plan</source>
+        <translation>o tamanho do heap é de %1 MB, mas este host tem %2 MB: adicione memória ou defina um heap menor no plano</translation>
+    </message>
+    <message>
+        <source>the service %1 must start the server in %2: run this as root</source>
+        <translation>o serviço %1 deve iniciar o servidor em %2: execute isto como root</translation>
+    </message>
+    <message>
+        <source>the symbolic link %1 must lead to %2: run this as root</source>
+        <translation>o link simbólico %1 deve levar a %2: execute isto como root</translation>
+    </message>
+    <message>
+        <source>this host cannot resolve its own name: add the line &quot;%1&quot; to /etc/hosts</source>
+        <translation>este host não consegue resolver o próprio nome: adicione a linha &quot;%1&quot; a /etc/hosts</translation>
+    </message>
+    <message>
+        <source>this host does not have the address %1: is this the bundle of another node?</source>
+        <translation>este host não tem o endereço %1: este é o bundle de outro nó?</translation>
+    </message>
+    <message>
+        <source>this server has run before, and its dashboards will not appear in the shared registry: save those that you need, and add them again after the deployment</source>
+        <translation>este servidor já foi executado, e os dashboards dele não aparecerão no registro compartilhado: salve os necessários e adicione-os novamente após a implantação</translation>
+    </message>
+    <message>
+        <source>this user can open only %1 files: increase nofile to 4096 or more in /etc/security/limits.conf</source>
+        <translation>este usuário só pode abrir %1 arquivos: aumente nofile para 4096 ou mais em /etc/security/limits.conf</translation>
     </message>
 </context>
 <context>

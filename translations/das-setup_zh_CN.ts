@@ -11084,6 +11084,14 @@
         <source>Stored events were left out of a copy of the index, so searches can miss them</source>
         <translation>已存储的事件未写入索引的一个副本，搜索可能遗漏它们</translation>
     </message>
+    <message>
+        <source>This password has no effect if the user database already has an administrator. This command does not connect to it, but `das-setup test` does</source>
+        <translation>如果用户数据库中已有管理员，此密码将不起作用。此命令不会连接该数据库，但 `das-setup test` 会</translation>
+    </message>
+    <message>
+        <source>Enter the administrator&apos;s present password (admin.password), or use a new user database. The plan&apos;s user database already has an administrator, so the saved password would have no effect</source>
+        <translation>请输入管理员的当前密码（admin.password），或使用新的用户数据库。方案的用户数据库中已有管理员，因此已保存的密码不会起作用</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -14724,6 +14732,257 @@ before: %2</source>
     <message>
         <source>Incomplete</source>
         <translation>未完成</translation>
+    </message>
+</context>
+<context>
+    <name>node.sh</name>
+    <message>
+        <source>%1 belongs to %2, but the server runs as %3. To change the owner, run: chown -R %3: &apos;%1&apos;</source>
+        <translation>%1 属于 %2，但服务器以 %3 身份运行。要更改所有者，请运行：chown -R %3: &apos;%1&apos;</translation>
+    </message>
+    <message>
+        <source>%1 belongs to root, so the server will run as root: give the folder to another user with chown -R</source>
+        <translation>%1 属于 root，因此服务器将以 root 身份运行：请用 chown -R 将该文件夹交给其他用户</translation>
+    </message>
+    <message>
+        <source>%1 cannot be run by %2</source>
+        <translation>%2 无法运行 %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written: make it writable, or add the names to DNS and set ssh.manageHostsFile to false in the plan</source>
+        <translation>无法写入 %1：请使其可写，或将这些名称添加到 DNS，并在方案中将 ssh.manageHostsFile 设为 false</translation>
+    </message>
+    <message>
+        <source>%1 does not contain the product: unpack the product pack there</source>
+        <translation>%1 中没有该产品：请将产品包解压到该处</translation>
+    </message>
+    <message>
+        <source>%1 does not resolve</source>
+        <translation>无法解析 %1</translation>
+    </message>
+    <message>
+        <source>%1 exists, but Spark needs a symbolic link to %2 there: move it to another place</source>
+        <translation>%1 已存在，但 Spark 需要在该处有一个指向 %2 的符号链接：请将其移到别处</translation>
+    </message>
+    <message>
+        <source>%1 exists, but Spark needs a symbolic link to %2 there: move it to another place, or give all analyzers the same installation folder</source>
+        <translation>%1 已存在，但 Spark 需要在该处有一个指向 %2 的符号链接：请将其移到别处，或让所有分析器使用同一安装文件夹</translation>
+    </message>
+    <message>
+        <source>%1 has %2 MB free, but %3 MB are needed: free some disk space</source>
+        <translation>%1 有 %2 MB 可用空间，但需要 %3 MB：请释放磁盘空间</translation>
+    </message>
+    <message>
+        <source>%1 has %2 MB free, but the copy of the index needs %3 MB: free some disk space</source>
+        <translation>%1 有 %2 MB 可用空间，但索引的副本需要 %3 MB：请释放磁盘空间</translation>
+    </message>
+    <message>
+        <source>%1 has %2 MB free: free at least 2 GB for logs, indexes and Spark</source>
+        <translation>%1 有 %2 MB 可用空间：请为日志、索引和 Spark 释放至少 2 GB</translation>
+    </message>
+    <message>
+        <source>%1 has the name %2 on this host, but %3 in the plan: correct its reverse lookup in DNS or /etc/hosts</source>
+        <translation>%1 在此主机上的名称是 %2，但在方案中是 %3：请在 DNS 或 /etc/hosts 中更正其反向解析</translation>
+    </message>
+    <message>
+        <source>%1 is disabled, and a deployment enables it. To keep it disabled, set ssh.service to false in the plan</source>
+        <translation>%1 已禁用，部署会将其启用。要保持禁用，请在方案中将 ssh.service 设为 false</translation>
+    </message>
+    <message>
+        <source>%1 is inside %2: choose a folder next to it</source>
+        <translation>%1 位于 %2 之内：请选择与其同级的文件夹</translation>
+    </message>
+    <message>
+        <source>%1 is missing</source>
+        <translation>缺少 %1</translation>
+    </message>
+    <message>
+        <source>%1 is on a read-only file system: make it writable</source>
+        <translation>%1 位于只读文件系统上：请使其可写</translation>
+    </message>
+    <message>
+        <source>%1 is the address of this node in the plan, but does not resolve on this host</source>
+        <translation>%1 是此节点在方案中的地址，但在此主机上无法解析</translation>
+    </message>
+    <message>
+        <source>%1 is version %2, but the server needs %3</source>
+        <translation>%1 的版本是 %2，但服务器需要 %3</translation>
+    </message>
+    <message>
+        <source>%1 leads to another server, in %2, which may need that link: choose another symbolic link for Spark in the plan</source>
+        <translation>%1 指向位于 %2 的另一台服务器，它可能需要该链接：请在方案中为 Spark 选择其他符号链接</translation>
+    </message>
+    <message>
+        <source>%1 may not create %2: choose another installation folder, or enter the user who runs the servers, so that sudo is used</source>
+        <translation>%1 无权创建 %2：请选择其他安装文件夹，或输入运行服务器的用户，以便使用 sudo</translation>
+    </message>
+    <message>
+        <source>%1 may not use %2, and so cannot start, stop or restart this server: use sudo for that</source>
+        <translation>%1 无权使用 %2，因此无法启动、停止或重启此服务器：请使用 sudo</translation>
+    </message>
+    <message>
+        <source>%1 may not write in %2: make this user the owner of that folder</source>
+        <translation>%1 无权写入 %2：请将此用户设为该文件夹的所有者</translation>
+    </message>
+    <message>
+        <source>%1 names, such as %2, do not resolve</source>
+        <translation>有 %1 个名称无法解析，例如 %2</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <translation>%1 或 %2</translation>
+    </message>
+    <message>
+        <source>%1 resolves to %2 on this host, but is %3 in the plan: correct /etc/hosts</source>
+        <translation>%1 在此主机上解析为 %2，但在方案中是 %3：请更正 /etc/hosts</translation>
+    </message>
+    <message>
+        <source>%1 starts this server and is left unchanged, but does not contain these options of the node: %2. Add them to the unit</source>
+        <translation>%1 用于启动此服务器且不会被更改，但其中缺少该节点的以下选项：%2。请将它们添加到该单元</translation>
+    </message>
+    <message>
+        <source>%1 will belong to root, so the server will run as root: choose another user with --owner, or with &quot;Run servers as&quot;</source>
+        <translation>%1 将属于 root，因此服务器将以 root 身份运行：请用 --owner 或“服务器运行用户”选择其他用户</translation>
+    </message>
+    <message>
+        <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster.closeEventPorts in the plan</source>
+        <translation>%1 将不再在服务器启动期间关闭事件端口：要保留此行为，请在方案中设置 cluster.closeEventPorts</translation>
+    </message>
+    <message>
+        <source>%1 would start the server in %2 at boot: disable it, or change it to %3</source>
+        <translation>%1 会在开机时启动 %2 中的服务器：请将其禁用，或改为 %3</translation>
+    </message>
+    <message>
+        <source>%1/%2 would still start the server in %3: deploy over SSH or with a bundle, which also change the service</source>
+        <translation>%1/%2 仍会启动 %3 中的服务器：请通过 SSH 或节点包部署，这两种方式也会更改服务</translation>
+    </message>
+    <message>
+        <source>%1:%2 cannot be reached (%3): %4</source>
+        <translation>无法访问 %1:%2（%3）：%4</translation>
+    </message>
+    <message>
+        <source>%1:%2 cannot be reached (%3): its name does not resolve to an IPv4 address</source>
+        <translation>无法访问 %1:%2（%3）：其名称无法解析为 IPv4 地址</translation>
+    </message>
+    <message>
+        <source>%1:%2 does not respond (%3): check the firewall, and that the host is running</source>
+        <translation>%1:%2 没有响应（%3）：请检查防火墙以及该主机是否在运行</translation>
+    </message>
+    <message>
+        <source>%1:%2 refuses connections (%3): start that service, or correct the plan</source>
+        <translation>%1:%2 拒绝连接（%3）：请启动该服务，或更正方案</translation>
+    </message>
+    <message>
+        <source>Java is missing</source>
+        <translation>缺少 Java</translation>
+    </message>
+    <message>
+        <source>Spark needs the symbolic link %1, but %2 cannot open %3 as a folder: correct that first</source>
+        <translation>Spark 需要符号链接 %1，但 %2 无法将 %3 作为文件夹打开：请先更正此问题</translation>
+    </message>
+    <message>
+        <source>Spark needs the symbolic link %1, but root cannot write in %2: make that folder writable</source>
+        <translation>Spark 需要符号链接 %1，但 root 无法写入 %2：请使该文件夹可写</translation>
+    </message>
+    <message>
+        <source>Spark needs the symbolic link %1: run as root first: %2</source>
+        <translation>Spark 需要符号链接 %1：请先以 root 身份运行：%2</translation>
+    </message>
+    <message>
+        <source>add each name to DNS or /etc/hosts, for example with the line &quot;%1&quot;</source>
+        <translation>请将每个名称添加到 DNS 或 /etc/hosts，例如添加“%1”这一行</translation>
+    </message>
+    <message>
+        <source>connections to other hosts were not tested: install bash or nc</source>
+        <translation>未测试与其他主机的连接：请安装 bash 或 nc</translation>
+    </message>
+    <message>
+        <source>create the user %1: it does not exist on this host</source>
+        <translation>请创建用户 %1：此主机上没有该用户</translation>
+    </message>
+    <message>
+        <source>deploy with sudo and without &quot;ssh.service&quot;: false, or add %1 to KillExcludeUsers in logind.conf</source>
+        <translation>请使用 sudo 部署且不要设置 &quot;ssh.service&quot;: false，或将 %1 添加到 logind.conf 的 KillExcludeUsers 中</translation>
+    </message>
+    <message>
+        <source>getent is missing: names and addresses, including the name of this host, were not looked up</source>
+        <translation>缺少 getent：未查询名称和地址，包括此主机的名称</translation>
+    </message>
+    <message>
+        <source>install a suitable JDK, and set JAVA_HOME for this user, or javaHome in the plan</source>
+        <translation>请安装合适的 JDK，并为此用户设置 JAVA_HOME，或在方案中设置 javaHome</translation>
+    </message>
+    <message>
+        <source>port %1 is in use by another program: %2 needs it</source>
+        <translation>端口 %1 已被其他程序占用：%2 需要该端口</translation>
+    </message>
+    <message>
+        <source>ps is missing: install procps. Otherwise the launcher may start a second server</source>
+        <translation>缺少 ps：请安装 procps，否则启动脚本可能会启动第二个服务器</translation>
+    </message>
+    <message>
+        <source>set javaHome in the plan to %1, which has a suitable version</source>
+        <translation>请在方案中将 javaHome 设为 %1，其版本合适</translation>
+    </message>
+    <message>
+        <source>systemd-logind kills the processes of this user at logout, and the server has no systemd unit</source>
+        <translation>systemd-logind 会在注销时终止此用户的进程，而该服务器没有 systemd 单元</translation>
+    </message>
+    <message>
+        <source>the SVN client needs %1/.subversion, which %2 cannot create: create it for this user</source>
+        <translation>SVN 客户端需要 %1/.subversion，但 %2 无法创建它：请为此用户创建该文件夹</translation>
+    </message>
+    <message>
+        <source>the Subversion URL changes, but the server would go on using the old repository. Stop all servers, and copy the repository to its new place with svnadmin dump and load. Then run &quot;svn relocate OLD-URL %1&quot; as %2 in %3, and deploy again. For a new path in the same repository, use svn move and svn switch instead</source>
+        <translation>Subversion URL 已更改，但服务器会继续使用旧仓库。请停止所有服务器，并用 svnadmin dump 和 load 将仓库复制到新位置。然后以 %2 身份在 %3 中运行“svn relocate OLD-URL %1”，再重新部署。如果是同一仓库中的新路径，请改用 svn move 和 svn switch</translation>
+    </message>
+    <message>
+        <source>the checks could not be run as %1</source>
+        <translation>无法以 %1 身份运行检查</translation>
+    </message>
+    <message>
+        <source>the clock differs by %1 s from that of the deploying computer: use one time server for all hosts</source>
+        <translation>时钟与执行部署的计算机相差 %1 秒：请让所有主机使用同一时间服务器</translation>
+    </message>
+    <message>
+        <source>the clock is not synchronized: run an NTP client on this host and on all other nodes</source>
+        <translation>时钟未同步：请在此主机和所有其他节点上运行 NTP 客户端</translation>
+    </message>
+    <message>
+        <source>the event ports stay open when %1 starts the server by itself: only the unit of DAS Setup closes them, with systemd 231 or later and without an EnvironmentFile</source>
+        <translation>当 %1 自行启动服务器时，事件端口会保持开放：只有 DAS Setup 的单元才会关闭它们，且需要 systemd 231 或更高版本，并且没有 EnvironmentFile</translation>
+    </message>
+    <message>
+        <source>the heap size is %1 MB of this host&apos;s %2 MB: leave 1 GB for Java itself and the system</source>
+        <translation>堆大小为 %1 MB，而此主机共有 %2 MB：请为 Java 本身和系统留出 1 GB</translation>
+    </message>
+    <message>
+        <source>the heap size is %1 MB, but this host has %2 MB: add memory, or set a smaller heap size in the plan</source>
+        <translation>堆大小为 %1 MB，但此主机只有 %2 MB：请增加内存，或在方案中设置更小的堆大小</translation>
+    </message>
+    <message>
+        <source>the service %1 must start the server in %2: run this as root</source>
+        <translation>服务 %1 必须启动 %2 中的服务器：请以 root 身份运行</translation>
+    </message>
+    <message>
+        <source>the symbolic link %1 must lead to %2: run this as root</source>
+        <translation>符号链接 %1 必须指向 %2：请以 root 身份运行</translation>
+    </message>
+    <message>
+        <source>this host cannot resolve its own name: add the line &quot;%1&quot; to /etc/hosts</source>
+        <translation>此主机无法解析自己的名称：请将“%1”这一行添加到 /etc/hosts</translation>
+    </message>
+    <message>
+        <source>this host does not have the address %1: is this the bundle of another node?</source>
+        <translation>此主机没有地址 %1：这是否是其他节点的节点包？</translation>
+    </message>
+    <message>
+        <source>this server has run before, and its dashboards will not appear in the shared registry: save those that you need, and add them again after the deployment</source>
+        <translation>此服务器曾经运行过，其仪表板不会出现在共享注册表中：请保存所需的仪表板，并在部署后重新添加</translation>
+    </message>
+    <message>
+        <source>this user can open only %1 files: increase nofile to 4096 or more in /etc/security/limits.conf</source>
+        <translation>此用户只能打开 %1 个文件：请在 /etc/security/limits.conf 中将 nofile 提高到 4096 或以上</translation>
     </message>
 </context>
 <context>

@@ -2,6 +2,9 @@
 
 #include "plan/storedplan.h"
 
+#include <QCoreApplication>
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <ranges>
 
@@ -14,6 +17,36 @@ using Record = QList<KeyValueLine>;
 KeyValueLine splitKeyValue(const QString &line)
 {
     return {line.section(u'=', 0, 0), line.section(u'=', 1)};
+}
+
+/// Returns `text` with each match of `pattern` replaced by what `replacement` returns for the first
+/// group of the match.
+QString withMatchesReplaced(const QString &text, const QRegularExpression &pattern,
+                            const auto &replacement)
+{
+    QString result;
+    qsizetype end = 0;
+    for (const QRegularExpressionMatch &match : pattern.globalMatch(text)) {
+        result += text.sliced(end, match.capturedStart() - end) + replacement(match.captured(1));
+        end = match.capturedEnd();
+    }
+    return result + text.sliced(end);
+}
+
+/// Words the messages that node.sh has printed as a key and its values, in the user's language.
+/// resources/node/README.md describes the format, under "Translated messages".
+QString withMessagesTranslated(const QString &text)
+{
+    static const QRegularExpression messagePattern(uR"(\x02([^\x02\x03]*)\x03)"_s);
+    static const QRegularExpression placeholderPattern(u"%([1-9])"_s);
+    const QString result = withMatchesReplaced(text, messagePattern, [](const QString &message) {
+        const QStringList fields = message.split(u'\t');
+        return withMatchesReplaced(
+            QCoreApplication::translate("node.sh", fields.first().toUtf8().constData()),
+            placeholderPattern,
+            [&fields](const QString &number) { return fields.value(number.toInt()); });
+    });
+    return result == text ? text : withMessagesTranslated(result); // A value can be a message.
 }
 
 QString recordValue(const Record &record, QLatin1StringView key)
@@ -201,6 +234,8 @@ QList<KeyValueLine> parseKeyValueOutput(const QByteArray &output)
     for (QString line : QString::fromUtf8(output).split(u'\n')) {
         if (line.endsWith(u'\r')) // The command ran in a terminal, because sudo required one.
             line.chop(1);
+        if (line.startsWith("failed="_L1) || line.startsWith("warning="_L1))
+            line = withMessagesTranslated(line);
         if (line.contains(u'='))
             lines.append(splitKeyValue(line));
     }

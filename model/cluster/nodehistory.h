@@ -128,7 +128,7 @@ struct KeyValueLine {
 };
 
 /// Returns the key=value lines in the machine-readable output of the helper script node.sh. Lines
-/// of any other form are ignored.
+/// of any other form are ignored. The results of the host check are translated.
 QList<KeyValueLine> parseKeyValueOutput(const QByteArray &output);
 
 /// Returns the values of all lines with `key`, in their order.

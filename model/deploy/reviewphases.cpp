@@ -73,7 +73,7 @@ NodeCommandLine hostCheckCommand(const DeploymentRun &run, const QString &node)
     // The unpacked product needs more space than its zip, but less than twice as much.
     if (state.needsProductUnpacked)
         requiredFreeMegabytes += 2 * QFileInfo(run.work.source).size() / kBytesPerMegabyte;
-    QStringList arguments{u"check"_s, u"--free-megabytes"_s,
+    QStringList arguments{u"check"_s, u"--message-keys"_s, u"--free-megabytes"_s,
                           QString::number(requiredFreeMegabytes)};
     // Skip the check of the host's prerequisites if the user has turned it off. A deployment also
     // skips it for a server that is already running. A check-only run does not.

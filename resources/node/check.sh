@@ -5,18 +5,19 @@ print_result() { # RESULT TEXT
     if [ -n "$porcelain" ]; then say "$1=$2"; else printf '%-8s %s\n' "$1" "$2"; fi
 }
 passed() { print_result ok "$*"; }
-warned() { print_result warning "$*"; }
-failed() { print_result failed "$*"; }
+# These two functions take the arguments of format_message.
+warned() { print_result warning "$(format_message "$@")"; }
+failed() { print_result failed "$(format_message "$@")"; }
 
 # Succeeds if FOLDER contains a Java that the product supports. Sets `version` to its version. Otherwise, sets `java_problem`.
 is_suitable_java() { # FOLDER
     java=$1/bin/java
     if [ -z "$1" ]; then
-        java_problem="Java is missing"
+        java_problem=$(format_message "Java is missing")
     elif [ ! -f "$java" ]; then
-        java_problem="$java is missing"
+        java_problem=$(format_message "%1 is missing" "$java")
     elif ! java_output=$("$java" -version 2>&1); then
-        java_problem="$java cannot be run by $(id -un)"
+        java_problem=$(format_message "%1 cannot be run by %2" "$java" "$(id -un)")
     else
         version=${java_output#* version \"} && version=${version%%\"*}
         for accepted in $java_versions; do
@@ -24,7 +25,9 @@ is_suitable_java() { # FOLDER
             "$accepted" | "$accepted"[._-]*) return 0 ;;
             esac
         done
-        java_problem="$java is version $version, but the server needs $(say "$java_versions" | sed 's/ / or /g')"
+        needed_versions=${java_versions##* }
+        [ "$needed_versions" = "$java_versions" ] || needed_versions=$(format_message "%1 or %2" "${java_versions% *}" "$needed_versions")
+        java_problem=$(format_message "%1 is version %2, but the server needs %3" "$java" "$version" "$needed_versions")
     fi
     return 1
 }
@@ -47,12 +50,13 @@ check_java() {
     suitable_java=$(print_suitable_java)
     [ -z "$suitable_java" ] || report suitable_java "$suitable_java"
     if [ -z "$suitable_java" ]; then
-        failed "$java_problem: install a suitable JDK, and set JAVA_HOME for this user, or javaHome in the plan"
+        java_advice=$(format_message "install a suitable JDK, and set JAVA_HOME for this user, or javaHome in the plan")
     elif [ -n "$porcelain" ]; then
-        failed "$java_problem: set javaHome in the plan to $suitable_java, which has a suitable version"
+        java_advice=$(format_message "set javaHome in the plan to %1, which has a suitable version" "$suitable_java")
     else
-        failed "$java_problem: use $suitable_java, by adding --java-home $suitable_java to each command"
+        java_advice="use $suitable_java, by adding --java-home $suitable_java to each command"
     fi
+    print_result failed "$java_problem: $java_advice"
 }
 
 # Refuses to start a server with a Java that it cannot run on. A deployment has checked that already.
@@ -73,9 +77,9 @@ check_space() { # FOLDER
     free=$(print_free_megabytes "$1")
     report free_megabytes "$free"
     if [ "$free" -lt "${needed_megabytes:-0}" ]; then
-        failed "$1 has $free MB free, but $needed_megabytes MB are needed: free some disk space"
+        failed "%1 has %2 MB free, but %3 MB are needed: free some disk space" "$1" "$free" "$needed_megabytes"
     elif [ "$free" -lt 2048 ]; then
-        warned "$1 has $free MB free: free at least 2 GB for logs, indexes and Spark"
+        warned "%1 has %2 MB free: free at least 2 GB for logs, indexes and Spark" "$1" "$free"
     else
         passed "$1 has $free MB free"
     fi
@@ -84,18 +88,18 @@ check_space() { # FOLDER
 # Checks whether a missing installation folder can be created. The function runs as the user who would create it.
 check_missing_home() {
     if [ -z "$is_for_deployment" ]; then
-        failed "$home does not contain the product: unpack the product pack there"
+        failed "%1 does not contain the product: unpack the product pack there" "$home"
     elif can_create_home; then
         check_space "$parent_folder"
     elif [ "$user" = 0 ]; then
-        failed "$(home=$parent_folder && find_owner && call_as_owner explain_unwritable "$parent_folder")"
+        print_result failed "$(home=$parent_folder && find_owner && call_as_owner explain_unwritable "$parent_folder")"
     else
-        failed "$account may not create $home: choose another installation folder, or enter the user who runs the servers, so that sudo is used"
+        failed "%1 may not create %2: choose another installation folder, or enter the user who runs the servers, so that sudo is used" "$account" "$home"
     fi
 }
 
 check_present_home() {
-    if [ -w "$home" ]; then check_space "$home"; else failed "$(explain_unwritable "$home")"; fi
+    if [ -w "$home" ]; then check_space "$home"; else print_result failed "$(explain_unwritable "$home")"; fi
 }
 
 check_link() { # LINK KIND
@@ -103,7 +107,7 @@ check_link() { # LINK KIND
     case $link_state-$is_for_deployment in
     ready-*) passed "$1, which Spark needs, exists" ;;
     missing-1) passed "the symbolic link $1 will be created" ;;
-    *) failed "$link_advice" ;;
+    *) print_result failed "$link_advice" ;;
     esac
 }
 
@@ -112,7 +116,7 @@ check_link() { # LINK KIND
 check_subversion() {
     user_home=$(getent passwd "$user" 2>/dev/null | cut -d : -f 6)
     if [ "$synchronizes" = 1 ] && [ -n "$user_home" ] && [ ! -w "$user_home" ] && [ ! -w "$user_home/.subversion" ]; then
-        warned "the SVN client needs $user_home/.subversion, which $(id -un) cannot create: create it for this user"
+        warned "the SVN client needs %1/.subversion, which %2 cannot create: create it for this user" "$user_home" "$(id -un)"
     fi
 }
 
@@ -138,16 +142,16 @@ check_memory() {
     if [ -z "$memory" ]; then
         return
     elif [ "$heap" -ge "$memory" ]; then
-        failed "the heap size is $heap MB, but this host has $memory MB: add memory, or set a smaller heap size in the plan"
+        failed "the heap size is %1 MB, but this host has %2 MB: add memory, or set a smaller heap size in the plan" "$heap" "$memory"
     elif [ $((heap + 1024)) -gt "$memory" ]; then
-        warned "the heap size is $heap MB of this host's $memory MB: leave 1 GB for Java itself and the system"
+        warned "the heap size is %1 MB of this host's %2 MB: leave 1 GB for Java itself and the system" "$heap" "$memory"
     fi
 }
 
 check_limits() {
     open_files=$(awk '/^Max open files/ { print $4 }' /proc/self/limits)
     if [ "$open_files" != unlimited ] && [ "$open_files" -lt 4096 ]; then
-        warned "this user can open only $open_files files: increase nofile to 4096 or more in /etc/security/limits.conf"
+        warned "this user can open only %1 files: increase nofile to 4096 or more in /etc/security/limits.conf" "$open_files"
     fi
     if ! command -v ps >/dev/null; then
         warned "ps is missing: install procps. Otherwise the launcher may start a second server"
@@ -176,11 +180,11 @@ address_of() { # NAME
 check_address() {
     own_address=$(lookup "$address")
     if [ -z "$own_address" ]; then
-        failed "$address is the address of this node in the plan, but does not resolve on this host"
+        failed "%1 is the address of this node in the plan, but does not resolve on this host" "$address"
     elif awk '/32 host LOCAL/ { print found } { found = $2 }' /proc/net/fib_trie | grep -q -x -F "$own_address"; then
         passed "this host has the address $address"
     else
-        failed "this host does not have the address $address: is this the bundle of another node?"
+        failed "this host does not have the address %1: is this the bundle of another node?" "$address"
     fi
 }
 
@@ -188,15 +192,15 @@ check_address() {
 # other nodes it is only a warning (facts: spark, own host name).
 check_own_name() {
     host_name=$(uname -n)
-    advice="this host cannot resolve its own name: add the line \"${own_address:-$address} $host_name\" to /etc/hosts"
+    advice=$(format_message "this host cannot resolve its own name: add the line \"%1\" to /etc/hosts" "${own_address:-$address} $host_name")
     if [ -n "$(lookup "$host_name")" ]; then
         passed "the name of this host, $host_name, resolves to an address"
     elif [ -n "$manages_hosts" ]; then
         passed "the name of this host, $host_name, will be added to the hosts file"
     elif [ "$runs_spark" = 1 ]; then
-        failed "$advice"
+        print_result failed "$advice"
     else
-        warned "$advice"
+        print_result warning "$advice"
     fi
 }
 
@@ -208,7 +212,8 @@ check_reverse_lookup() { # ADDRESS NAMES
         '' | *" $name "*) return ;;
         esac
     done
-    warned "$1 has the name${reverse_names% } on this host, but $2 in the plan: correct its reverse lookup in DNS or /etc/hosts"
+    reverse_names=${reverse_names# }
+    warned "%1 has the name %2 on this host, but %3 in the plan: correct its reverse lookup in DNS or /etc/hosts" "$1" "${reverse_names% }" "$2"
 }
 
 check_names() {
@@ -222,7 +227,7 @@ check_names() {
                 unresolved_count=$((unresolved_count + 1)) first_unresolved=${first_unresolved:-$name}
                 first_address=${first_address:-$expected}
             else
-                failed "$name resolves to $found on this host, but is $expected in the plan: correct /etc/hosts"
+                failed "%1 resolves to %2 on this host, but is %3 in the plan: correct /etc/hosts" "$name" "$found" "$expected"
             fi
         done
         [ -z "$names" ] || check_reverse_lookup "$expected" "$names"
@@ -230,11 +235,12 @@ check_names() {
 $hosts_lines
 LINES
     names_advice='add the lines of das-setup/hosts to /etc/hosts' # Only a node bundle has that file.
-    [ -z "$porcelain" ] || names_advice="add each name to DNS or /etc/hosts, for example with the line \"$first_address $first_unresolved\""
+    [ -z "$porcelain" ] || [ "$unresolved_count" = 0 ] ||
+        names_advice=$(format_message "add each name to DNS or /etc/hosts, for example with the line \"%1\"" "$first_address $first_unresolved")
     case $unresolved_count in
     0) ;;
-    1) failed "$first_unresolved does not resolve: $names_advice" ;;
-    *) failed "$unresolved_count names, such as $first_unresolved, do not resolve: $names_advice" ;;
+    1) print_result failed "$(format_message "%1 does not resolve" "$first_unresolved"): $names_advice" ;;
+    *) print_result failed "$(format_message "%1 names, such as %2, do not resolve" "$unresolved_count" "$first_unresolved"): $names_advice" ;;
     esac
     [ "$correct_count" = 0 ] || passed "$correct_count names resolve to their addresses"
 }
@@ -256,7 +262,7 @@ check_ports() {
 
 check_port() { # PORT PURPOSE
     case $used_ports in
-    *" $(printf %04X "$1") "*) failed "port $1 is in use by another program: $2 needs it" ;;
+    *" $(printf %04X "$1") "*) failed "port %1 is in use by another program: %2 needs it" "$1" "$2" ;;
     esac
 }
 
@@ -272,10 +278,11 @@ check_connection() { # service|peer HOST PORT PURPOSE
     case $1-$answer in
     service-open) passed "$2:$3 responds ($4)" ;;
     peer-open | peer-refused) passed "$2:$3 can be reached ($4)" ;;
-    service-refused) failed "$2:$3 refuses connections ($4): start that service, or correct the plan" ;;
-    *-silent) failed "$2:$3 does not respond ($4): check the firewall, and that the host is running" ;;
+    service-refused) failed "%1:%2 refuses connections (%3): start that service, or correct the plan" "$2" "$3" "$4" ;;
+    *-silent) failed "%1:%2 does not respond (%3): check the firewall, and that the host is running" "$2" "$3" "$4" ;;
+    *-unresolved) failed "%1:%2 cannot be reached (%3): its name does not resolve to an IPv4 address" "$2" "$3" "$4" ;;
     *-untested) warned "connections to other hosts were not tested: install bash or nc" ;;
-    *) failed "$2:$3 cannot be reached ($4): $answer" ;;
+    *) failed "%1:%2 cannot be reached (%3): %4" "$2" "$3" "$4" "$answer" ;;
     esac
 }
 
@@ -313,17 +320,17 @@ check_clock() {
     [ -n "$controller_time" ] || return 0
     offset=$(($(date +%s) - controller_time))
     if [ "$offset" -le -30 ] || [ "$offset" -ge 90 ]; then
-        failed "the clock differs by ${offset#-} s from that of the deploying computer: use one time server for all hosts"
+        failed "the clock differs by %1 s from that of the deploying computer: use one time server for all hosts" "${offset#-}"
     fi
 }
 
 # Sets `account` to the user who runs the server. Fails if that user cannot be used.
 check_server_user() {
     if [ -n "$wanted_owner" ] && ! id -u -- "$wanted_owner" >/dev/null 2>&1; then
-        failed "create the user $wanted_owner: it does not exist on this host"
+        failed "create the user %1: it does not exist on this host" "$wanted_owner"
         return 1
     elif [ -z "$is_missing" ] && [ "${wanted_owner:-$account}" != "$account" ]; then
-        failed "$home belongs to $account, but the server runs as $wanted_owner. To change the owner, run: chown -R $wanted_owner: '$home'"
+        failed "%1 belongs to %2, but the server runs as %3. To change the owner, run: chown -R %3: '%1'" "$home" "$account" "$wanted_owner"
         return 1
     elif [ "$user" != 0 ]; then
         account=$(id -un)
@@ -338,9 +345,9 @@ check_root_server() {
     [ "$account_id" = 0 ] || return 0
     report runs_as_root yes
     if [ -n "$is_missing" ]; then
-        warned "$home will belong to root, so the server will run as root: choose another user with --owner, or with \"Run servers as\""
+        warned "%1 will belong to root, so the server will run as root: choose another user with --owner, or with \"Run servers as\"" "$home"
     else
-        warned "$home belongs to root, so the server will run as root: give the folder to another user with chown -R"
+        warned "%1 belongs to root, so the server will run as root: give the folder to another user with chown -R" "$home"
     fi
 }
 
@@ -353,7 +360,7 @@ print_checks() {
     find_if_manages_hosts
     [ -z "$is_missing" ] || check_missing_home
     if [ -n "$manages_hosts" ] && [ ! -w "$hosts_file" ] && ! is_hosts_block_current "$(print_hosts_block)"; then
-        failed "$hosts_file cannot be written: make it writable, or add the names to DNS and set ssh.manageHostsFile to false in the plan"
+        failed "%1 cannot be written: make it writable, or add the names to DNS and set ssh.manageHostsFile to false in the plan" "$hosts_file"
     fi
     each_link check_link
     [ -n "$is_files_only" ] || check_unit
@@ -363,12 +370,12 @@ print_checks() {
         run_in_new_shell "$account_id" "su -s /usr/bin/env -- $account" check_as_server_user # Unlike setpriv, su applies the user's limits.
     else
         call_as_owner check_as_server_user
-    fi || failed "the checks could not be run as $account"
+    fi || failed "the checks could not be run as %1" "$account"
 }
 
 # Prints the results of all host checks, and sets `failure_count`.
 check_host() {
-    results=$(print_checks; uses_planned_repository || failed "$repository_problem")
+    results=$(print_checks; uses_planned_repository || print_result failed "$repository_problem")
     failure_count=$(say "$results" | grep -c '^failed[ =]')
     say "$results"
 }

@@ -9,7 +9,7 @@ shows_members is_for_deployment wanted_owner java_home timeout needed_megabytes 
 replaced_run seen_backup deployment undo_target start_goal index_id awaited_members partners records log_cursor log_texts
 home backups server_home log_file owner account become is_run_by_root is_missing file_table manages_hosts stopped_server
 is_files_only input_size reads_passwords earlier_home planned_home next_home first_synchronization units unit own_unit
-cluster_id stores_plan kept_secrets loss_texts known_working_copy closes_event_ports'
+cluster_id stores_plan kept_secrets loss_texts known_working_copy closes_event_ports reports_message_keys'
 
 trap '' PIPE # The reader of the output can disappear at any time.
 
@@ -95,8 +95,8 @@ existing_parent() {
 # Prints why the current user cannot create files in the folder $1.
 explain_unwritable() { # FOLDER
     case $(ls -d -- "$1" >/dev/null && mkdir -- "$1/.das-setup-test" 2>&1 && rmdir -- "$1/.das-setup-test") in
-    *[Rr]ead-only*) say "$1 is on a read-only file system: make it writable" ;;
-    *) say "$(id -un) may not write in $1: make this user the owner of that folder" ;;
+    *[Rr]ead-only*) format_message "%1 is on a read-only file system: make it writable" "$1" ;;
+    *) format_message "%1 may not write in %2: make this user the owner of that folder" "$(id -un)" "$1" ;;
     esac
 }
 

@@ -20,6 +20,7 @@ read_deployment_option() {
     --finished) is_finished=1 ;;
     --members) shows_members=1 ;;
     --store-plan) stores_plan=1 ;;
+    --message-keys) reports_message_keys=1 ;;
     *)
         [ $# -ge 2 ] || return 1
         word_count=2

@@ -21,17 +21,18 @@ inspect_link() { # LINK KIND
     elif [ "$2" = home ] && [ -r "$1/bin/version.txt" ]; then
         link_state=ready
     elif [ -h "$1" ] && [ -d "$1/repository" ]; then
-        link_advice="$1 leads to another server, in $(readlink -- "$1"), which may need that link: choose another symbolic link for Spark in the plan"
+        link_advice=$(format_message "%1 leads to another server, in %2, which may need that link: choose another symbolic link for Spark in the plan" "$1" "$(readlink -- "$1")")
     elif [ -e "$1" ] || [ -h "$1" ]; then
-        link_advice="$1 exists, but Spark needs a symbolic link to $link_target there: move it to another place"
-        [ "$2" != home ] || link_advice="$link_advice, or give all analyzers the same installation folder"
+        link_advice=$(format_message "%1 exists, but Spark needs a symbolic link to %2 there: move it to another place" "$1" "$link_target")
+        [ "$2" != home ] ||
+            link_advice=$(format_message "%1 exists, but Spark needs a symbolic link to %2 there: move it to another place, or give all analyzers the same installation folder" "$1" "$link_target")
     elif [ ! -d "$link_parent" ] || [ ! -x "$link_parent" ]; then
-        link_advice="Spark needs the symbolic link $1, but $(id -un) cannot open $link_parent as a folder: correct that first"
+        link_advice=$(format_message "Spark needs the symbolic link %1, but %2 cannot open %3 as a folder: correct that first" "$1" "$(id -un)" "$link_parent")
     elif [ ! -w "$link_parent" ] && [ "$user" = 0 ]; then
-        link_advice="Spark needs the symbolic link $1, but root cannot write in $link_parent: make that folder writable"
+        link_advice=$(format_message "Spark needs the symbolic link %1, but root cannot write in %2: make that folder writable" "$1" "$link_parent")
     else
         find_parent "$1"
-        link_advice="Spark needs the symbolic link $1: run as root first: mkdir -p '$parent' && ln -s '$link_target' '$1'"
+        link_advice=$(format_message "Spark needs the symbolic link %1: run as root first: %2" "$1" "mkdir -p '$parent' && ln -s '$link_target' '$1'")
         if [ -w "$link_parent" ] || [ "$is_run_by_root" = 1 ]; then
             link_state=missing
         fi

@@ -137,7 +137,7 @@ enter_current_home() {
 # The following functions prepare a move from $home to $next_home. The server may still be running.
 
 verify_link_is_writable() { # LINK KIND
-    ! is_link_into_home "$1" || [ -w "$(existing_parent "$1")" ] || refuse "the symbolic link $1 must lead to $next_home: run this as root"
+    ! is_link_into_home "$1" || [ -w "$(existing_parent "$1")" ] || refuse "$(format_message "the symbolic link %1 must lead to %2: run this as root" "$1" "$next_home")"
 }
 
 # Refuses a move after which a unit would still start the server in $home. Only root can change the own unit, and a unit of the
@@ -145,12 +145,12 @@ verify_link_is_writable() { # LINK KIND
 verify_units_follow_move() (
     find_units
     if [ -n "$own_unit" ] && [ -n "$is_files_only" ]; then
-        refuse "$unit_folder/$own_unit would still start the server in $home: deploy over SSH or with a bundle, which also change the service"
+        refuse "$(format_message "%1/%2 would still start the server in %3: deploy over SSH or with a bundle, which also change the service" "$unit_folder" "$own_unit" "$home")"
     fi
-    [ "$user" = 0 ] || [ -z "$own_unit" ] || refuse "the service $own_unit must start the server in $next_home: run this as root"
+    [ "$user" = 0 ] || [ -z "$own_unit" ] || refuse "$(format_message "the service %1 must start the server in %2: run this as root" "$own_unit" "$next_home")"
     for other_unit in $units; do
         if [ "$other_unit" != "$own_unit" ] && systemctl -q is-enabled -- "$other_unit" 2>/dev/null && ! names_folder "$other_unit" "$next_home"; then
-            refuse "$other_unit would start the server in $home at boot: disable it, or change it to $next_home"
+            refuse "$(format_message "%1 would start the server in %2 at boot: disable it, or change it to %3" "$other_unit" "$home" "$next_home")"
         fi
     done
 )
@@ -162,20 +162,20 @@ print_data_megabytes() {
 # Checks that the node's data and settings can be copied from $home to the new installation folder $next_home. Exits with an error
 # if, for example, permissions or disk space are lacking.
 verify_move() {
-    case $next_home/ in "$home"/*) refuse "$next_home is inside $home: choose a folder next to it" ;; esac
+    case $next_home/ in "$home"/*) refuse "$(format_message "%1 is inside %2: choose a folder next to it" "$next_home" "$home")" ;; esac
     [ -d "$next_home" ] && next_parent=$next_home || next_parent=$(existing_parent "$next_home")
     [ -w "$next_parent" ] || refuse "$(explain_unwritable "$next_parent")"
     each_link verify_link_is_writable
     verify_units_follow_move || exit
     needed=$(call_as_owner print_data_megabytes) free=$(print_free_megabytes "$next_parent")
-    [ "$free" -gt "$needed" ] || refuse "$next_parent has $free MB free, but the copy of the index needs $needed MB: free some disk space"
+    [ "$free" -gt "$needed" ] || refuse "$(format_message "%1 has %2 MB free, but the copy of the index needs %3 MB: free some disk space" "$next_parent" "$free" "$needed")"
 }
 
 check_move() {
     if reason=$(porcelain=1 next_home=$planned_home && verify_move); then
         passed "$node can move from $home to $planned_home"
     else
-        failed "${reason#error=}"
+        print_result failed "${reason#error=}"
     fi
 }
 

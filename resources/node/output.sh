@@ -10,6 +10,26 @@ report() { # KEY VALUE
     [ -z "${porcelain:-}" ] || say "$1=$2"
 }
 
+# Prints TEXT with %1 to %9 replaced by the values. With --message-keys, it prints TEXT and the values separately, so that DAS Setup
+# can translate the message. packaging/translations.sh extracts the texts, so TEXT must be a literal in double quotes, without variables.
+format_message() ( # TEXT [VALUE...]
+    if [ -n "${reports_message_keys:-}" ]; then
+        printf '\002%s' "$1" && shift
+        [ $# = 0 ] || printf '\t%s' "$@"
+        printf '\003'
+        exit
+    fi
+    rest=$1
+    shift
+    while [ "$rest" != "${rest#*%}" ]; do
+        printf %s "${rest%%%*}"
+        rest=${rest#*%}
+        eval "printf %s \"\$${rest%"${rest#?}"}\""
+        rest=${rest#?}
+    done
+    printf %s "$rest"
+)
+
 note() {
     say "${porcelain:+note=}$*"
 }

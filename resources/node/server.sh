@@ -84,7 +84,7 @@ connect_seconds=10
 # no tool for the test), or an error message.
 connect() { # HOST PORT
     if [ -z "$1" ]; then
-        echo "its name does not resolve to an IPv4 address"
+        echo unresolved
         return
     elif command -v bash >/dev/null && command -v timeout >/dev/null; then
         # Over SSH, bash would read ~/.bashrc, which can take seconds.

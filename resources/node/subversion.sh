@@ -149,8 +149,7 @@ uses_planned_repository() {
     [ "$synchronizes" = 1 ] && [ -z "$is_missing" ] && as_owner test -d "$server_home/$artifact_path/.svn" || return 0
     outdated_copies=$(call_as_owner print_outdated_working_copies)
     [ -n "$outdated_copies" ] || return 0
-    repository_problem="the Subversion URL changes, but the server would go on using the old repository. Stop all servers, and copy the \
-repository to its new place with svnadmin dump and load. Then run \"svn relocate OLD-URL $canonical_svn_url\" as $account in ${outdated_copies% }, \
-and deploy again. For a new path in the same repository, use svn move and svn switch instead"
+    repository_problem=$(format_message "the Subversion URL changes, but the server would go on using the old repository. Stop all servers, and copy the repository to its new place with svnadmin dump and load. Then run \"svn relocate OLD-URL %1\" as %2 in %3, and deploy again. For a new path in the same repository, use svn move and svn switch instead" \
+        "$canonical_svn_url" "$account" "${outdated_copies% }")
     return 1
 }

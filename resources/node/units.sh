@@ -174,7 +174,9 @@ is_session_killed_at_logout() {
     esac
 }
 
-logout_problem='systemd-logind kills the processes of this user at logout, and the server has no systemd unit'
+print_logout_problem() {
+    format_message "systemd-logind kills the processes of this user at logout, and the server has no systemd unit"
+}
 
 # Succeeds if a server that is started now would end with this login session.
 would_end_at_logout() {
@@ -182,14 +184,15 @@ would_end_at_logout() {
 }
 
 explain_logout() {
-    say "$logout_problem: deploy with sudo and without \"ssh.service\": false, or add $session_user to KillExcludeUsers in logind.conf"
+    printf '%s: ' "$(print_logout_problem)"
+    format_message "deploy with sudo and without \"ssh.service\": false, or add %1 to KillExcludeUsers in logind.conf" "$session_user"
 }
 
 # A program logs out as soon as it has started the server, so it is refused. An administrator gets a warning.
 require_server_outlasts_session() {
     would_end_at_logout || return 0
     [ -z "$is_for_deployment" ] || refuse "$(explain_logout)"
-    note "The server will end when you log out, because $logout_problem. Root can create one with \"node.sh service\"."
+    note "The server will end when you log out, because $(print_logout_problem). Root can create one with \"node.sh service\"."
 }
 
 # Warns of the options of the node's start command that the server's unit lacks.
@@ -200,22 +203,22 @@ check_unit_options() {
         say "$unit_lines" | grep -q -w -F -e "$option" || missing_options="$missing_options $option"
     done
     [ -z "$missing_options" ] ||
-        warned "$unit starts this server and is left unchanged, but does not contain these options of the node:$missing_options. Add them to the unit"
+        warned "%1 starts this server and is left unchanged, but does not contain these options of the node: %2. Add them to the unit" "$unit" "${missing_options# }"
 }
 
 check_unit() {
     find_units
     if [ -z "$unit" ]; then
-        [ -z "$is_for_deployment" ] || ! would_end_at_logout || failed "$(explain_logout)"
+        [ -z "$is_for_deployment" ] || ! would_end_at_logout || print_result failed "$(explain_logout)"
     elif ! maintains_own_unit; then
         check_unit_options
     elif [ -n "$wants_service" ] && ! systemctl -q is-enabled -- "$unit"; then
-        warned "$unit is disabled, and a deployment enables it. To keep it disabled, set ssh.service to false in the plan"
+        warned "%1 is disabled, and a deployment enables it. To keep it disabled, set ssh.service to false in the plan" "$unit"
     fi
     if [ -n "$closes_event_ports" ] && [ -n "$unit" ] && ! is_unit_guarding_ports; then
-        warned "the event ports stay open when $unit starts the server by itself: only the unit of DAS Setup closes them, with systemd 231 or later and without an EnvironmentFile"
+        warned "the event ports stay open when %1 starts the server by itself: only the unit of DAS Setup closes them, with systemd 231 or later and without an EnvironmentFile" "$unit"
     elif maintains_own_unit && has_port_guard && ! wants_port_guard; then
-        warned "$unit will no longer close the event ports while the server starts: to keep that, set cluster.closeEventPorts in the plan"
+        warned "%1 will no longer close the event ports while the server starts: to keep that, set cluster.closeEventPorts in the plan" "$unit"
     fi
-    ! is_unit_forbidden || warned "$account may not use $unit, and so cannot start, stop or restart this server: use sudo for that"
+    ! is_unit_forbidden || warned "%1 may not use %2, and so cannot start, stop or restart this server: use sudo for that" "$account" "$unit"
 }

@@ -6,6 +6,7 @@
 #include "support/clirun.h"
 #include "support/fakenodes.h"
 #include "support/fileio.h"
+#include "support/languages.h"
 #include "support/networksandbox.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
@@ -195,6 +196,20 @@ private slots:
         QVERIFY(QFile::remove(m_folder->filePath(u"lost"_s)));
         QVERIFY2(checkRun.exitCode == ExitDone && checkRun.out.count("Java 1.8") == 2,
                  (checkRun.out + checkRun.err).constData());
+    }
+
+    void host_check_is_worded_in_the_language_of_the_user()
+    {
+        m_plan.cluster.javaHome = u"/missing/100%2"_s;
+        createFile(u"cluster.dasplan"_s, planToJson(m_plan));
+        const QStringList options{u"--local"_s, u"--check"_s, u"--skip-host-checks"_s};
+        const QByteArray english = control(u"deploy"_s, options).out;
+        QVERIFY2(english.contains("/missing/100%2/bin/java is missing: "), english.constData());
+        useLanguage(u"de"_s);
+        const QByteArray german = control(u"deploy"_s, options).out;
+        useLanguage(u"en"_s);
+        QVERIFY2(german.contains("/missing/100%2/bin/java fehlt: ") && german.contains(" im Plan"),
+                 german.constData());
     }
 
     void queued_host_check_is_sent_a_fresh_timestamp()
