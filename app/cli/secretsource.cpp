@@ -96,9 +96,10 @@ std::optional<QString> promptForPassword(const QString &name, const CommandConte
 {
     if (!context.isInteractive())
         return std::nullopt;
+    // Turn the echo off before the prompt appears, because that discards all pending input.
+    const TerminalEchoBlocker echoBlocker;
     context.streams.err << name.toStdString() << ": " << std::flush;
     std::string line;
-    const TerminalEchoBlocker echoBlocker;
     const bool wasLineRead = bool(std::getline(context.streams.in, line));
     context.streams.err << '\n';
     return wasLineRead ? std::optional(QString::fromStdString(line)) : std::nullopt;
