@@ -139,11 +139,13 @@ class Cluster:
         self.plan_file.write_text(json.dumps(self.plan, indent=1))
         return self.plan_file
 
+    def environment(self):
+        return {'PATH': f'{self.folder}/programs:{os.environ["PATH"]}', 'LC_ALL': 'C.UTF-8', 'HOME': str(self.folder),
+                'DAS_SETUP_MYSQL_PASSWORD': self.password, 'DAS_SETUP_SVN_PASSWORD': SVN_PASSWORD}
+
     def start_das_setup(self, *arguments, output=subprocess.PIPE):
         return subprocess.Popen([self.program, *map(str, arguments)], cwd=self.folder, text=True,
-                                stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.STDOUT,
-                                env={'PATH': f'{self.folder}/programs:{os.environ["PATH"]}', 'LC_ALL': 'C.UTF-8', 'HOME': str(self.folder),
-                                     'DAS_SETUP_MYSQL_PASSWORD': self.password, 'DAS_SETUP_SVN_PASSWORD': SVN_PASSWORD})
+                                stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.STDOUT, env=self.environment())
 
     def try_das_setup(self, *arguments):
         process = self.start_das_setup(*arguments)

@@ -16,7 +16,7 @@ SPARK_LINK = '/opt/das-link'
 SPARK_REQUEST_FOLDER = 'tmp/requests'  # java/events/SparkConsole.java reads queries from this folder of a host.
 INITIAL_HOSTS_FILE = '127.0.0.1 localhost\n'
 # A host has its own copy of these folders, and shares all others with this computer.
-PRIVATE_FOLDERS = ('etc', 'opt', 'root', 'run', 'tmp')
+PRIVATE_FOLDERS = ('etc', 'opt', 'root', 'run', 'home', 'tmp')
 # These options let seven servers share two cores. They only save time and memory. Never add an option that changes what a server
 # does or logs, because users' servers lack it.
 JAVA_OPTIONS = '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xverify:none'
@@ -95,6 +95,11 @@ class Host:
         self.first_process.wait()
         wait_for(f'all processes of {self.name} end', lambda: not run('ip', 'netns', 'pids', self.name))
         self._boot()
+
+    def use_default_java(self):
+        """Removes JAVA_HOME from the sessions. Java 8 stays installed, but the default is the newer Java of this computer."""
+        run('sed', '-i', 's|JAVA_HOME=/opt/java ||', self.root / 'etc/ssh/sshd_config')
+        self.reboot()
 
     def use_installation_folder(self, installation_folder):
         self.installation_folder = installation_folder

@@ -405,9 +405,8 @@ class FirstHour(SmallCluster):
 
     def deploy_with_the_window(self):
         self.use_new_database_user('wso2', 'first hour')
-        for host in self.pair:  # Java 8 is installed, but is not the default.
-            run('sed', '-i', 's|JAVA_HOME=/opt/java ||', host.root / 'etc/ssh/sshd_config')
-            host.reboot()
+        for host in self.pair:
+            host.use_default_java()
         (self.folder / 'ssh_config').write_text(f'IdentityFile {self.folder}/key\nUserKnownHostsFile {self.folder}/known\n')
         run('mount', '--bind', self.folder / 'ssh_config', '/etc/ssh/ssh_config')
         tests = self.program.parent.parent / 'tests'  # The program also saves its screenshots there.

@@ -1,41 +1,92 @@
 """Runs the commands of the section "Your first cluster" of the project's README, exactly as they are written."""
+import json
+import os
+import pty
 import re
-import shlex
+import shutil
+import subprocess
 from pathlib import Path
 
 from checks import expect
-from hosts import run
+from cluster import Cluster, Outcome
+from hosts import GATEWAY, Host
 
 README = Path(__file__).parents[2] / 'README.md'
 SSH_USER = 'admin'
-# The SSH server sets the variables for Java, and sudo must pass them on.
-SUDO_RULES = f'Defaults env_keep += "JAVA_HOME JAVA_OPTS"\n{SSH_USER} ALL=(ALL) NOPASSWD: ALL\n'
+OWNER = 'wso2'
+# The SSH server sets the options that make Java start faster, and sudo must pass them on.
+SUDO_RULES = f'Defaults env_keep += "JAVA_OPTS"\n{SSH_USER} ALL=(ALL) NOPASSWD: ALL\n'
 
 
-def allow_sign_in(cluster):
-    """Gives the administrator a user with sudo on each host, and an SSH configuration that knows the hosts."""
-    for host in cluster.hosts.values():
-        host.run(f'useradd -p "*" -d /tmp {SSH_USER}')
-        (host.root / 'etc/sudoers.d' / SSH_USER).write_text(SUDO_RULES)
-    folder = cluster.folder
-    (folder / 'known').write_text(''.join(f'{host.address} {(host.root / "etc/ssh/key.pub").read_text()}' for host in cluster.hosts.values()))
-    (folder / 'ssh_config').write_text(f'IdentityFile {folder}/key\nUserKnownHostsFile {folder}/known\n')
-    run('mount', '--bind', folder / 'ssh_config', '/etc/ssh/ssh_config')
+class ReadmePair(Cluster):
+    """A user with sudo deploys a pair into /opt. The default Java of the hosts is too new, and Java 8 is installed beside it."""
+
+    STEPS = ('follow_readme',)
+
+    def __init__(self, program, store, pack, folder):
+        super().__init__(program, store, pack, folder, 'minimum-ha')
+        self.hosts = {f'node{number}': Host(folder, number, store.java) for number in (1, 2)}
+        for host in self.hosts.values():
+            host.run(f'useradd -p "*" -d /tmp {SSH_USER} && useradd -d /tmp {OWNER}')
+            (host.root / 'etc/sudoers.d' / SSH_USER).write_text(SUDO_RULES)
+            host.use_default_java()
+        (folder / 'programs/das-setup').symlink_to(program)
+        # The test has no network, so --fetch-jars must find the jars that it has downloaded earlier.
+        shutil.copytree(store.fetched_jars, folder / '.local/share/das-setup/jars')
+        self.plan_file = folder / 'orders.dasplan'
+
+    def follow_readme(self):
+        section = README.read_text().partition('## Your first cluster')[2].partition('\n## ')[0]
+        commands = re.findall('(?m)^das-setup .*', section)
+        for command in commands:
+            outcome = self.type_command(command)
+            if '--check' in command:
+                proposal = re.search(r'but the server needs .*: set javaHome in the plan to (\S+),', outcome.output)
+                expect('the host check refuses the default Java, and proposes another one', outcome.exit_code == 1 and proposal, outcome)
+                self.edit_plan(lambda plan: plan['cluster'].update(javaHome=proposal[1]))
+                outcome = self.type_command(command)
+            expect(f'"{command.partition("#")[0].strip()}" succeeds', outcome.exit_code == 0, outcome)
+            if command == commands[0]:
+                self.edit_plan(self.enter_own_values)
+        expect('the last command finds the test event', 'was stored and indexed' in outcome.output, outcome)
+        for node, host in self.hosts.items():
+            owners = host.run('stat -c %U /opt/wso2das-3.1.0 /proc/$(cat /opt/wso2das-3.1.0/wso2carbon.pid)').split()
+            expect(f'the folder and the server of {node} belong to {OWNER}', owners == [OWNER, OWNER], owners)
+
+    def enter_own_values(self, plan):
+        """Changes only the values that the README names."""
+        plan['source'] = str(self.pack)
+        plan['connections']['main'].update(host=GATEWAY, user='das')
+        plan['deploymentSync'] = {'kind': 'none'}
+        for node, host in zip(plan['nodes'], self.hosts.values()):
+            node.update(ip=host.address, home='/opt/wso2das-3.1.0')
+
+    def edit_plan(self, edit):
+        self.plan = json.loads(self.plan_file.read_text())
+        edit(self.plan)
+        self.save_plan()
+
+    def type_command(self, command):
+        """Runs a shell command in a terminal. Enters the database password when it is asked for, and agrees to every question."""
+        terminal, device = pty.openpty()
+        environment = {name: value for name, value in self.environment().items() if 'PASSWORD' not in name}
+        with subprocess.Popen(['setsid', '--ctty', '--wait', 'sh', '-c', command], cwd=self.folder, env=environment,
+                              stdin=device, stdout=device, stderr=device) as process:
+            os.close(device)
+            output = b''
+            while text := read_terminal(terminal):
+                output += text
+                if output.endswith(b'[y/N] '):
+                    os.write(terminal, b'y\n')
+                elif re.search(rb'(?i)password[^\n]*: $', output[-200:]) and not output.endswith(b'\n'):
+                    os.write(terminal, self.password.encode() + b'\n')
+        os.close(terminal)
+        return Outcome(process.returncode, output.decode())
 
 
-def follow_readme(cluster):
-    """Runs each command in the cluster's folder. The plan of `cluster` takes the place of the sample that the user edits."""
-    allow_sign_in(cluster)
-    section = README.read_text().partition('## Your first cluster')[2].partition('\n## ')[0]
-    commands = [shlex.split(line, comments=True) for line in re.findall('(?m)^das-setup .*', section)]
-    expect('the README ends with the commands deploy and status', [words[1] for words in commands[-2:]] == ['deploy', 'status'], commands)
-    for words in commands:
-        if words[-2] == '>':
-            cluster.das_setup(*words[1:-2])
-            cluster.plan_file = cluster.folder / words[-1]
-            cluster.plan['ssh'] = {'owner': cluster.owner}
-            cluster.save_plan()
-        else:
-            outcome = cluster.try_das_setup(*words[1:])
-            exit_code = 1 if words[1] == 'diff' else 0  # The command diff exits with 1 if it finds differences.
-            expect(f'"{shlex.join(words)}" exits with {exit_code}', outcome.exit_code == exit_code, outcome)
+def read_terminal(terminal):
+    """Returns the next output of a pseudoterminal, or nothing if all programs have closed it."""
+    try:
+        return os.read(terminal, 65536)
+    except OSError:
+        return b''

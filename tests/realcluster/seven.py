@@ -10,7 +10,6 @@ from checks import expect, expect_eventually, wait_for
 from events import EventCluster
 from hosts import DEFAULT_HOME, SERVER_USER, Host, read_log
 from pack import ARTIFACT_FOLDER
-from readme import follow_readme
 from services import HBase
 from spark import EXECUTOR_CLASS, LEADER_MESSAGE, executor_logs, fail_if_executors_keep_dying, run_queries
 
@@ -52,7 +51,8 @@ class SevenNodes(EventCluster):
     # The following methods are the steps of the test scenario.
 
     def deploy_to_empty_hosts(self):
-        follow_readme(self)
+        self.das_setup('test', self.save_plan())
+        self.deploy()
         expect('all seven servers run', list(self.servers()) == list(self.hosts), self.servers())
 
     def synchronize_artifacts(self):
