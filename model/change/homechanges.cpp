@@ -103,6 +103,12 @@ Result<NodeChanges> computeInstallationFolderChanges(NodeChangeCalculator &chang
         std::ranges::find(*deployedFiles, keystorePath, &DeployedFile::path) !=
             deployedFiles->end())
         deployedFiles->clear();
+    // With an edited file, the original files look like those of a cluster that was set up by
+    // hand. A plan without a product pack adds no password and no recommended setting to such a
+    // cluster, so reverting the files would remove those that were deployed.
+    if (changeCalculator.plan().source.isEmpty() &&
+        std::ranges::any_of(*deployedFiles, &DeployedFile::isEdited))
+        deployedFiles->clear();
     // If ciphertool.sh has encrypted the passwords with the deployed key, keep the deployed
     // keystore. The original keystore could not decrypt them (facts: vault, new key).
     PackFiles currentFiles(home, changeCalculator.profile());

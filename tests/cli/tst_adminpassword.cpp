@@ -181,6 +181,24 @@ private slots:
         QVERIFY(pair.file(kUserManagementXml).contains(kPasswordElement));
     }
 
+    void deployed_folder_that_was_edited_and_imported_keeps_its_password_and_settings()
+    {
+        LocalPair pair;
+        pair.plan.security.hasCustomAdminPassword = true;
+        qputenv(kAdminPasswordVariable, kPassword);
+        QCOMPARE(pair.deploy().exitCode, int(ExitDone));
+        qunsetenv(kAdminPasswordVariable);
+        const QString sparkFile = u"analytics/spark/spark-defaults.conf"_s;
+        const QByteArray sparkSettings = pair.file(sparkFile);
+        pair.edit(u"axis2/axis2.xml"_s, pair.plan.cluster.domain, u"edited.domain"_s);
+        // The edit also keeps the import from using the stored plan.
+        pair.import();
+        QVERIFY(!pair.plan.security.hasCustomAdminPassword);
+        QCOMPARE(pair.deploy().exitCode, int(ExitDone));
+        QVERIFY(pair.file(kUserManagementXml).contains(kPasswordElement));
+        QCOMPARE(pair.file(sparkFile), sparkSettings);
+    }
+
     void encrypted_password_stays_in_the_vault()
     {
         LocalPair pair;
