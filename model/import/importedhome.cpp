@@ -118,7 +118,7 @@ Result<ImportedInstallation> readHomeForImport(const OpenedInstallation &opened,
         return tl::unexpected(*files.error());
     home.endpoint = u"%1:%2"_s.arg(home.names.address)
                         .arg(home.settingValue(u"clustering.port"_s).text.toInt());
-    home.inspection = inspectPackFiles(*opened.pack, profile);
+    home.inspection = inspectPackFiles(*opened.pack, profile, files);
     home.inspection.path = opened.path;
     home.artifactHashes = readArtifactHashes(*opened.pack, profile);
     return home;

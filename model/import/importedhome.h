@@ -161,8 +161,8 @@ void reportRemainingFileChanges(ImportState &state);
 
 /// Converts a folder or host name into a valid node ID of at most 60 characters.
 QString toNodeId(const QString &name);
-/// Reads the plan that the node has stored, and takes the node's roles from it.
-void readStoredPlanOfNode(ImportedInstallation &home);
+/// Reads the plan that each node has stored, and takes the node's roles from it.
+void readStoredPlans(QList<ImportedInstallation> &homes);
 /// Gives the nodes the IDs and the order of their stored plans, if each has a different ID there.
 void applyStoredNodeIds(QList<ImportedInstallation> &homes);
 /// Replaces the plan that was read from the files by the stored one, if all nodes have stored the

@@ -245,9 +245,9 @@ Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
             value.text = *internedStrings.insert(value.text);
         if (dynamic_cast<const PartialHome *>(home->pack) != nullptr)
             home->inspection.missingFiles.clear(); // reportPartialHomes() names them.
-        readStoredPlanOfNode(*home);
         state.homes.append(*std::move(home));
     }
+    readStoredPlans(state.homes);
     omitTieBreakerServer(state);
     const PackInspectionResults folderInspections = addNodesToPlan(state);
     if (!state.homes.isEmpty()) {

@@ -60,22 +60,28 @@ Issue jumpHostIssue(const QString &jumpHost)
 
 } // namespace
 
-void readStoredPlanOfNode(ImportedInstallation &home)
+void readStoredPlans(QList<ImportedInstallation> &homes)
 {
-    QByteArray json = home.snapshot == nullptr ? QByteArray() : home.snapshot->storedPlan();
-    for (const BackupSet &backup : appliedBackups(home.inspection.path)) {
-        json = readRegularFile(backup.folder() + u'/' + kStoredPlanFileName).value_or(json);
-        home.declaredRoles = backup.roles;
+    // The nodes of a cluster usually store the same plan, which is parsed only once.
+    QHash<QByteArray, std::optional<ClusterPlan>> planByJson;
+    for (ImportedInstallation &home : homes) {
+        QByteArray json = home.snapshot == nullptr ? QByteArray() : home.snapshot->storedPlan();
+        for (const BackupSet &backup : appliedBackups(home.inspection.path)) {
+            json = readRegularFile(backup.folder() + u'/' + kStoredPlanFileName).value_or(json);
+            home.declaredRoles = backup.roles;
+        }
+        if (!planByJson.contains(json))
+            planByJson.insert(json, readStoredPlan(json));
+        const std::optional<ClusterPlan> &plan = planByJson[json];
+        if (!plan)
+            continue;
+        const auto node = std::ranges::find(plan->nodes, home.endpoint, &NodePlan::endpoint);
+        if (node == plan->nodes.end())
+            continue;
+        home.storedPlan = plan;
+        home.storedNodeIndex = node - plan->nodes.begin();
+        home.declaredRoles = home.declaredRoles.value_or(node->roles);
     }
-    const std::optional<ClusterPlan> plan = readStoredPlan(json);
-    if (!plan)
-        return;
-    const auto node = std::ranges::find(plan->nodes, home.endpoint, &NodePlan::endpoint);
-    if (node == plan->nodes.end())
-        return;
-    home.storedPlan = plan;
-    home.storedNodeIndex = node - plan->nodes.begin();
-    home.declaredRoles = home.declaredRoles.value_or(node->roles);
 }
 
 void applyStoredNodeIds(QList<ImportedInstallation> &homes)

@@ -159,6 +159,12 @@ qint64 serverProcessId(const PackSource &pack, const ProductProfile &profile)
 PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfile &profile)
 {
     PackFiles files(pack, profile);
+    return inspectPackFiles(pack, profile, files);
+}
+
+PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfile &profile,
+                                      PackFiles &files)
+{
     PackInspectionResult inspection;
     inspection.productId = profile.id;
     inspection.missingFiles = missingFiles(pack, profile);

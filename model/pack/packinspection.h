@@ -20,6 +20,8 @@
 
 namespace das {
 
+class PackFiles;
+
 /// A *-datasources.xml file that is not valid XML or defines a datasource a second time. One such
 /// file prevents the server from loading any datasource (facts: files, datasource files).
 struct InvalidDatasourceFile {
@@ -127,6 +129,9 @@ qint64 serverProcessId(const PackSource &pack, const ProductProfile &profile);
 
 /// Inspects a pack of a known product. It blocks on file access, so avoid it in the GUI thread.
 PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfile &profile);
+/// An overload for a caller that has already read some of the pack's files with `files`.
+PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfile &profile,
+                                      PackFiles &files);
 
 /// Returns the names of the user stores (sources of user accounts, such as LDAP) that an
 /// administrator has configured. WSO2's default store, a database, is not included.

@@ -42,15 +42,15 @@ Result<std::optional<struct stat>> readFileStatus(const QString &path)
 
 QString findSymlinkLeavingFolder(const QString &root, const QString &path)
 {
-    QString canonicalRootWithSlash = QFileInfo(root).canonicalFilePath();
-    if (!canonicalRootWithSlash.endsWith(u'/'))
-        canonicalRootWithSlash += u'/';
     QString currentPath = root;
     for (const QString &name : path.split(u'/')) {
         currentPath += u'/' + name;
         const QFileInfo info(currentPath);
         if (!info.isSymLink())
             continue;
+        QString canonicalRootWithSlash = QFileInfo(root).canonicalFilePath();
+        if (!canonicalRootWithSlash.endsWith(u'/'))
+            canonicalRootWithSlash += u'/';
         const QString target = info.canonicalFilePath() + u'/';
         if (!info.exists() || !target.startsWith(canonicalRootWithSlash))
             return currentPath;
