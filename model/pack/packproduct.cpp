@@ -125,19 +125,6 @@ QList<const ProductProfile *> matchingProfiles(const PackSource &pack, const QSt
     return profiles;
 }
 
-/// Returns the product profile that matches `versionLine`, the text of bin/version.txt, or nullptr.
-/// The profile with the ID `preferredProfileId` is tried first, because loading all profiles is
-/// slow.
-const ProductProfile *findProfile(const QString &versionLine, const QString &preferredProfileId)
-{
-    const ProductProfile *preferredProfile = profileById(preferredProfileId);
-    if (preferredProfile != nullptr && preferredProfile->versionLine == versionLine)
-        return preferredProfile;
-    const auto matchingProfile =
-        std::ranges::find(builtInProfiles(), versionLine, &ProductProfile::versionLine);
-    return matchingProfile == builtInProfiles().end() ? nullptr : &*matchingProfile;
-}
-
 /// Chooses one of the product profiles that match a pack. The candidate with the ID
 /// `preferredProfileId` is the first choice. The second choice is a candidate whose ID occurs in
 /// `packPath`. Otherwise returns the only candidate, or nullptr if there is not exactly one.
@@ -227,8 +214,7 @@ Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &pref
             return markAsUnsupported(Text::tr("the version of this pack is unknown; it may be %1")
                                          .arg(recognisedPack.candidateProductIds.join(u", "_s)));
     }
-    const ProductProfile *matchingProfile =
-        findProfile(recognisedPack.versionLine, preferredProfileId);
+    const ProductProfile *matchingProfile = profileByVersionLine(recognisedPack.versionLine);
     if (matchingProfile == nullptr)
         return markAsUnsupported(unsupportedReason(recognisedPack.versionLine));
     const Result<QString> missingServerMessage =

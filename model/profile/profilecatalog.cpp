@@ -76,6 +76,17 @@ const QList<ProductProfile> &builtInProfiles()
     return profiles;
 }
 
+const ProductProfile *profileByVersionLine(const QString &versionLine)
+{
+    // Parsing a profile is slow, so only those are parsed whose file contains the line.
+    for (const QString &id : profileIds()) {
+        const QByteArray bytes = readFile(kProfileFolder + id + u".xml"_s).value_or(QByteArray());
+        if (bytes.contains(versionLine.toUtf8()) && profileById(id)->versionLine == versionLine)
+            return profileById(id);
+    }
+    return nullptr;
+}
+
 const ProductProfile *profileById(QStringView id)
 {
     static std::mutex mutex;

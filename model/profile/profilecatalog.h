@@ -20,4 +20,8 @@ const QList<ProductProfile> &builtInProfiles();
 /// slow down most commands.
 const ProductProfile *profileById(QStringView id);
 
+/// Returns the built-in profile whose bin/version.txt has `versionLine`, or nullptr if there is
+/// none.
+const ProductProfile *profileByVersionLine(const QString &versionLine);
+
 } // namespace das
