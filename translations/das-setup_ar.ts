@@ -9765,10 +9765,6 @@
         <translation>مع --list: يطبع مصفوفة JSON من كائنات بهذه المفاتيح: %1. أما للمجلدات، فالمفاتيح هي: %2</translation>
     </message>
     <message>
-        <source>It shows what will change, and asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
-        <translation>يعرض ما سيتغير، ويسأل أولًا. شغّله مرة أخرى للتراجع عن عملية النشر الأسبق. إذا عُدِّلت ملفات منذ ذلك الحين، فلا يغيّر شيئًا. الخياران --force و --remove-restored للمجلدات الموجودة على هذا الحاسوب. رمز الخروج 1: فشلت إحدى العقد أو لا تعمل بعد ذلك، أو عُدِّلت ملفات.</translation>
-    </message>
-    <message>
         <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, use --accept key-change</source>
         <translation>لدى %1 مفتاح خاص بها، وسيحل مخزن مفاتيح الخطة محله. لتأكيد ذلك، استخدم --accept key-change</translation>
     </message>
@@ -11282,6 +11278,10 @@
         <source>Enter the administrator&apos;s present password (admin.password), or use a new user database. The plan&apos;s user database already has an administrator, so the saved password would have no effect</source>
         <translation>أدخل كلمة مرور المسؤول الحالية (admin.password) أو استخدم قاعدة مستخدمين جديدة. في قاعدة مستخدمي الخطة مسؤول بالفعل، لذا لن يكون لكلمة المرور المحفوظة أي تأثير</translation>
     </message>
+    <message>
+        <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
+        <translation>يعرض ما سيتغير. وعبر SSH يسأل أولًا. شغّله مرة أخرى للتراجع عن عملية النشر الأسبق. إذا عُدِّلت ملفات منذ ذلك الحين، فلا يغيّر شيئًا. الخياران --force و --remove-restored للمجلدات الموجودة على هذا الحاسوب. رمز الخروج 1: فشلت إحدى العقد أو لا تعمل بعد ذلك، أو عُدِّلت ملفات.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -12335,10 +12335,6 @@ before: %2</source>
         <translation>جارٍ مقارنة الملفات...</translation>
     </message>
     <message>
-        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>مع الخيار &quot;في مجلدات DAS_HOME&quot;، يكتب DAS Setup مباشرة على هذا الحاسوب. اضغط Enter في أحد الصفوف لاختيار مجلده. يحتفظ DAS Setup بنسخة احتياطية. إما أن تتغير كل العقد أو لا يتغير أي منها. رزمة العقدة ملف zip فيه الملفات المتغيرة، وبرنامج نصي ينشرها، وآخر يستعيد الملفات السابقة. يحتوي مجلد العنقود على دليل التشغيل وعبارات SQL. تحتوي الرزم على كلمات مرور، لذا لا يستطيع غيرك قراءتها.</translation>
-    </message>
-    <message>
         <source>Enter or generate the administrator password</source>
         <translation>أدخل كلمة مرور المسؤول أو ولّدها</translation>
     </message>
@@ -12431,6 +12427,10 @@ before: %2</source>
             <numerusform>هل تريد نشر التغييرات (%n)؟</numerusform>
             <numerusform>هل تريد نشر التغييرات (%n)؟</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, and a script that installs or restores them. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
+        <translation>مع الخيار &quot;في مجلدات DAS_HOME&quot;، يكتب DAS Setup مباشرة على هذا الحاسوب. اضغط Enter في أحد الصفوف لاختيار مجلده. يحتفظ DAS Setup بنسخة احتياطية. إما أن تتغير كل العقد أو لا يتغير أي منها. رزمة العقدة ملف zip فيه الملفات المتغيرة، وبرنامج نصي يثبّتها أو يستعيدها. يحتوي مجلد العنقود على دليل التشغيل وعبارات SQL. تحتوي الرزم على كلمات مرور، لذا لا يستطيع غيرك قراءتها.</translation>
     </message>
 </context>
 <context>

@@ -9661,10 +9661,6 @@
         <translation>Mit --list: gibt ein JSON-Array von Objekten mit diesen Schlüsseln aus: %1. Für Ordner lauten die Schlüssel: %2</translation>
     </message>
     <message>
-        <source>It shows what will change, and asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
-        <translation>Der Befehl zeigt, was sich ändern wird, und fragt zuerst nach. Führen Sie ihn erneut aus, um die Bereitstellung davor rückgängig zu machen. Wurden seitdem Dateien bearbeitet, ändert er nichts. Die Optionen --force und --remove-restored gelten für Ordner auf diesem Computer. Exit-Code 1: Auf einem Knoten ist ein Fehler aufgetreten, ein Knoten funktioniert danach nicht, oder Dateien wurden bearbeitet.</translation>
-    </message>
-    <message>
         <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, use --accept key-change</source>
         <translation>%1 hat einen eigenen Schlüssel, den der Keystore des Plans ersetzen würde. Um das zu bestätigen, verwenden Sie --accept key-change</translation>
     </message>
@@ -11130,6 +11126,10 @@
         <source>Enter the administrator&apos;s present password (admin.password), or use a new user database. The plan&apos;s user database already has an administrator, so the saved password would have no effect</source>
         <translation>Geben Sie das jetzige Passwort des Administrators ein (admin.password), oder verwenden Sie eine neue Benutzerdatenbank. Die Benutzerdatenbank des Plans hat schon einen Administrator, daher hätte das gespeicherte Passwort keine Wirkung</translation>
     </message>
+    <message>
+        <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
+        <translation>Der Befehl zeigt, was sich ändern wird. Über SSH fragt er zuerst nach. Führen Sie ihn erneut aus, um die Bereitstellung davor rückgängig zu machen. Wurden seitdem Dateien bearbeitet, ändert er nichts. Die Optionen --force und --remove-restored gelten für Ordner auf diesem Computer. Exit-Code 1: Auf einem Knoten ist ein Fehler aufgetreten, ein Knoten funktioniert danach nicht, oder Dateien wurden bearbeitet.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -12115,10 +12115,6 @@ vorher: %2</translation>
         <translation>Dateien werden verglichen...</translation>
     </message>
     <message>
-        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>Bei „In DAS_HOME-Ordner“ schreibt DAS Setup direkt auf diesem Computer. Drücken Sie in einer Zeile die Eingabetaste, um deren Ordner zu wählen. DAS Setup legt eine Sicherung an. Entweder werden alle Knoten geändert oder keiner. Ein Knoten-Bundle ist eine ZIP-Datei mit den geänderten Dateien, einem Skript, das sie bereitstellt, und einem, das die vorherigen Dateien wiederherstellt. Der Clusterordner enthält das Runbook und das SQL. Bundles enthalten Passwörter und sind daher nur für Sie lesbar.</translation>
-    </message>
-    <message>
         <source>Enter or generate the administrator password</source>
         <translation>Geben Sie das Administratorpasswort ein oder generieren Sie eines</translation>
     </message>
@@ -12203,6 +12199,10 @@ vorher: %2</translation>
             <numerusform>%n Änderung bereitstellen?</numerusform>
             <numerusform>%n Änderungen bereitstellen?</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, and a script that installs or restores them. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
+        <translation>Bei „In DAS_HOME-Ordner“ schreibt DAS Setup direkt auf diesem Computer. Drücken Sie in einer Zeile die Eingabetaste, um deren Ordner zu wählen. DAS Setup legt eine Sicherung an. Entweder werden alle Knoten geändert oder keiner. Ein Knoten-Bundle ist eine ZIP-Datei mit den geänderten Dateien und einem Skript, das sie installiert oder wiederherstellt. Der Clusterordner enthält das Runbook und das SQL. Bundles enthalten Passwörter und sind daher nur für Sie lesbar.</translation>
     </message>
 </context>
 <context>

@@ -9661,10 +9661,6 @@
         <translation>Con --list: muestra un array JSON de objetos con estas claves: %1. Para las carpetas, las claves son: %2</translation>
     </message>
     <message>
-        <source>It shows what will change, and asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
-        <translation>Muestra lo que cambiará y pregunta primero. Ejecútelo de nuevo para deshacer el despliegue anterior. Si se editaron archivos desde entonces, no cambia nada. Las opciones --force y --remove-restored son para carpetas de este equipo. Código de salida 1: un nodo falló o no funciona después, o se editaron archivos.</translation>
-    </message>
-    <message>
         <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, use --accept key-change</source>
         <translation>%1 tiene una clave propia, que el keystore del plan reemplazaría. Para confirmarlo, use --accept key-change</translation>
     </message>
@@ -11130,6 +11126,10 @@
         <source>Enter the administrator&apos;s present password (admin.password), or use a new user database. The plan&apos;s user database already has an administrator, so the saved password would have no effect</source>
         <translation>Introduzca la contraseña actual del administrador (admin.password) o use una base de datos de usuarios nueva. La base de datos de usuarios del plan ya tiene un administrador, por lo que la contraseña guardada no tendría efecto</translation>
     </message>
+    <message>
+        <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
+        <translation>Muestra lo que cambiará. Por SSH, pregunta primero. Ejecútelo de nuevo para deshacer el despliegue anterior. Si se editaron archivos desde entonces, no cambia nada. Las opciones --force y --remove-restored son para carpetas de este equipo. Código de salida 1: un nodo falló o no funciona después, o se editaron archivos.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -12115,10 +12115,6 @@ antes: %2</translation>
         <translation>Comparando los archivos...</translation>
     </message>
     <message>
-        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>Con &quot;En carpetas DAS_HOME&quot;, DAS Setup escribe directamente en este equipo. Pulse Intro en una fila para elegir su carpeta. DAS Setup guarda una copia de seguridad. Cambian todos los nodos o ninguno. Un paquete de nodo es un zip con los archivos cambiados, un script que los despliega y otro que restaura los archivos anteriores. La carpeta del clúster contiene el runbook y el SQL. Los paquetes contienen contraseñas, por lo que solo usted puede leerlos.</translation>
-    </message>
-    <message>
         <source>Enter or generate the administrator password</source>
         <translation>Introduzca o genere la contraseña del administrador</translation>
     </message>
@@ -12203,6 +12199,10 @@ antes: %2</translation>
             <numerusform>¿Desplegar %n cambio?</numerusform>
             <numerusform>¿Desplegar %n cambios?</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, and a script that installs or restores them. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
+        <translation>Con &quot;En carpetas DAS_HOME&quot;, DAS Setup escribe directamente en este equipo. Pulse Intro en una fila para elegir su carpeta. DAS Setup guarda una copia de seguridad. Cambian todos los nodos o ninguno. Un paquete de nodo es un zip con los archivos cambiados y un script que los instala o los restaura. La carpeta del clúster contiene el runbook y el SQL. Los paquetes contienen contraseñas, por lo que solo usted puede leerlos.</translation>
     </message>
 </context>
 <context>

@@ -9661,10 +9661,6 @@
         <translation>Com --list: exibe um array JSON de objetos com estas chaves: %1. Para pastas, as chaves são: %2</translation>
     </message>
     <message>
-        <source>It shows what will change, and asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
-        <translation>Mostra o que será alterado e pergunta antes. Execute-o de novo para desfazer a implantação anterior. Se arquivos foram editados desde então, não altera nada. As opções --force e --remove-restored são para pastas neste computador. Código de saída 1: um nó falhou ou não funciona depois, ou arquivos foram editados.</translation>
-    </message>
-    <message>
         <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, use --accept key-change</source>
         <translation>%1 tem uma chave própria, que seria substituída pelo keystore do plano. Para confirmar isso, use --accept key-change</translation>
     </message>
@@ -11130,6 +11126,10 @@
         <source>Enter the administrator&apos;s present password (admin.password), or use a new user database. The plan&apos;s user database already has an administrator, so the saved password would have no effect</source>
         <translation>Informe a senha atual do administrador (admin.password) ou use um novo banco de usuários. O banco de usuários do plano já tem um administrador, portanto a senha salva não teria efeito</translation>
     </message>
+    <message>
+        <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
+        <translation>Mostra o que será alterado. Por SSH, pergunta antes. Execute-o de novo para desfazer a implantação anterior. Se arquivos foram editados desde então, não altera nada. As opções --force e --remove-restored são para pastas neste computador. Código de saída 1: um nó falhou ou não funciona depois, ou arquivos foram editados.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -12115,10 +12115,6 @@ antes: %2</translation>
         <translation>Comparando os arquivos...</translation>
     </message>
     <message>
-        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>Em pastas DAS_HOME, o DAS Setup grava diretamente neste computador. Pressione Enter em uma linha para escolher a pasta dela. O DAS Setup mantém um backup. Ou todos os nós são alterados, ou nenhum. Um bundle de nó é um zip com os arquivos alterados, um script que os implanta e outro que restaura os arquivos anteriores. A pasta do cluster contém o runbook e o SQL. Os bundles contêm senhas, por isso só você pode lê-los.</translation>
-    </message>
-    <message>
         <source>Enter or generate the administrator password</source>
         <translation>Informe ou gere a senha do administrador</translation>
     </message>
@@ -12203,6 +12199,10 @@ antes: %2</translation>
             <numerusform>Implantar %n alteração?</numerusform>
             <numerusform>Implantar %n alterações?</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, and a script that installs or restores them. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
+        <translation>Em pastas DAS_HOME, o DAS Setup grava diretamente neste computador. Pressione Enter em uma linha para escolher a pasta dela. O DAS Setup mantém um backup. Ou todos os nós são alterados, ou nenhum. Um bundle de nó é um zip com os arquivos alterados e um script que os instala ou restaura. A pasta do cluster contém o runbook e o SQL. Os bundles contêm senhas, por isso só você pode lê-los.</translation>
     </message>
 </context>
 <context>

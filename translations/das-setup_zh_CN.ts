@@ -9635,10 +9635,6 @@
         <translation>与 --list 一起使用时：输出 JSON 对象数组，包含以下键：%1。对于目录，键为：%2</translation>
     </message>
     <message>
-        <source>It shows what will change, and asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
-        <translation>显示将要更改的内容，并先询问。再次运行可撤销更早的一次部署。如果此后有文件被编辑过，则不做任何更改。选项 --force 和 --remove-restored 用于本机上的目录。退出码 1：有节点失败或在此之后未正常工作，或有文件被编辑过。</translation>
-    </message>
-    <message>
         <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, use --accept key-change</source>
         <translation>%1 有自己的密钥，方案的密钥库会将其替换。要确认此操作，请使用 --accept key-change</translation>
     </message>
@@ -11092,6 +11088,10 @@
         <source>Enter the administrator&apos;s present password (admin.password), or use a new user database. The plan&apos;s user database already has an administrator, so the saved password would have no effect</source>
         <translation>请输入管理员的当前密码（admin.password），或使用新的用户数据库。方案的用户数据库中已有管理员，因此已保存的密码不会起作用</translation>
     </message>
+    <message>
+        <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
+        <translation>显示将要更改的内容。通过 SSH 时会先询问。再次运行可撤销更早的一次部署。如果此后有文件被编辑过，则不做任何更改。选项 --force 和 --remove-restored 用于本机上的目录。退出码 1：有节点失败或在此之后未正常工作，或有文件被编辑过。</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -12060,10 +12060,6 @@ before: %2</source>
         <translation>正在比较文件...</translation>
     </message>
     <message>
-        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>选择“写入 DAS_HOME 目录”时，DAS Setup 直接在本机上写入。在某一行按 Enter 可选择其目录。DAS Setup 会保留备份。要么所有节点都更改，要么都不更改。节点包是一个 zip，内含已更改的文件、部署这些文件的脚本和还原之前文件的脚本。集群目录包含操作手册和 SQL。节点包包含密码，因此只有您能读取。</translation>
-    </message>
-    <message>
         <source>Enter or generate the administrator password</source>
         <translation>请输入或生成管理员密码</translation>
     </message>
@@ -12146,6 +12142,10 @@ before: %2</source>
         <translation>
             <numerusform>部署 %n 项更改？</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, and a script that installs or restores them. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
+        <translation>选择“写入 DAS_HOME 目录”时，DAS Setup 直接在本机上写入。在某一行按 Enter 可选择其目录。DAS Setup 会保留备份。要么所有节点都更改，要么都不更改。节点包是一个 zip，内含已更改的文件和用于安装或还原这些文件的脚本。集群目录包含操作手册和 SQL。节点包包含密码，因此只有您能读取。</translation>
     </message>
 </context>
 <context>

@@ -207,17 +207,18 @@ Command undoCommand()
          Text::tr("With --list: prints a JSON array of objects with these keys: %1. For folders, "
                   "the keys are: %2")
              .arg(u"time, user, nodes, settings"_s, u"home, backup, state, files"_s)}};
-    return {
-        u"undo"_s,
-        Text::tr("Undoes the last deployment"),
-        Text::tr("It shows what will change, and asks first. Run it again to undo the deployment "
-                 "before. If files were edited since, it changes nothing. The options --force "
-                 "and --remove-restored are for folders on this computer. Exit code 1: a node "
-                 "failed or is not working afterwards, or files were edited."),
-        {u"das-setup undo orders.dasplan --user admin --owner wso2"_s,
-         u"das-setup undo orders.dasplan --local"_s, u"das-setup undo /srv/receiver1/das --list"_s},
-        options + deploymentOptions(),
-        runUndo};
+    return {u"undo"_s,
+            Text::tr("Undoes the last deployment"),
+            Text::tr("It shows what will change. Over SSH, it asks first. Run it again to undo the "
+                     "deployment "
+                     "before. If files were edited since, it changes nothing. The options --force "
+                     "and --remove-restored are for folders on this computer. Exit code 1: a node "
+                     "failed or is not working afterwards, or files were edited."),
+            {u"das-setup undo orders.dasplan --user admin --owner wso2"_s,
+             u"das-setup undo orders.dasplan --local"_s,
+             u"das-setup undo /srv/receiver1/das --list"_s},
+            options + deploymentOptions(),
+            runUndo};
 }
 
 } // namespace das

@@ -203,8 +203,9 @@ QString DeployPage::helpText() const
            "order. You can stop and resume at any time."),
         tr("Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a "
            "row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A "
-           "node bundle is a zip with the changed files, a script that deploys them, and one that "
-           "restores the previous files. The cluster folder contains the runbook and the SQL. "
+           "node bundle is a zip with the changed files, and a script that installs or restores "
+           "them. "
+           "The cluster folder contains the runbook and the SQL. "
            "Bundles contain passwords, so only you can read them.")}
         .join(u"\n\n"_s);
 }
