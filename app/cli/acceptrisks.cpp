@@ -24,6 +24,18 @@ CommandOption acceptOption()
             u"NAME"_s, Completion::oneOf(riskNames)};
 }
 
+bool rejectUnknownRiskNames(CommandContext &context)
+{
+    for (const QString &name : context.optionValues(u"--accept"_s)) {
+        if (!riskNames().contains(name)) {
+            context.reportError(ExitUsage, {Text::tr("--accept: unknown risk %1; use %2")
+                                                .arg(name, riskNames().join(u", "_s))});
+            return true;
+        }
+    }
+    return false;
+}
+
 bool isRiskAccepted(Risk risk, const CommandContext &context)
 {
     return context.optionValues(u"--accept"_s).contains(riskTexts(risk).name);

@@ -9,6 +9,9 @@ namespace das {
 /// Returns the option --accept, for each command that calls acceptRisks().
 CommandOption acceptOption();
 
+/// Reports a usage error and returns true if --accept was given a name that no risk has.
+bool rejectUnknownRiskNames(CommandContext &context);
+
 /// Returns true if the user accepts each of `risks`, with --accept or by answering a question.
 /// Otherwise, prints the option that is missing, and sets the exit code to ExitUsage.
 bool acceptRisks(const QList<Risk> &risks, CommandContext &context);

@@ -1,5 +1,6 @@
 #include "cli/cli.h"
 
+#include "cli/acceptrisks.h"
 #include "cli/commands.h"
 #include "cli/help.h"
 #include "plan/closestword.h"
@@ -231,7 +232,8 @@ void parseAndRunCommand(const QStringList &arguments, CommandContext &context)
         if (!subcommandParser.parsed())
             continue;
         readArguments(command, subcommandParser, context);
-        command.run(context);
+        if (!rejectUnknownRiskNames(context))
+            command.run(context);
     }
 }
 

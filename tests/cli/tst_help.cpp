@@ -114,6 +114,7 @@ private slots:
     void old_command_name_gets_one_line_with_the_new_name();
     void usage_error_is_explained_data();
     void usage_error_is_explained();
+    void unknown_risk_is_refused();
     void man_page_lists_every_command();
     void guide_lists_every_command();
     void every_example_is_a_valid_command();
@@ -238,6 +239,14 @@ void TestHelp::usage_error_is_explained()
     QCOMPARE(run.exitCode, 2);
     QCOMPARE(run.out, QByteArray());
     QTEST(run.err, "message");
+}
+
+void TestHelp::unknown_risk_is_refused()
+{
+    const CliRun run = runCliCommand(u"bundle a.dasplan --out b --accept keychange"_s.split(u' '));
+    QCOMPARE(run.exitCode, int(ExitUsage));
+    QCOMPARE(run.out + run.err, "--accept: unknown risk keychange; use registry-loss, root, "
+                                "other-cluster, key-change, data-left-behind\n");
 }
 
 void TestHelp::man_page_lists_every_command()
