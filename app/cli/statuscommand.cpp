@@ -50,7 +50,8 @@ Result<FilesByNode> parseLogsOption(const QStringList &values, const DeploymentI
     return logFiles;
 }
 
-/// Diagnoses the cluster from log files alone. A file that cannot be read sets ExitFailure.
+/// Diagnoses the cluster from log files alone. Sets ExitFailure if a file cannot be read, or if
+/// no file contains a message of a server.
 ClusterDiagnosis diagnoseLogFiles(const DeploymentInput &work, const FilesByNode &files,
                                   CommandContext &context)
 {
@@ -60,6 +61,11 @@ ClusterDiagnosis diagnoseLogFiles(const DeploymentInput &work, const FilesByNode
         if (!state.nodes.last().log)
             context.exitCode = ExitFailure;
     }
+    const auto hasMessages = [](const NodeState &node) {
+        return node.log && node.log->first.isKnown();
+    };
+    if (std::ranges::none_of(state.nodes, hasMessages))
+        context.exitCode = ExitFailure;
     return diagnose(*work.profile, work.plan, state);
 }
 

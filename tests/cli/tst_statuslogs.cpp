@@ -230,6 +230,15 @@ private slots:
         QVERIFY2(run.out.contains("/nonexistent/x.log"), run.out.constData());
     }
 
+    void files_without_any_server_message_exit_with_3()
+    {
+        createFile(logPath(u"receiver1"_s), {});
+        createFile(logPath(u"receiver2"_s), "This is not a log.\n");
+        const CliRun run = runStatus();
+        QCOMPARE(run.exitCode, int(ExitFailure));
+        QVERIFY2(run.out.contains("The log contains no server messages"), run.out.constData());
+    }
+
     void plan_without_nodes_exits_with_2()
     {
         writeLogs();
