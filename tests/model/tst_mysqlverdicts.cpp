@@ -203,7 +203,7 @@ private slots:
             << u"Group replication refuses"_s << u"--create --tables"_s;
         QTest::newRow("keys demanded")
             << das310Id << Variables{{u"sql_require_primary_key"_s, u"ON"_s}} << kFailed
-            << u"without a primary key"_s << u"--create --tables"_s;
+            << u"without a primary key"_s << u"`das-setup databases --create --tables`"_s;
         QTest::newRow("keys demanded and generated")
             << das310Id
             << Variables{{u"sql_require_primary_key"_s, u"ON"_s},

@@ -163,7 +163,7 @@ CheckResult checkDatabasesExist(const ProbeInput &input,
                      abbreviatedList(missingDatabaseNames)),
             nameCaseMismatchHint +
                 (uncreatableDatabases.isEmpty()
-                     ? Text::tr("%1 can create them: das-setup databases PLAN --create")
+                     ? Text::tr("%1 can create them with `das-setup databases --create`")
                            .arg(serverDatabases.account)
                      : serverDatabases.fixHint),
             facts};
