@@ -427,6 +427,26 @@ private slots:
         QTEST(checkServerSettings(oldServerInput, server).status, "status");
     }
 
+    void privileges_are_reported_only_for_inspected_databases()
+    {
+        PostgresServer server;
+        server.users.insert(u"das"_s, {});
+        for (const QString &name : {u"userdb"_s, u"regdb"_s}) {
+            server.databases.insert(name, {});
+            PostgresDatasource &datasource = server.datasources.emplaceBack();
+            datasource.database = name;
+            datasource.user = u"das"_s;
+        }
+        QCOMPARE(checkPrivileges(server).status, ProbeStatus::Skipped);
+        const PostgresSchema usableSchema{
+            .name = u"public"_s, .exists = true, .canCreateTables = true};
+        server.datasources[0].inspectedSchema = usableSchema;
+        QCOMPARE(checkPrivileges(server).summary,
+                 u"das has all privileges on the tested databases. Not tested: regdb"_s);
+        server.datasources[1].inspectedSchema = usableSchema;
+        QCOMPARE(checkPrivileges(server).summary, u"das has all privileges on every database"_s);
+    }
+
     void custom_schema_is_checked_for_existence()
     {
         QVERIFY_OK(createMissingDatabases(probeInput()));

@@ -54,6 +54,31 @@ ProbeError findMissingPrivilegeError(const PostgresDatasource &datasource)
     return {};
 }
 
+/// Returns the result of a privilege check that has found no fault. It names the databases that
+/// were not inspected, for example because they are missing or their user could not sign in.
+CheckResult describeSufficientPrivileges(const PostgresServer &server, const QJsonObject &facts)
+{
+    QStringList users;
+    QStringList untestedDatabases;
+    for (const PostgresDatasource &datasource : server.datasources) {
+        if (datasource.inspectedSchema)
+            users.append(datasource.user);
+        else
+            untestedDatabases.append(datasource.database);
+    }
+    users.removeDuplicates();
+    untestedDatabases.removeDuplicates();
+    if (users.isEmpty())
+        return {ProbeStatus::Skipped, Text::tr("Requires the databases"), {}, facts};
+    return {ProbeStatus::Passed,
+            untestedDatabases.isEmpty()
+                ? Text::tr("%1 has all privileges on every database").arg(abbreviatedList(users))
+                : Text::tr("%1 has all privileges on the tested databases. Not tested: %2")
+                      .arg(abbreviatedList(users), abbreviatedList(untestedDatabases)),
+            {},
+            facts};
+}
+
 /// Returns whether the JDBC driver supports SCRAM. Versions before 42.2 and the builds for Java 6
 /// and 7 only support MD5 (observed with versions 9.3 to 42.7).
 bool supportsScram(const JarInfo &jar)
@@ -111,11 +136,7 @@ CheckResult checkPrivileges(const PostgresServer &server)
                           .arg(abbreviatedList(databasesLackingPrivileges.mid(1)));
     if (!databasesLackingPrivileges.isEmpty())
         return {ProbeStatus::Failed, firstPrivilegeError.summary, firstPrivilegeError.hint, facts};
-    return {ProbeStatus::Passed,
-            Text::tr("%1 has all privileges on every database")
-                .arg(abbreviatedList(server.users.keys())),
-            {},
-            facts};
+    return describeSufficientPrivileges(server, facts);
 }
 
 CheckResult checkCharacterSets(const PostgresServer &server)
