@@ -90,8 +90,7 @@ private slots:
             const QList<ProbeReport> reports = test::runProbeTask(task);
             QVERIFY2(summarizeStatuses(reports) == u"passed passed passed"_s,
                      qPrintable(test::formatReports(reports)));
-            QVERIFY(test::reportForCheck(reports, u"session"_s)
-                        .summary.contains(u"quorum is complete"_s));
+            QCOMPARE(test::reportForCheck(reports, u"session"_s).summary, u"Opens a session"_s);
             const ProbeReport roleReport = test::reportForCheck(reports, u"role"_s);
             QCOMPARE(roleReport.where, u"eventStore/zookeeperQuorum"_s);
             QVERIFY(roleReport.facts.value(u"version"_s).toString().startsWith(u"3."_s));

@@ -40,9 +40,7 @@ bool checkSessionOpens(ProbeRun &run, const ZooKeeperQuorumMember &member, const
             Text::tr("No session"));
         return false;
     }
-    run.report(u"session"_s, ProbeStatus::Passed,
-               member.quorumSize > 1 ? Text::tr("Opens a session: the quorum is complete")
-                                     : Text::tr("Opens a session"));
+    run.report(u"session"_s, ProbeStatus::Passed, Text::tr("Opens a session"));
     return true;
 }
 
