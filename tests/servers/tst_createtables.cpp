@@ -189,6 +189,22 @@ private slots:
             QCOMPARE(tableNamesIn(database.name), QString());
     }
 
+    void refused_lock_is_reported_with_the_response_of_the_server()
+    {
+        ProbeInput input = probeInputFor(u"wso2das-3.0.0"_s);
+        m_mysql.configurePlan(input.plan, u"das"_s);
+        QVERIFY_OK(createMissingDatabases(input));
+        // The only statement that this user may run is the USE that precedes GET_LOCK.
+        QVERIFY(m_mysql.execute({u"CREATE USER 'limited'@'127.0.0.1' IDENTIFIED BY 'own' "
+                                 "WITH MAX_QUERIES_PER_HOUR 1"_s,
+                                 u"GRANT ALL PRIVILEGES ON *.* TO 'limited'@'127.0.0.1'"_s}));
+        m_mysql.configurePlan(input.plan, u"limited"_s);
+        input.secrets.insert(kDatabasePasswordName, u"own"_s);
+        const TableScriptsByPath scripts{{u"dbscripts/mysql.sql"_s, kMySql56Script},
+                                         {u"dbscripts/metrics/mysql.sql"_s, kMetricsScript}};
+        QVERIFY_ERROR(createMissingTables(input, scripts), u"max_queries_per_hour"_s);
+    }
+
     void pack_without_table_scripts_is_reported()
     {
         ProbeInput input = probeInputFor(u"wso2das-3.0.0"_s);

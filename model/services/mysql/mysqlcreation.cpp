@@ -107,8 +107,12 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
             describeLastMySqlError(session, inputWithDatasourceUser, run));
     // Take a MySQL lock, so that two DAS Setup processes cannot create the same tables at once.
     // Otherwise one process would fail and then drop the other's tables while cleaning up.
-    if (firstCell(session.query(
-            u"SELECT GET_LOCK(LEFT(CONCAT('das-setup ', DATABASE()), 64), 30)"_s)) != "1"_L1)
+    const std::optional<QList<QStringList>> lockResult =
+        session.query(u"SELECT GET_LOCK(LEFT(CONCAT('das-setup ', DATABASE()), 64), 30)"_s);
+    if (!lockResult)
+        return failWithConnectionError(
+            describeLastMySqlError(session, inputWithDatasourceUser, run));
+    if (firstCell(lockResult) != "1"_L1)
         return fail(Text::tr("Another program is creating its tables. Try again later"));
     const QString tableCount = firstCell(session.query(
         u"SELECT COUNT(*) FROM information_schema.TABLES WHERE TABLE_SCHEMA = DATABASE()"_s));
