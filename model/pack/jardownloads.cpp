@@ -50,8 +50,8 @@ QByteArray pomXmlForDownloading(const QList<JarDownloadInfo> &jars)
 }
 
 /// Runs Maven to download `jars` into `folder`. Returns an error if Maven is not installed, if it
-/// cannot reach its repository, or if the folder cannot be written. Otherwise returns whether Maven
-/// exited successfully.
+/// cannot reach its repository, if the folder cannot be written, or if `progress` has cancelled the
+/// download. Otherwise returns whether Maven exited successfully.
 Result<bool> runMaven(const QList<JarDownloadInfo> &jars, const QTemporaryDir &folder,
                       const ProgressCallback &progress)
 {
@@ -74,14 +74,19 @@ Result<bool> runMaven(const QList<JarDownloadInfo> &jars, const QTemporaryDir &f
     maven.setProcessChannelMode(QProcess::MergedChannels);
     maven.start(mavenExecutable, {u"-B"_s, u"dependency:copy"_s});
     QByteArray output;
+    bool isCancelled = false;
     waitForExitOrCancel(maven, [&] {
         // Maven prints "Configured Artifact:" when it starts on a jar. All earlier jars have then
         // been downloaded.
         output += maven.readAll();
-        return !progress(int(std::max<qsizetype>(0, output.count("Configured Artifact:") - 1)));
+        isCancelled =
+            !progress(int(std::max<qsizetype>(0, output.count("Configured Artifact:") - 1)));
+        return isCancelled;
     });
     if (maven.exitStatus() == QProcess::NormalExit && maven.exitCode() == 0)
         return true;
+    if (isCancelled)
+        return fail(Text::tr("stopped; nothing was changed"));
     if (output.append(maven.readAll()).contains("transfer failed"))
         return fail(Text::tr("Maven cannot reach its repository; check the network"));
     return false;

@@ -194,7 +194,9 @@ private slots:
         QVERIFY_OK(writeFakeMaven("printf abd >a-1.jar"));
         QCOMPARE(downloadPathOrError(), u"The download has a wrong checksum"_s);
         QVERIFY_OK(writeFakeMaven("read -r never"));
-        QVERIFY(downloadPathOrError(true).startsWith("Maven failed"_L1));
+        QCOMPARE(downloadPathOrError(true), u"stopped; nothing was changed"_s);
+        QVERIFY_OK(writeFakeMaven("exit 1"));
+        QVERIFY(downloadPathOrError().startsWith("Maven failed"_L1));
         QVERIFY_OK(writeFakeMaven(
             "echo '[ERROR] transfer failed for https://repository.example'; exit 1"));
         QVERIFY(downloadPathOrError().contains("check the network"_L1));
