@@ -55,17 +55,23 @@ void printBackupList(const QStringList &homes, CommandContext &context)
     context.printJsonItems();
 }
 
-/// Prints what an undo would change in each file that was edited after the last deployment.
+/// Prints what an undo would change in each file that was edited after the last deployment, and how
+/// to restore such files anyway.
 void printEditedFiles(const QStringList &homes, const CommandContext &context)
 {
+    bool hasEditedFiles = false;
     for (const BackupSet &backup : lastDeployment(homes).value_or(LocalDeployment()).sets) {
         for (const FileToRestore &file : filesToRestore(backup).value_or(QList<FileToRestore>())) {
+            hasEditedFiles = hasEditedFiles || file.isEdited;
             if (const Result<FileChange> change = restoredFileChange(backup.home, file);
                 file.isEdited && change)
                 context.printMultilineText(
                     unifiedDiff(backup.home, *change, PasswordVisibility::Masked).unified);
         }
     }
+    if (hasEditedFiles && !context.hasFlag(u"--force"_s))
+        context.printMessage(
+            Text::tr("To restore the edited files anyway, use --force. A backup of them is kept."));
 }
 
 void undoInLocalFolders(DeploymentInput work, CommandContext &context)

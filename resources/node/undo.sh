@@ -47,6 +47,8 @@ refuse_edited_files() {
     hash_backup_files "$home/"
     each_backup_file verify_unedited
     if [ "$is_edited" = 1 ] && [ -z "$is_forced" ]; then
+        # An undo in the window or over SSH has no option --force.
+        [ -z "$porcelain" ] || refuse "nothing was changed in $home; revert the edits first"
         refuse "nothing was changed in $home; --force restores the files and keeps a backup of the edited ones"
     fi
 }

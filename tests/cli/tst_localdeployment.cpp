@@ -185,6 +185,7 @@ private slots:
         QCOMPARE(refusedRun.exitCode, int(ExitIssuesFound));
         QVERIFY2(refusedRun.out.contains("-<!-- by hand -->"), refusedRun.out.constData());
         QVERIFY(!refusedRun.out.contains("secret"));
+        QVERIFY2(refusedRun.err.contains("use --force"), refusedRun.err.constData());
         QCOMPARE(test::firstDifference(test::snapshotTree(installationsFolder()), snapshotBefore),
                  QString());
 

@@ -235,6 +235,9 @@ private slots:
         fixture.clickUndo();
         fixture.waitForEndOfRun();
         QVERIFY2(fixture.detail().contains(u"carbon.xml"_s), qPrintable(fixture.detail()));
+        QVERIFY2(fixture.detail().contains(u"revert the edits first"_s) &&
+                     !fixture.detail().contains(u"--force"_s),
+                 qPrintable(fixture.detail()));
         fixture.driver.saveScreenshot(u"history-edited"_s);
         QCOMPARE(readFile(carbonXmlPath).value(), editedContent);
 
