@@ -31,6 +31,15 @@ const JarInfo *findDriverOnThisComputer(const RuleInput &input, const DatabaseTy
     return matchingJar == jars.end() ? nullptr : &*matchingJar;
 }
 
+/// Returns the fix for an unusable jar that the plan names. This is `fixForMissingJar` if that
+/// selects another file. A download is never advised, because it does not replace a named jar.
+Fix unusableJarFix(const Fix &fixForMissingJar)
+{
+    return fixForMissingJar.apply
+               ? fixForMissingJar
+               : manualFix(Text::tr("Choose another file, or remove this one from the plan"));
+}
+
 void checkJarIsMySqlDriver(const RuleInput &input, Issues &issues)
 {
     for (const DatabaseConnection &connection : input.plan.connections) {
@@ -40,7 +49,7 @@ void checkJarIsMySqlDriver(const RuleInput &input, Issues &issues)
             issues.add(connectionPlanKey(connection, "driverJar"_L1),
                        Text::tr("%1 is not a MySQL driver").arg(jar.name()),
                        Text::tr("It contains another library."),
-                       missingDriverFix(input, connection));
+                       unusableJarFix(missingDriverFix(input, connection)));
     }
 }
 
@@ -56,7 +65,7 @@ void checkSvnKitIsOsgiBundle(const RuleInput &input, Issues &issues)
             issues.add(
                 u"deploymentSync/clientJars"_s,
                 Text::tr("%1 is not an OSGi bundle, so the servers ignore it").arg(jar.name()), {},
-                missingSvnClientFix(input));
+                unusableJarFix(missingSvnClientFix(input)));
     }
 }
 
@@ -70,7 +79,7 @@ void checkUnreadableJars(const RuleInput &input, Issues &issues)
         if (!path.isEmpty() && jar != input.packs.jars.jarInfoByPathInPlan.constEnd() &&
             !jar->wasManifestRead)
             issues.add(planKey, Text::tr("%1 cannot be read").arg(path),
-                       Text::tr("The file is missing, or not a jar file."), fix);
+                       Text::tr("The file is missing, or not a jar file."), unusableJarFix(fix));
     };
     for (const DatabaseConnection &connection : input.plan.connections)
         reportIfUnreadable(connectionPlanKey(connection, "driverJar"_L1), connection.driverJar,

@@ -251,6 +251,24 @@ private slots:
         QVERIFY(session.plan().connection().driverJar.isEmpty());
     }
 
+    void unreadable_jar_is_an_issue_although_a_missing_one_is_not()
+    {
+        PlanSession session;
+        session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
+        const QStringList driverKey{u"connections/main/driverJar"_s};
+        QCOMPARE(session.issuesForSettings(driverKey).size(), 0);
+        const JarInfo jar{.path = u"/gone/mysql-connector-java-5.1.49.jar"_s, .version = {}};
+        session.update(u"x"_s,
+                       [&jar](ClusterPlan &plan) { plan.connection().driverJar = jar.path; });
+        session.setFolderAndJarScanResults(
+            {}, {.jarInfoByPathInPlan = {{jar.path, jar}}, .discoveredJars = {}});
+        const QList<Issue> issues = session.issuesForSettings(driverKey);
+        QCOMPARE(issues.size(), 1);
+        QCOMPARE(issues.first().id, u"jar.unreadable"_s);
+        QCOMPARE(issues.first().fix.label,
+                 u"Choose another file, or remove this one from the plan"_s);
+    }
+
     void first_save_derives_the_domain_from_the_file_name()
     {
         const test::TemporarySettings settings;
