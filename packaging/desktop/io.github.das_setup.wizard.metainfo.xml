@@ -39,6 +39,7 @@
   </languages>
   <content_rating type="oars-1.1"/>
   <releases>
+    <release version="3.0.0" date="2026-12-30"/>
     <release version="2.0.0" date="2026-12-27"/>
     <release version="1.0.0" date="2026-12-24"/>
     <release version="0.1.0" date="2026-11-22"/>
