@@ -1283,10 +1283,6 @@
         <translation>لا جلسة</translation>
     </message>
     <message>
-        <source>Opens a session: the quorum is complete</source>
-        <translation>يفتح جلسة: النصاب مكتمل</translation>
-    </message>
-    <message>
         <source>Opens a session</source>
         <translation>يفتح جلسة</translation>
     </message>
@@ -1685,10 +1681,6 @@
     <message>
         <source>%1 of %2 databases are missing: %3</source>
         <translation>%1 من %2 من قواعد البيانات مفقودة: %3</translation>
-    </message>
-    <message>
-        <source>%1 can create them: das-setup databases PLAN --create</source>
-        <translation>يستطيع %1 إنشاءها: das-setup databases PLAN --create</translation>
     </message>
     <message>
         <source>%1 has all privileges on every database</source>
@@ -6483,10 +6475,6 @@
         <translation>لا يمكن استخدام %1 مع %2</translation>
     </message>
     <message>
-        <source>--node can only be used with --local</source>
-        <translation>لا يمكن استخدام --node إلا مع --local</translation>
-    </message>
-    <message>
         <source>Takes over the nodes from another deployment that has not finished</source>
         <translation>يتسلّم العقد من عملية نشر أخرى لم تنتهِ</translation>
     </message>
@@ -8723,10 +8711,6 @@
         <translation>يرفض الخادم الجداول التي بلا مفتاح أساسي، والتي سينشئها البرنامج النصي للمنتج في %1</translation>
     </message>
     <message>
-        <source>Let DAS Setup create the tables with invisible keys: das-setup databases PLAN --create --tables</source>
-        <translation>دع DAS Setup ينشئ الجداول بمفاتيح غير مرئية: das-setup databases PLAN --create --tables</translation>
-    </message>
-    <message>
         <source>binlog_format is STATEMENT, so the server refuses writes at the isolation level READ COMMITTED, and the nodes cannot start</source>
         <translation>قيمة binlog_format هي STATEMENT، لذا يرفض الخادم الكتابة عند مستوى العزل READ COMMITTED، ويتعذر تشغيل العقد</translation>
     </message>
@@ -9671,10 +9655,6 @@
     <message>
         <source>has no installation folder on this computer</source>
         <translation>ليس له مجلد تثبيت على هذا الحاسوب</translation>
-    </message>
-    <message>
-        <source>--json can only be used with --list</source>
-        <translation>لا يمكن استخدام --json إلا مع --list</translation>
     </message>
     <message>
         <source>contains the unchanged product pack</source>
@@ -11281,6 +11261,38 @@
     <message>
         <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
         <translation>يعرض ما سيتغير. وعبر SSH يسأل أولًا. شغّله مرة أخرى للتراجع عن عملية النشر الأسبق. إذا عُدِّلت ملفات منذ ذلك الحين، فلا يغيّر شيئًا. الخياران --force و --remove-restored للمجلدات الموجودة على هذا الحاسوب. رمز الخروج 1: فشلت إحدى العقد أو لا تعمل بعد ذلك، أو عُدِّلت ملفات.</translation>
+    </message>
+    <message>
+        <source>--accept: unknown risk %1; use %2</source>
+        <translation>--accept: الخطر %1 غير معروف؛ استخدم %2</translation>
+    </message>
+    <message>
+        <source>To restore the edited files anyway, use --force. A backup of them is kept.</source>
+        <translation>لاستعادة الملفات المعدَّلة رغم ذلك، استخدم --force. يُحتفظ بنسخة احتياطية منها.</translation>
+    </message>
+    <message>
+        <source>Choose another file, or remove this one from the plan</source>
+        <translation>اختر ملفًا آخر، أو أزل هذا الملف من الخطة</translation>
+    </message>
+    <message>
+        <source>%1 can create them with `das-setup databases --create`</source>
+        <translation>يستطيع %1 إنشاءها باستخدام `das-setup databases --create`</translation>
+    </message>
+    <message>
+        <source>Run `das-setup databases --create --tables`, which creates the tables with invisible keys</source>
+        <translation>شغّل `das-setup databases --create --tables` لإنشاء الجداول بمفاتيح غير مرئية</translation>
+    </message>
+    <message>
+        <source>%1 has all privileges on the tested databases. Not tested: %2</source>
+        <translation>يملك %1 كل الامتيازات على قواعد البيانات المختبَرة. لم تُختبر: %2</translation>
+    </message>
+    <message>
+        <source>--node can only be used with --local</source>
+        <translation>لا يمكن استخدام --node إلا مع --local</translation>
+    </message>
+    <message>
+        <source>--json can only be used with --list</source>
+        <translation>لا يمكن استخدام --json إلا مع --list</translation>
     </message>
 </context>
 <context>

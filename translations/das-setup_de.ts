@@ -1279,10 +1279,6 @@
         <translation>Keine Sitzung</translation>
     </message>
     <message>
-        <source>Opens a session: the quorum is complete</source>
-        <translation>Öffnet eine Sitzung: Das Quorum ist vollständig</translation>
-    </message>
-    <message>
         <source>Opens a session</source>
         <translation>Öffnet eine Sitzung</translation>
     </message>
@@ -1681,10 +1677,6 @@
     <message>
         <source>%1 of %2 databases are missing: %3</source>
         <translation>%1 von %2 Datenbanken fehlen: %3</translation>
-    </message>
-    <message>
-        <source>%1 can create them: das-setup databases PLAN --create</source>
-        <translation>%1 kann sie erstellen: das-setup databases PLAN --create</translation>
     </message>
     <message>
         <source>%1 has all privileges on every database</source>
@@ -6443,10 +6435,6 @@
         <translation>%1 kann nicht zusammen mit %2 verwendet werden</translation>
     </message>
     <message>
-        <source>--node can only be used with --local</source>
-        <translation>--node kann nur zusammen mit --local verwendet werden</translation>
-    </message>
-    <message>
         <source>Takes over the nodes from another deployment that has not finished</source>
         <translation>Übernimmt die Knoten von einer anderen, nicht abgeschlossenen Bereitstellung</translation>
     </message>
@@ -8647,10 +8635,6 @@
         <translation>Der Server lehnt Tabellen ohne Primärschlüssel ab, wie sie das Skript des Produkts in %1 erstellen würde</translation>
     </message>
     <message>
-        <source>Let DAS Setup create the tables with invisible keys: das-setup databases PLAN --create --tables</source>
-        <translation>Lassen Sie DAS Setup die Tabellen mit unsichtbaren Schlüsseln erstellen: das-setup databases PLAN --create --tables</translation>
-    </message>
-    <message>
         <source>binlog_format is STATEMENT, so the server refuses writes at the isolation level READ COMMITTED, and the nodes cannot start</source>
         <translation>binlog_format ist STATEMENT, daher lehnt der Server Schreibzugriffe auf der Isolationsstufe READ COMMITTED ab, und die Knoten können nicht starten</translation>
     </message>
@@ -9567,10 +9551,6 @@
     <message>
         <source>has no installation folder on this computer</source>
         <translation>hat keinen Installationsordner auf diesem Computer</translation>
-    </message>
-    <message>
-        <source>--json can only be used with --list</source>
-        <translation>--json kann nur zusammen mit --list verwendet werden</translation>
     </message>
     <message>
         <source>contains the unchanged product pack</source>
@@ -11129,6 +11109,38 @@
     <message>
         <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
         <translation>Der Befehl zeigt, was sich ändern wird. Über SSH fragt er zuerst nach. Führen Sie ihn erneut aus, um die Bereitstellung davor rückgängig zu machen. Wurden seitdem Dateien bearbeitet, ändert er nichts. Die Optionen --force und --remove-restored gelten für Ordner auf diesem Computer. Exit-Code 1: Auf einem Knoten ist ein Fehler aufgetreten, ein Knoten funktioniert danach nicht, oder Dateien wurden bearbeitet.</translation>
+    </message>
+    <message>
+        <source>--accept: unknown risk %1; use %2</source>
+        <translation>--accept: unbekanntes Risiko %1; verwenden Sie %2</translation>
+    </message>
+    <message>
+        <source>To restore the edited files anyway, use --force. A backup of them is kept.</source>
+        <translation>Um die bearbeiteten Dateien trotzdem wiederherzustellen, verwenden Sie --force. Sie werden dabei gesichert.</translation>
+    </message>
+    <message>
+        <source>Choose another file, or remove this one from the plan</source>
+        <translation>Wählen Sie eine andere Datei oder entfernen Sie diese aus dem Plan</translation>
+    </message>
+    <message>
+        <source>%1 can create them with `das-setup databases --create`</source>
+        <translation>%1 kann sie mit `das-setup databases --create` erstellen</translation>
+    </message>
+    <message>
+        <source>Run `das-setup databases --create --tables`, which creates the tables with invisible keys</source>
+        <translation>Führen Sie `das-setup databases --create --tables` aus, um die Tabellen mit unsichtbaren Schlüsseln zu erstellen</translation>
+    </message>
+    <message>
+        <source>%1 has all privileges on the tested databases. Not tested: %2</source>
+        <translation>%1 hat alle Rechte für die getesteten Datenbanken. Nicht getestet: %2</translation>
+    </message>
+    <message>
+        <source>--node can only be used with --local</source>
+        <translation>--node kann nur zusammen mit --local verwendet werden</translation>
+    </message>
+    <message>
+        <source>--json can only be used with --list</source>
+        <translation>--json kann nur zusammen mit --list verwendet werden</translation>
     </message>
 </context>
 <context>

@@ -1279,10 +1279,6 @@
         <translation>Sin sesión</translation>
     </message>
     <message>
-        <source>Opens a session: the quorum is complete</source>
-        <translation>Abre una sesión: el cuórum está completo</translation>
-    </message>
-    <message>
         <source>Opens a session</source>
         <translation>Abre una sesión</translation>
     </message>
@@ -1681,10 +1677,6 @@
     <message>
         <source>%1 of %2 databases are missing: %3</source>
         <translation>Faltan %1 de %2 bases de datos: %3</translation>
-    </message>
-    <message>
-        <source>%1 can create them: das-setup databases PLAN --create</source>
-        <translation>%1 puede crearlas: das-setup databases PLAN --create</translation>
     </message>
     <message>
         <source>%1 has all privileges on every database</source>
@@ -6443,10 +6435,6 @@
         <translation>%1 no se puede usar con %2</translation>
     </message>
     <message>
-        <source>--node can only be used with --local</source>
-        <translation>--node solo se puede usar con --local</translation>
-    </message>
-    <message>
         <source>Takes over the nodes from another deployment that has not finished</source>
         <translation>Toma el control de los nodos de otro despliegue sin terminar</translation>
     </message>
@@ -8647,10 +8635,6 @@
         <translation>El servidor rechaza las tablas sin clave primaria, que el script del producto crearía en %1</translation>
     </message>
     <message>
-        <source>Let DAS Setup create the tables with invisible keys: das-setup databases PLAN --create --tables</source>
-        <translation>Deje que DAS Setup cree las tablas con claves invisibles: das-setup databases PLAN --create --tables</translation>
-    </message>
-    <message>
         <source>binlog_format is STATEMENT, so the server refuses writes at the isolation level READ COMMITTED, and the nodes cannot start</source>
         <translation>binlog_format es STATEMENT, por lo que el servidor rechaza las escrituras con el nivel de aislamiento READ COMMITTED y los nodos no pueden iniciarse</translation>
     </message>
@@ -9567,10 +9551,6 @@
     <message>
         <source>has no installation folder on this computer</source>
         <translation>no tiene ninguna carpeta de instalación en este equipo</translation>
-    </message>
-    <message>
-        <source>--json can only be used with --list</source>
-        <translation>--json solo se puede usar con --list</translation>
     </message>
     <message>
         <source>contains the unchanged product pack</source>
@@ -11129,6 +11109,38 @@
     <message>
         <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
         <translation>Muestra lo que cambiará. Por SSH, pregunta primero. Ejecútelo de nuevo para deshacer el despliegue anterior. Si se editaron archivos desde entonces, no cambia nada. Las opciones --force y --remove-restored son para carpetas de este equipo. Código de salida 1: un nodo falló o no funciona después, o se editaron archivos.</translation>
+    </message>
+    <message>
+        <source>--accept: unknown risk %1; use %2</source>
+        <translation>--accept: riesgo desconocido %1; use %2</translation>
+    </message>
+    <message>
+        <source>To restore the edited files anyway, use --force. A backup of them is kept.</source>
+        <translation>Para restaurar los archivos editados de todos modos, use --force. Se guarda una copia de seguridad de ellos.</translation>
+    </message>
+    <message>
+        <source>Choose another file, or remove this one from the plan</source>
+        <translation>Elija otro archivo o quite este del plan</translation>
+    </message>
+    <message>
+        <source>%1 can create them with `das-setup databases --create`</source>
+        <translation>%1 puede crearlas con `das-setup databases --create`</translation>
+    </message>
+    <message>
+        <source>Run `das-setup databases --create --tables`, which creates the tables with invisible keys</source>
+        <translation>Ejecute `das-setup databases --create --tables`, que crea las tablas con claves invisibles</translation>
+    </message>
+    <message>
+        <source>%1 has all privileges on the tested databases. Not tested: %2</source>
+        <translation>%1 tiene todos los privilegios sobre las bases de datos probadas. Sin probar: %2</translation>
+    </message>
+    <message>
+        <source>--node can only be used with --local</source>
+        <translation>--node solo se puede usar con --local</translation>
+    </message>
+    <message>
+        <source>--json can only be used with --list</source>
+        <translation>--json solo se puede usar con --list</translation>
     </message>
 </context>
 <context>

@@ -1279,10 +1279,6 @@
         <translation>Sem sessão</translation>
     </message>
     <message>
-        <source>Opens a session: the quorum is complete</source>
-        <translation>Abre uma sessão: o quórum está completo</translation>
-    </message>
-    <message>
         <source>Opens a session</source>
         <translation>Abre uma sessão</translation>
     </message>
@@ -1681,10 +1677,6 @@
     <message>
         <source>%1 of %2 databases are missing: %3</source>
         <translation>Faltam %1 de %2 bancos de dados: %3</translation>
-    </message>
-    <message>
-        <source>%1 can create them: das-setup databases PLAN --create</source>
-        <translation>%1 pode criá-los: das-setup databases PLAN --create</translation>
     </message>
     <message>
         <source>%1 has all privileges on every database</source>
@@ -6443,10 +6435,6 @@
         <translation>%1 não pode ser usado com %2</translation>
     </message>
     <message>
-        <source>--node can only be used with --local</source>
-        <translation>--node só pode ser usado com --local</translation>
-    </message>
-    <message>
         <source>Takes over the nodes from another deployment that has not finished</source>
         <translation>Assume os nós de outra implantação que não foi concluída</translation>
     </message>
@@ -8647,10 +8635,6 @@
         <translation>O servidor recusa tabelas sem chave primária, que o script do produto criaria em %1</translation>
     </message>
     <message>
-        <source>Let DAS Setup create the tables with invisible keys: das-setup databases PLAN --create --tables</source>
-        <translation>Deixe o DAS Setup criar as tabelas com chaves invisíveis: das-setup databases PLAN --create --tables</translation>
-    </message>
-    <message>
         <source>binlog_format is STATEMENT, so the server refuses writes at the isolation level READ COMMITTED, and the nodes cannot start</source>
         <translation>binlog_format é STATEMENT, por isso o servidor recusa gravações no nível de isolamento READ COMMITTED e os nós não conseguem iniciar</translation>
     </message>
@@ -9567,10 +9551,6 @@
     <message>
         <source>has no installation folder on this computer</source>
         <translation>não tem nenhuma pasta de instalação neste computador</translation>
-    </message>
-    <message>
-        <source>--json can only be used with --list</source>
-        <translation>--json só pode ser usado com --list</translation>
     </message>
     <message>
         <source>contains the unchanged product pack</source>
@@ -11129,6 +11109,38 @@
     <message>
         <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
         <translation>Mostra o que será alterado. Por SSH, pergunta antes. Execute-o de novo para desfazer a implantação anterior. Se arquivos foram editados desde então, não altera nada. As opções --force e --remove-restored são para pastas neste computador. Código de saída 1: um nó falhou ou não funciona depois, ou arquivos foram editados.</translation>
+    </message>
+    <message>
+        <source>--accept: unknown risk %1; use %2</source>
+        <translation>--accept: risco desconhecido %1; use %2</translation>
+    </message>
+    <message>
+        <source>To restore the edited files anyway, use --force. A backup of them is kept.</source>
+        <translation>Para restaurar os arquivos editados mesmo assim, use --force. É mantido um backup deles.</translation>
+    </message>
+    <message>
+        <source>Choose another file, or remove this one from the plan</source>
+        <translation>Escolha outro arquivo ou remova este do plano</translation>
+    </message>
+    <message>
+        <source>%1 can create them with `das-setup databases --create`</source>
+        <translation>%1 pode criá-los com `das-setup databases --create`</translation>
+    </message>
+    <message>
+        <source>Run `das-setup databases --create --tables`, which creates the tables with invisible keys</source>
+        <translation>Execute `das-setup databases --create --tables`, que cria as tabelas com chaves invisíveis</translation>
+    </message>
+    <message>
+        <source>%1 has all privileges on the tested databases. Not tested: %2</source>
+        <translation>%1 tem todos os privilégios nos bancos de dados testados. Não testados: %2</translation>
+    </message>
+    <message>
+        <source>--node can only be used with --local</source>
+        <translation>--node só pode ser usado com --local</translation>
+    </message>
+    <message>
+        <source>--json can only be used with --list</source>
+        <translation>--json só pode ser usado com --list</translation>
     </message>
 </context>
 <context>

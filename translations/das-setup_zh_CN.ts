@@ -1278,10 +1278,6 @@
         <translation>无会话</translation>
     </message>
     <message>
-        <source>Opens a session: the quorum is complete</source>
-        <translation>可建立会话：已达到法定人数</translation>
-    </message>
-    <message>
         <source>Opens a session</source>
         <translation>可建立会话</translation>
     </message>
@@ -1680,10 +1676,6 @@
     <message>
         <source>%1 of %2 databases are missing: %3</source>
         <translation>%2 个数据库中有 %1 个不存在：%3</translation>
-    </message>
-    <message>
-        <source>%1 can create them: das-setup databases PLAN --create</source>
-        <translation>%1 可以创建它们：das-setup databases PLAN --create</translation>
     </message>
     <message>
         <source>%1 has all privileges on every database</source>
@@ -6433,10 +6425,6 @@
         <translation>%1 不能与 %2 同时使用</translation>
     </message>
     <message>
-        <source>--node can only be used with --local</source>
-        <translation>--node 只能与 --local 一起使用</translation>
-    </message>
-    <message>
         <source>Takes over the nodes from another deployment that has not finished</source>
         <translation>从另一次未完成的部署接管节点</translation>
     </message>
@@ -8628,10 +8616,6 @@
         <translation>服务器不接受没有主键的表，而产品的脚本会在 %1 中创建这样的表</translation>
     </message>
     <message>
-        <source>Let DAS Setup create the tables with invisible keys: das-setup databases PLAN --create --tables</source>
-        <translation>请让 DAS Setup 创建带不可见主键的表：das-setup databases PLAN --create --tables</translation>
-    </message>
-    <message>
         <source>binlog_format is STATEMENT, so the server refuses writes at the isolation level READ COMMITTED, and the nodes cannot start</source>
         <translation>binlog_format 为 STATEMENT，因此服务器拒绝 READ COMMITTED 隔离级别下的写入，节点无法启动</translation>
     </message>
@@ -9541,10 +9525,6 @@
     <message>
         <source>has no installation folder on this computer</source>
         <translation>在此计算机上没有安装文件夹</translation>
-    </message>
-    <message>
-        <source>--json can only be used with --list</source>
-        <translation>--json 只能与 --list 一起使用</translation>
     </message>
     <message>
         <source>contains the unchanged product pack</source>
@@ -11091,6 +11071,38 @@
     <message>
         <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
         <translation>显示将要更改的内容。通过 SSH 时会先询问。再次运行可撤销更早的一次部署。如果此后有文件被编辑过，则不做任何更改。选项 --force 和 --remove-restored 用于本机上的目录。退出码 1：有节点失败或在此之后未正常工作，或有文件被编辑过。</translation>
+    </message>
+    <message>
+        <source>--accept: unknown risk %1; use %2</source>
+        <translation>--accept：未知风险 %1；请使用 %2</translation>
+    </message>
+    <message>
+        <source>To restore the edited files anyway, use --force. A backup of them is kept.</source>
+        <translation>如仍要恢复被编辑过的文件，请使用 --force。将保留其备份。</translation>
+    </message>
+    <message>
+        <source>Choose another file, or remove this one from the plan</source>
+        <translation>请选择其他文件，或从方案中移除此文件</translation>
+    </message>
+    <message>
+        <source>%1 can create them with `das-setup databases --create`</source>
+        <translation>%1 可以用 `das-setup databases --create` 创建它们</translation>
+    </message>
+    <message>
+        <source>Run `das-setup databases --create --tables`, which creates the tables with invisible keys</source>
+        <translation>请运行 `das-setup databases --create --tables`，它会创建带不可见主键的表</translation>
+    </message>
+    <message>
+        <source>%1 has all privileges on the tested databases. Not tested: %2</source>
+        <translation>%1 拥有已测试数据库的全部权限。未测试：%2</translation>
+    </message>
+    <message>
+        <source>--node can only be used with --local</source>
+        <translation>--node 只能与 --local 一起使用</translation>
+    </message>
+    <message>
+        <source>--json can only be used with --list</source>
+        <translation>--json 只能与 --list 一起使用</translation>
     </message>
 </context>
 <context>
