@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(das-setup VERSION 2.0.0 LANGUAGES CXX
+project(das-setup VERSION 3.0.0 LANGUAGES CXX
         DESCRIPTION "Sets up clusters of WSO2 DAS and EI Analytics")
 
 option(DAS_WERROR "Treat warnings as errors" OFF)
