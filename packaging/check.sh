@@ -16,12 +16,12 @@ style() {
 # Checks on real servers that the connection tests and validation rules agree with the products' own clients.
 servers() { sh tests/realservers/run.sh build/release/app/das-setup; }
 
-# Deploys a cluster of seven real servers, and checks that it stores and summarizes events.
-cluster() { sh packaging/testcluster.sh seven; }
+# Deploys a pair of real servers with the commands of the README, and checks that it stores an event.
+cluster() { sh packaging/testcluster.sh readme; }
 
 # Runs the real-server scenarios that the step "cluster" does not cover.
 more_clusters() {
-    for scenario in pair seven-one-folder keys update imported-pair first-hour sandbox administrator states-pair states-seven; do
+    for scenario in seven pair seven-one-folder keys update imported-pair first-hour sandbox administrator states-pair states-seven; do
         sh packaging/testcluster.sh "$scenario"
     done
 }
@@ -76,10 +76,16 @@ readme() {
     done
 }
 
-# Runs the tests that packaging/test.sh leaves out.
+# Runs the tests that packaging/test.sh leaves out because they take minutes.
 slow() {
     build_with release all
-    ctest --preset release -L slow -j 4
+    ctest --preset release -L slow -E _exhaustive -j 4
+}
+
+# Repeats some of the quick tests with other shells, awks, products and sizes.
+exhaustive() {
+    build_with release all
+    ctest --preset release -R _exhaustive -j "$(nproc)"
 }
 
 # Checks that the quick tests depend neither on their order nor on the speed of this computer. They run twice, each time with the
@@ -140,7 +146,7 @@ if [ $# -gt 0 ]; then
     exit
 fi
 run style
-# The step "cluster" starts seven real servers, which need the whole machine, so it runs alone.
+# The step "cluster" starts real servers, which need the whole machine, so it runs alone.
 run cluster
 # The steps "packages" and "slow" leave the processor partly idle, so build the sanitizer tests meanwhile.
 build_with asan model_tests >build/ahead.log 2>&1 &

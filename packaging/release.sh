@@ -4,7 +4,7 @@
 # Usage: sh packaging/release.sh
 set -eu
 cd "$(dirname "$0")/.."
-sh packaging/check.sh shuffled more_sanitizers threads fuzz readme
+sh packaging/check.sh exhaustive shuffled more_sanitizers threads fuzz readme
 sh packaging/package.sh
 sh packaging/check.sh portable pictures servers more_clusters reproducible
 
