@@ -1,7 +1,8 @@
 #!/bin/sh
 # Configures ccache, and defines the functions that prepare a build. The other scripts in this folder source this file.
 
-# These settings let ccache reuse its results in every checkout of the same sources.
+# These settings let ccache work with precompiled headers. It reuses its results only in a checkout with the same path, because the
+# sources that CMake generates for a unity build contain absolute paths.
 export CCACHE_BASEDIR="$PWD" CCACHE_DEPEND=1
 export CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime,locale
 
