@@ -425,7 +425,7 @@ private:
     {
         // The host is lost during the status query, the host check and the installation.
         for (const char *pattern :
-             {"inspect'? '?--members", "check'? '?--free-megabytes", "das_as_user '?install'? "}) {
+             {"inspect'? '?--members", "check'? '?--message-keys", "das_as_user '?install'? "}) {
             deployWithHostOutageAt(pattern);
             QVERIFY2(!hasDatabaseUser(0, "first") && !hasDatabaseUser(1, "first"), pattern);
             QCOMPARE(m_fakeJava->runningServerCount(), 0);
