@@ -75,11 +75,6 @@ QString missingFileNote(const FileEdits &file, bool startCommandReplacesFile)
 /// The permissions of a file that contains a secret. Only its owner, who runs the server, reads it.
 constexpr int kOwnerOnlyMode = 0600;
 
-int permissionsAfterEdits(const FileEdits &file, int mode)
-{
-    return std::ranges::any_of(file.ops, &EditOp::secret) ? mode & kOwnerOnlyMode : mode;
-}
-
 /// Returns true if `jarPath` is a JDBC driver that DAS Setup has downloaded, and the node already
 /// has some version of that driver. With two versions, it would be undefined which one the server
 /// loads.
@@ -281,6 +276,15 @@ void rejectUnresolvablePasswordPlaceholders(NodeChanges &changes)
 
 } // namespace
 
+int NodeChangeCalculator::CachedConfigFile::permissionsAfter(const FileEdits &edits)
+{
+    if (std::ranges::any_of(edits.ops, &EditOp::secret))
+        return originalFile.mode & kOwnerOnlyMode;
+    if (!hasSecret)
+        hasSecret = !secretNamesIn(originalFile.bytes).isEmpty();
+    return *hasSecret ? originalFile.mode & kOwnerOnlyMode : originalFile.mode;
+}
+
 NodeChangeCalculator::NodeChangeCalculator(const ProductProfile &profile, const ClusterPlan &plan,
                                            const Secrets &secrets)
     : m_profile(profile),
@@ -480,8 +484,8 @@ Result<> NodeChangeCalculator::applyEditsToFile(const FileEdits &file,
     }
     if (editResult->bytes != cachedFile.originalFile.bytes)
         nodeChanges.files.append({file.path, cachedFile.originalFile.bytes, editResult->bytes,
-                                  permissionsAfterEdits(file, cachedFile.originalFile.mode),
-                                  cachedFile.isNew, false, editResult->changes});
+                                  cachedFile.permissionsAfter(file), cachedFile.isNew, false,
+                                  editResult->changes});
     else if (nodeChanges.unchangedFiles)
         nodeChanges.unchangedFiles->append(
             {file.path, editResult->bytes, editResult->bytes, 0644, false, false, {}});
@@ -510,12 +514,10 @@ NodeChangeCalculator::loadFile(const FileEdits &file)
             return fail(Text::tr("is missing; copy it from the original product pack"), name);
         return &*m_fileCacheByPath.insert(file.path, {});
     }
-    PackFile originalFile = readResult->value_or(PackFile());
+    const PackFile originalFile = readResult->value_or(PackFile());
     const Result<SourceText> source = decodeDocument(file.kind, originalFile.bytes, name);
     if (!source)
         return tl::unexpected(source.error());
-    if (!secretNamesIn(originalFile.bytes).isEmpty())
-        originalFile.mode &= kOwnerOnlyMode;
     return &*m_fileCacheByPath.insert(
         file.path, {originalFile, FileEditor(file.kind, *source), isFileMissing});
 }

@@ -52,6 +52,12 @@ private:
         PackFile originalFile;
         std::optional<FileEditor> editor;
         bool isNew = false; ///< True if the file is missing, and the edits create it.
+        /// Whether the original file contains a secret. The search is slow, so it is only made for
+        /// a file that changes, and only once.
+        std::optional<bool> hasSecret = {};
+
+        /// Returns the permissions that the file gets when `edits` change it.
+        int permissionsAfter(const FileEdits &edits);
     };
 
     Result<> readInstalledSettings();

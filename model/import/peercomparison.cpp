@@ -142,6 +142,8 @@ QRegularExpression nodeIdentifiersPattern(const ImportState &state,
     return QRegularExpression(patterns.join(u'|'));
 }
 
+using PatternByNode = QHash<const ImportedInstallation *, QRegularExpression>;
+
 /// Compares the settings in one configuration file across a group of nodes, and reports the
 /// differences as issues.
 class NodeFileComparison {
@@ -153,12 +155,13 @@ public:
     }
 
     /// Adds one node's version of the file to the comparison. A malformed file is ignored.
-    void addNodeFile(const ImportedInstallation &home, const QByteArray &bytes)
+    /// `nodeIdentifiersRegex` is the node's result of nodeIdentifiersPattern().
+    void addNodeFile(const ImportedInstallation &home, const QByteArray &bytes,
+                     const QRegularExpression &nodeIdentifiersRegex)
     {
         std::optional<QList<FileSetting>> settings = parseFileSettings(m_comparedFilePath, bytes);
         if (!settings)
             return;
-        const QRegularExpression nodeIdentifiersRegex = nodeIdentifiersPattern(m_state, home);
         // The datasource of the local registry may have another name on each node.
         const InstalledDatasource *localRegistryDatasource =
             home.datasourceForDatabase(kLocalRegistryJsonKey);
@@ -326,7 +329,8 @@ void reportMissingFile(ImportState &state, const ImportedInstallation &home,
 /// Compares the file at `path` across `peers` and reports the differences. `nodesWithFile` contains
 /// the nodes that have this file.
 void compareFileAcrossNodes(ImportState &state, const QString &path, const PeerNodes &peers,
-                            const QSet<const ImportedInstallation *> &nodesWithFile)
+                            const QSet<const ImportedInstallation *> &nodesWithFile,
+                            const PatternByNode &identifiersByNode)
 {
     PeerNodes peersWithReadableFile;
     QList<QByteArray> contents;
@@ -347,7 +351,8 @@ void compareFileAcrossNodes(ImportState &state, const QString &path, const PeerN
         return;
     NodeFileComparison comparison(state, path);
     for (qsizetype i = 0; i < contents.size(); ++i)
-        comparison.addNodeFile(*peersWithReadableFile[i], contents[i]);
+        comparison.addNodeFile(*peersWithReadableFile[i], contents[i],
+                               identifiersByNode.value(peersWithReadableFile[i]));
     comparison.reportDifferences();
 }
 
@@ -356,7 +361,9 @@ void compareFileAcrossNodes(ImportState &state, const QString &path, const PeerN
 void reportDifferingSettings(ImportState &state)
 {
     QMap<QString, QSet<const ImportedInstallation *>> nodesByFilePath;
+    PatternByNode identifiersByNode; // Compiling a pattern costs more than searching a file.
     for (const ImportedInstallation &home : std::as_const(state.homes)) {
+        identifiersByNode.insert(&home, nodeIdentifiersPattern(state, home));
         for (const QString &path : comparedFilePaths(home, state.profile))
             nodesByFilePath[path].insert(&home);
     }
@@ -365,7 +372,7 @@ void reportDifferingSettings(ImportState &state)
     for (const auto &[path, nodesWithFile] : nodesByFilePath.asKeyValueRange()) {
         for (const PeerNodes &peers :
              isFileRoleSpecific(path) ? nodeGroupsWithIdenticalRoles : nodeGroupsSharingARole)
-            compareFileAcrossNodes(state, path, peers, nodesWithFile);
+            compareFileAcrossNodes(state, path, peers, nodesWithFile, identifiersByNode);
     }
 }
 
