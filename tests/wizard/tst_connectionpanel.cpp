@@ -55,7 +55,7 @@ QList<FakeCheckResult> sampleMysqlResults()
             {u"Connections"_s,
              Failed,
              u"The server allows 151, this cluster may open 2,100"_s,
-             u"7 nodes with 6 pools of 50 each. Set max_connections to 2200 in my.cnf."_s,
+             u"Set max_connections to 2200 in my.cnf."_s,
              {{u"advised"_s, 2200}}}};
 }
 

@@ -185,7 +185,8 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimit
                       {u"maxActive"_s, kConnectionsPerPool},
                       {u"others"_s, limits.otherClientConnectionCount}};
     const auto describePoolSizes = [nodeCount](int connectionPoolsPerNode) {
-        return Text::tr("%1 nodes with %2 pools of %3 each. ")
+        return Text::tr("That is the number of nodes (%1) times their pools (%2) times the size of "
+                        "a pool (%3). ")
             .arg(localizedNumber(nodeCount), localizedNumber(connectionPoolsPerNode),
                  localizedNumber(kConnectionsPerPool));
     };
