@@ -1695,10 +1695,6 @@
         <translation>لكل منها: GRANT ALL PRIVILEGES ON %1 TO %2</translation>
     </message>
     <message>
-        <source>%1 nodes with %2 pools of %3 each. </source>
-        <translation>عدد العقد %1، ولكل منها %2 من مجمّعات الاتصالات سعة كل منها %3. </translation>
-    </message>
-    <message>
         <source>Set max_connections to %1 in my.cnf</source>
         <translation>اضبط max_connections على %1 في my.cnf</translation>
     </message>
@@ -4706,10 +4702,6 @@
         <translation>هذه الخدمات فقط: databases, zookeeper, hbase, hdfs, svn, hosts</translation>
     </message>
     <message>
-        <source>nothing was changed; use --yes to confirm</source>
-        <translation>لم يتغير شيء؛ استخدم --yes للتأكيد</translation>
-    </message>
-    <message>
         <source>%1 (press Enter to keep the current one)</source>
         <translation>%1 (اضغط Enter للإبقاء على الحالية)</translation>
     </message>
@@ -6465,10 +6457,6 @@
     <message>
         <source>Password for SSH on %1</source>
         <translation>كلمة مرور SSH على %1</translation>
-    </message>
-    <message>
-        <source>nothing was changed, because another deployment has not finished (%1). If it is no longer running, use --take-over</source>
-        <translation>لم يتغير شيء لأن هناك عملية نشر أخرى لم تنتهِ (%1). إن لم تعد جارية، فاستخدم --take-over</translation>
     </message>
     <message>
         <source>%1 cannot be used with %2</source>
@@ -9266,10 +9254,6 @@
         <translation>يقبل خطرًا دون سؤال. الأسماء هي: %1</translation>
     </message>
     <message>
-        <source>nothing was changed; use %1 to confirm</source>
-        <translation>لم يتغير شيء؛ استخدم %1 للتأكيد</translation>
-    </message>
-    <message>
         <source>All changes were made, but the cluster is not working.</source>
         <translation>أُجريت كل التغييرات، لكن العنقود لا يعمل.</translation>
     </message>
@@ -11293,6 +11277,22 @@
     <message>
         <source>--json can only be used with --list</source>
         <translation>لا يمكن استخدام --json إلا مع --list</translation>
+    </message>
+    <message>
+        <source>use %1 to confirm</source>
+        <translation>استخدم %1 للتأكيد</translation>
+    </message>
+    <message>
+        <source>another deployment has not finished (%1). If it is no longer running, use --take-over</source>
+        <translation>هناك عملية نشر أخرى لم تنتهِ (%1). إن لم تعد جارية، فاستخدم --take-over</translation>
+    </message>
+    <message>
+        <source>Only the interrupted deployment was undone</source>
+        <translation>تم التراجع عن عملية النشر التي انقطعت فقط</translation>
+    </message>
+    <message>
+        <source>That is the number of nodes (%1) times their pools (%2) times the size of a pool (%3). </source>
+        <translation>وهذا حاصل ضرب عدد العقد (%1) في عدد مجمّعات كل منها (%2) في حجم المجمّع (%3). </translation>
     </message>
 </context>
 <context>

@@ -1691,10 +1691,6 @@
         <translation>Für jede davon: GRANT ALL PRIVILEGES ON %1 TO %2</translation>
     </message>
     <message>
-        <source>%1 nodes with %2 pools of %3 each. </source>
-        <translation>%1 Knoten mit %2 Pools zu je %3. </translation>
-    </message>
-    <message>
         <source>Set max_connections to %1 in my.cnf</source>
         <translation>Setzen Sie max_connections in my.cnf auf %1</translation>
     </message>
@@ -4698,10 +4694,6 @@
         <translation>Nur diese Dienste: databases, zookeeper, hbase, hdfs, svn, hosts</translation>
     </message>
     <message>
-        <source>nothing was changed; use --yes to confirm</source>
-        <translation>es wurde nichts geändert; bestätigen Sie mit --yes</translation>
-    </message>
-    <message>
         <source>%1 (press Enter to keep the current one)</source>
         <translation>%1 (Eingabetaste behält das aktuelle bei)</translation>
     </message>
@@ -6425,10 +6417,6 @@
     <message>
         <source>Password for SSH on %1</source>
         <translation>Passwort für SSH auf %1</translation>
-    </message>
-    <message>
-        <source>nothing was changed, because another deployment has not finished (%1). If it is no longer running, use --take-over</source>
-        <translation>es wurde nichts geändert, da eine andere Bereitstellung nicht abgeschlossen ist (%1). Falls sie nicht mehr läuft, verwenden Sie --take-over</translation>
     </message>
     <message>
         <source>%1 cannot be used with %2</source>
@@ -9166,10 +9154,6 @@
         <translation>Akzeptiert ein Risiko ohne Rückfrage. Die Namen sind: %1</translation>
     </message>
     <message>
-        <source>nothing was changed; use %1 to confirm</source>
-        <translation>es wurde nichts geändert; bestätigen Sie mit %1</translation>
-    </message>
-    <message>
         <source>All changes were made, but the cluster is not working.</source>
         <translation>Alle Änderungen wurden vorgenommen, aber der Cluster funktioniert nicht.</translation>
     </message>
@@ -11141,6 +11125,22 @@
     <message>
         <source>--json can only be used with --list</source>
         <translation>--json kann nur zusammen mit --list verwendet werden</translation>
+    </message>
+    <message>
+        <source>use %1 to confirm</source>
+        <translation>bestätigen Sie mit %1</translation>
+    </message>
+    <message>
+        <source>another deployment has not finished (%1). If it is no longer running, use --take-over</source>
+        <translation>eine andere Bereitstellung ist nicht abgeschlossen (%1). Falls sie nicht mehr läuft, verwenden Sie --take-over</translation>
+    </message>
+    <message>
+        <source>Only the interrupted deployment was undone</source>
+        <translation>Nur die unterbrochene Bereitstellung wurde rückgängig gemacht</translation>
+    </message>
+    <message>
+        <source>That is the number of nodes (%1) times their pools (%2) times the size of a pool (%3). </source>
+        <translation>Das ist die Zahl der Knoten (%1) mal ihre Pools (%2) mal die Größe eines Pools (%3). </translation>
     </message>
 </context>
 <context>

@@ -1691,10 +1691,6 @@
         <translation>Para cada una de ellas: GRANT ALL PRIVILEGES ON %1 TO %2</translation>
     </message>
     <message>
-        <source>%1 nodes with %2 pools of %3 each. </source>
-        <translation>%1 nodos con %2 pools de %3 cada uno. </translation>
-    </message>
-    <message>
         <source>Set max_connections to %1 in my.cnf</source>
         <translation>Establezca max_connections en %1 en my.cnf</translation>
     </message>
@@ -4698,10 +4694,6 @@
         <translation>Solo estos servicios: databases, zookeeper, hbase, hdfs, svn, hosts</translation>
     </message>
     <message>
-        <source>nothing was changed; use --yes to confirm</source>
-        <translation>no se cambió nada; use --yes para confirmar</translation>
-    </message>
-    <message>
         <source>%1 (press Enter to keep the current one)</source>
         <translation>%1 (pulse Intro para conservar la actual)</translation>
     </message>
@@ -6425,10 +6417,6 @@
     <message>
         <source>Password for SSH on %1</source>
         <translation>Contraseña de SSH en %1</translation>
-    </message>
-    <message>
-        <source>nothing was changed, because another deployment has not finished (%1). If it is no longer running, use --take-over</source>
-        <translation>no se cambió nada porque hay otro despliegue sin terminar (%1). Si ya no está en ejecución, use --take-over</translation>
     </message>
     <message>
         <source>%1 cannot be used with %2</source>
@@ -9166,10 +9154,6 @@
         <translation>Acepta un riesgo sin preguntar. Los nombres son: %1</translation>
     </message>
     <message>
-        <source>nothing was changed; use %1 to confirm</source>
-        <translation>no se cambió nada; use %1 para confirmar</translation>
-    </message>
-    <message>
         <source>All changes were made, but the cluster is not working.</source>
         <translation>Se hicieron todos los cambios, pero el clúster no funciona.</translation>
     </message>
@@ -11141,6 +11125,22 @@
     <message>
         <source>--json can only be used with --list</source>
         <translation>--json solo se puede usar con --list</translation>
+    </message>
+    <message>
+        <source>use %1 to confirm</source>
+        <translation>use %1 para confirmar</translation>
+    </message>
+    <message>
+        <source>another deployment has not finished (%1). If it is no longer running, use --take-over</source>
+        <translation>hay otro despliegue sin terminar (%1). Si ya no está en ejecución, use --take-over</translation>
+    </message>
+    <message>
+        <source>Only the interrupted deployment was undone</source>
+        <translation>Solo se deshizo el despliegue interrumpido</translation>
+    </message>
+    <message>
+        <source>That is the number of nodes (%1) times their pools (%2) times the size of a pool (%3). </source>
+        <translation>Es el número de nodos (%1) por sus pools (%2) por el tamaño de un pool (%3). </translation>
     </message>
 </context>
 <context>

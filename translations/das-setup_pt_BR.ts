@@ -1691,10 +1691,6 @@
         <translation>Para cada um deles: GRANT ALL PRIVILEGES ON %1 TO %2</translation>
     </message>
     <message>
-        <source>%1 nodes with %2 pools of %3 each. </source>
-        <translation>%1 nós com %2 pools de %3 cada. </translation>
-    </message>
-    <message>
         <source>Set max_connections to %1 in my.cnf</source>
         <translation>Defina max_connections como %1 em my.cnf</translation>
     </message>
@@ -4698,10 +4694,6 @@
         <translation>Somente estes serviços: databases, zookeeper, hbase, hdfs, svn, hosts</translation>
     </message>
     <message>
-        <source>nothing was changed; use --yes to confirm</source>
-        <translation>nada foi alterado; use --yes para confirmar</translation>
-    </message>
-    <message>
         <source>%1 (press Enter to keep the current one)</source>
         <translation>%1 (pressione Enter para manter a atual)</translation>
     </message>
@@ -6425,10 +6417,6 @@
     <message>
         <source>Password for SSH on %1</source>
         <translation>Senha do SSH em %1</translation>
-    </message>
-    <message>
-        <source>nothing was changed, because another deployment has not finished (%1). If it is no longer running, use --take-over</source>
-        <translation>nada foi alterado, porque outra implantação não foi concluída (%1). Se ela não estiver mais em execução, use --take-over</translation>
     </message>
     <message>
         <source>%1 cannot be used with %2</source>
@@ -9166,10 +9154,6 @@
         <translation>Aceita um risco sem perguntar. Os nomes são: %1</translation>
     </message>
     <message>
-        <source>nothing was changed; use %1 to confirm</source>
-        <translation>nada foi alterado; use %1 para confirmar</translation>
-    </message>
-    <message>
         <source>All changes were made, but the cluster is not working.</source>
         <translation>Todas as alterações foram feitas, mas o cluster não está funcionando.</translation>
     </message>
@@ -11141,6 +11125,22 @@
     <message>
         <source>--json can only be used with --list</source>
         <translation>--json só pode ser usado com --list</translation>
+    </message>
+    <message>
+        <source>use %1 to confirm</source>
+        <translation>use %1 para confirmar</translation>
+    </message>
+    <message>
+        <source>another deployment has not finished (%1). If it is no longer running, use --take-over</source>
+        <translation>outra implantação não foi concluída (%1). Se ela não estiver mais em execução, use --take-over</translation>
+    </message>
+    <message>
+        <source>Only the interrupted deployment was undone</source>
+        <translation>Somente a implantação interrompida foi desfeita</translation>
+    </message>
+    <message>
+        <source>That is the number of nodes (%1) times their pools (%2) times the size of a pool (%3). </source>
+        <translation>É o número de nós (%1) vezes seus pools (%2) vezes o tamanho de um pool (%3). </translation>
     </message>
 </context>
 <context>

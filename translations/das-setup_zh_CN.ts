@@ -1690,10 +1690,6 @@
         <translation>请对其中每一个运行：GRANT ALL PRIVILEGES ON %1 TO %2</translation>
     </message>
     <message>
-        <source>%1 nodes with %2 pools of %3 each. </source>
-        <translation>%1 个节点，各有 %2 个连接池，每池 %3 个连接。 </translation>
-    </message>
-    <message>
         <source>Set max_connections to %1 in my.cnf</source>
         <translation>请在 my.cnf 中将 max_connections 设为 %1</translation>
     </message>
@@ -4696,10 +4692,6 @@
         <translation>仅限这些服务：databases、zookeeper、hbase、hdfs、svn、hosts</translation>
     </message>
     <message>
-        <source>nothing was changed; use --yes to confirm</source>
-        <translation>未做任何更改；请使用 --yes 确认</translation>
-    </message>
-    <message>
         <source>%1 (press Enter to keep the current one)</source>
         <translation>%1（按 Enter 保留当前密码）</translation>
     </message>
@@ -6415,10 +6407,6 @@
     <message>
         <source>Password for SSH on %1</source>
         <translation>%1 的 SSH 密码</translation>
-    </message>
-    <message>
-        <source>nothing was changed, because another deployment has not finished (%1). If it is no longer running, use --take-over</source>
-        <translation>另一次部署尚未完成（%1），因此未做任何更改。如果该部署已不再运行，请使用 --take-over</translation>
     </message>
     <message>
         <source>%1 cannot be used with %2</source>
@@ -9141,10 +9129,6 @@
         <translation>不经询问直接接受某项风险。可用名称：%1</translation>
     </message>
     <message>
-        <source>nothing was changed; use %1 to confirm</source>
-        <translation>未做任何更改；请使用 %1 确认</translation>
-    </message>
-    <message>
         <source>All changes were made, but the cluster is not working.</source>
         <translation>所有更改均已完成，但集群未正常工作。</translation>
     </message>
@@ -11103,6 +11087,22 @@
     <message>
         <source>--json can only be used with --list</source>
         <translation>--json 只能与 --list 一起使用</translation>
+    </message>
+    <message>
+        <source>use %1 to confirm</source>
+        <translation>请使用 %1 确认</translation>
+    </message>
+    <message>
+        <source>another deployment has not finished (%1). If it is no longer running, use --take-over</source>
+        <translation>另一次部署尚未完成（%1）。如果该部署已不再运行，请使用 --take-over</translation>
+    </message>
+    <message>
+        <source>Only the interrupted deployment was undone</source>
+        <translation>仅撤销了被中断的部署</translation>
+    </message>
+    <message>
+        <source>That is the number of nodes (%1) times their pools (%2) times the size of a pool (%3). </source>
+        <translation>即节点数（%1）乘以每个节点的连接池数（%2）再乘以连接池大小（%3）。</translation>
     </message>
 </context>
 <context>

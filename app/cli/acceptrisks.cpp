@@ -53,9 +53,8 @@ bool acceptRisks(const QList<Risk> &risks, CommandContext &context)
             missingOptions.append(u"--accept "_s + texts.name);
     }
     if (!missingOptions.isEmpty())
-        context.reportError(
-            ExitUsage,
-            {Text::tr("nothing was changed; use %1 to confirm").arg(missingOptions.join(u' '))});
+        context.reportError(ExitUsage,
+                            {Text::tr("use %1 to confirm").arg(missingOptions.join(u' '))});
     return missingOptions.isEmpty();
 }
 

@@ -131,10 +131,9 @@ bool confirmTakeOver(const QString &holder, CommandContext &context)
         context.askYesNo(
             Text::tr("Another deployment has not finished (%1). Continue anyway?").arg(holder)))
         return true;
-    context.reportError(ExitUsage,
-                        {Text::tr("nothing was changed, because another deployment has not "
-                                  "finished (%1). If it is no longer running, use --take-over")
-                             .arg(holder)});
+    context.reportError(ExitUsage, {Text::tr("another deployment has not finished (%1). If it is "
+                                             "no longer running, use --take-over")
+                                        .arg(holder)});
     return false;
 }
 
@@ -147,7 +146,7 @@ bool confirmSignIn(const QStringList &nodes, DeploymentKind kind, CommandContext
     context.printMessage(formerNodesText(nodes));
     if (context.askYesNo(Text::tr("Sign in there, to see whether a node must be removed?")))
         return true;
-    context.reportError(ExitUsage, {Text::tr("nothing was changed; use --yes to confirm")});
+    context.reportError(ExitUsage, {Text::tr("use %1 to confirm").arg(u"--yes"_s)});
     return false;
 }
 
@@ -197,7 +196,7 @@ bool confirmChanges(const Review &review, CommandContext &context)
     const QString question = confirmationQuestion(review, context);
     if (context.hasFlag(u"--yes"_s) || question.isEmpty() || context.askYesNo(question))
         return true;
-    context.reportError(ExitUsage, {Text::tr("nothing was changed; use --yes to confirm")});
+    context.reportError(ExitUsage, {Text::tr("use %1 to confirm").arg(u"--yes"_s)});
     return false;
 }
 
@@ -260,10 +259,12 @@ void saveSignInOptions(const DeploymentInput &work, const CommandContext &contex
 void printResult(const DeploymentResult &result, const DeploymentOptions &options,
                  const DeploymentInput &work, CommandContext &context)
 {
-    // Print nothing if an error has already been reported, for example because the user declined to
-    // confirm the deployment.
-    if (context.exitCode != ExitDone)
+    // An error that has already been reported, such as a missing confirmation, replaces the result.
+    if (context.exitCode != ExitDone) {
+        if (result.status == DeploymentResult::Status::Declined)
+            context.printMessage(result.outcome.headline);
         return;
+    }
     printNodes(result, options, context);
     context.print({});
     // The lines of the nodes and of their issues already contain the cause of an error.

@@ -98,13 +98,15 @@ struct DeploymentResult {
         NotWorking,
         Failed,   ///< At least one node has NodeProgress::hasFailed.
         Stopped,  ///< The user has requested a stop.
-        Declined, ///< The user has answered no to a confirmation prompt. Nothing was changed.
+        Declined, ///< The user has answered no to a confirmation prompt.
     };
 
     Status status = Status::Done;
     QList<NodeProgress> nodes = {};
     /// Describes a problem that did not make the deployment fail.
     QString warning = {};
+    /// True if the run has restored the files of an interrupted deployment before its review.
+    bool hasRecoveredFolders = false;
     /// The risks that the host check has found. Those of risksOfPlan() are not included.
     QList<Risk> hostRisks = {};
     /// The diagnosis at the end of a deployment. It has no nodes if the run has ended earlier.

@@ -122,6 +122,7 @@ Result<> recoverInterruptedFolders(DeploymentRun &run)
     if (!run.canContinue())
         return {};
     run.lockedNodes.clear();
+    run.result.hasRecoveredFolders = true;
     for (const NodeStep &step : steps) {
         NodeProgress &progress = run.progressForNode(step.node);
         progress.step = DeploymentStep::Reached;

@@ -119,7 +119,9 @@ Outcome outcomeWithoutWarning(const DeploymentResult &result, const DeploymentOp
 {
     switch (result.status) {
     case DeploymentResult::Status::Declined:
-        return {Outcome::Severity::Incomplete, Text::tr("Nothing was changed")};
+        return {Outcome::Severity::Incomplete,
+                result.hasRecoveredFolders ? Text::tr("Only the interrupted deployment was undone")
+                                           : Text::tr("Nothing was changed")};
     case DeploymentResult::Status::Stopped:
         return {.severity = Outcome::Severity::Incomplete,
                 .headline = Text::tr("Stopped before the end"),

@@ -530,6 +530,19 @@ private slots:
         QCOMPARE(runApply().exitCode, int(ExitDone));
     }
 
+    void refused_deployment_admits_that_it_has_undone_an_interrupted_one()
+    {
+        QCOMPARE(runApply().exitCode, int(ExitDone));
+        QVERIFY_OK(
+            writeFile(backupFolders(u"receiver1"_s).first() + u"/open"_s, {}, kPublicFileMode));
+        const test::StandInServer server(home(u"receiver1"_s));
+        const CliRun run = runApply({u"--accept=data-left-behind"_s});
+        const QByteArray output = run.out + run.err;
+        QVERIFY2(output.contains("Only the interrupted deployment was undone") &&
+                     !output.toLower().contains("nothing was changed"),
+                 output.constData());
+    }
+
     void three_way_diff_separates_deployed_changes_from_later_edits()
     {
         QCOMPARE(runApply().exitCode, int(ExitDone));
