@@ -5,6 +5,7 @@
 #include "plan/clusterplan.h"
 #include "support/text.h"
 
+#include <QHash>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -206,6 +207,21 @@ TextEdit javaOptionInsertionEdit(const SourceText &source, const JavaCommand &co
             (indentation.isEmpty() ? u"    "_s : indentation.toString()) + option + u" \\\n"_s};
 }
 
+/// Returns the variables that contain the Java option `option`. Each has the offsets behind that
+/// option in its assignments.
+QHash<QString, QList<qsizetype>> findOptionInVariables(const QString &text, const QString &option)
+{
+    static const QRegularExpression assignmentRegex(uR"(^[ \t]*(?:export +)?(\w+)=[^#\n]*)"_s,
+                                                    QRegularExpression::MultilineOption);
+    QHash<QString, QList<qsizetype>> offsetsByVariable;
+    for (const QRegularExpressionMatch &match : assignmentRegex.globalMatch(text)) {
+        if (const qsizetype offset = match.capturedView().lastIndexOf(option); offset >= 0)
+            offsetsByVariable[match.captured(1)].append(match.capturedStart() + offset +
+                                                        option.size());
+    }
+    return offsetsByVariable;
+}
+
 /// Returns the position of the heap size in the start script, such as "1024m" in "-Xmx1024m".
 /// `option` is "-Xmx" or "-Xms". Returns nullopt if the size is missing, ambiguous or not a number.
 ///
@@ -217,6 +233,7 @@ std::optional<TextSpan> findHeapSizeSpan(const SourceText &source, const JavaCom
     const QString text = source.text().toString();
     static const QRegularExpression heapSizeRegex(u"\\G[0-9]+[kKmMgG]?(?=[\"']?(\\s|;|\\z))"_s);
     static const QRegularExpression variableReferenceRegex(uR"(\$\{?(\w+))"_s);
+    const QHash<QString, QList<qsizetype>> offsetsByVariable = findOptionInVariables(text, option);
     QList<qsizetype> heapSizeOffsets;
     for (const ShellWord &word : command.options) {
         const QString wordText = text.sliced(word.span.begin, word.span.end - word.span.begin);
@@ -226,16 +243,8 @@ std::optional<TextSpan> findHeapSizeSpan(const SourceText &source, const JavaCom
         // The heap option can also come from a variable that is a separate argument of the java
         // command, such as $JAVA_OPTS. Skip all other arguments, including options that merely
         // contain a variable, such as -Dname=$VALUE.
-        if (name.isEmpty() || wordText.startsWith(u'-'))
-            continue;
-        const QRegularExpression heapVariableAssignmentRegex(
-            uR"(^[ \t]*(export +)?%1=[^#\n]*%2)"_s.arg(name, option),
-            QRegularExpression::MultilineOption);
-        QList<qsizetype> heapSizeOffsetsInVariable;
-        for (const QRegularExpressionMatch &match : heapVariableAssignmentRegex.globalMatch(text))
-            heapSizeOffsetsInVariable.append(match.capturedEnd());
-        heapSizeOffsets =
-            heapSizeOffsetsInVariable.isEmpty() ? heapSizeOffsets : heapSizeOffsetsInVariable;
+        if (!wordText.startsWith(u'-'))
+            heapSizeOffsets = offsetsByVariable.value(name, heapSizeOffsets);
     }
     const QRegularExpressionMatch heapSizeMatch =
         heapSizeOffsets.size() == 1 ? heapSizeRegex.match(text, heapSizeOffsets.first())
