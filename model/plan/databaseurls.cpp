@@ -233,10 +233,12 @@ std::optional<DatabaseUrl> readJdbcUrl(const QString &url)
 
 bool isSameUrl(const QString &url, const QString &other)
 {
+    if (url == other)
+        return true;
     std::optional<DatabaseUrl> urlParts = readJdbcUrl(url);
     std::optional<DatabaseUrl> otherUrlParts = readJdbcUrl(other);
     if (!urlParts || !otherUrlParts)
-        return url == other;
+        return false;
     urlParts->user = otherUrlParts->user = QString();
     return urlParts == otherUrlParts;
 }

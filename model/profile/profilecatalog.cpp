@@ -23,10 +23,13 @@ const QString kProfileFolder = u":/das/profiles/"_s;
 /// Returns the sorted IDs of the built-in profiles, which are their file names without ".xml".
 QStringList profileIds()
 {
-    initProfileResources();
-    QStringList ids = QDir(kProfileFolder).entryList({u"*.xml"_s}, QDir::Files, QDir::Name);
-    for (QString &id : ids)
-        id.chop(4);
+    static const QStringList ids = [] {
+        initProfileResources();
+        QStringList names = QDir(kProfileFolder).entryList({u"*.xml"_s}, QDir::Files, QDir::Name);
+        for (QString &name : names)
+            name.chop(4);
+        return names;
+    }();
     return ids;
 }
 
