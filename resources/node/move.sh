@@ -403,7 +403,8 @@ list_pack_files() {
 # files inside.
 copy_modes_of_folders() {
     for folder in '' "${server_home#"$home"}/repository"; do
-        chmod "$(stat -L -c %a -- "$home$folder")" "$next_home$folder" || return 1
+        [ -d "$home$folder" ] || continue
+        make_folder "$next_home$folder" && chmod "$(stat -L -c %a -- "$home$folder")" "$next_home$folder" || return 1
     done
 }
 
