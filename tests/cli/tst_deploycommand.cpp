@@ -149,11 +149,8 @@ private slots:
     {
         m_fakeJava = std::make_unique<test::StandInJava>();
         m_folder = std::make_unique<QTemporaryDir>();
-        m_plan = test::samplePlanWithHomes(m_folder->path());
-        m_plan.nodes.resize(2);
-        m_plan.nodes[0].roles = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
+        m_plan = test::samplePlanWithHomes(m_folder->path(), {u"receiver1"_s, u"receiver2"_s});
         m_plan.nodes[1].ip = u"192.0.2.21"_s;
-        m_plan.pattern = Pattern::Custom;
         m_plan.spark = {};
         m_plan.connection().user = u"first"_s;
         createFile(u"mysql-connector-java-5.1.49.jar"_s, "driver");

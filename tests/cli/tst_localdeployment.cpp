@@ -40,13 +40,7 @@ private slots:
         m_folder = std::make_unique<QTemporaryDir>();
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "db-secret");
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-secret");
-        m_plan = test::samplePlanWithHomes(m_folder->path());
-        // Each folder takes a third of a second, so leave out the nodes that no test names.
-        m_plan.nodes.removeIf([](const NodePlan &node) {
-            return node.id == "analyzer2"_L1 || node.id == "indexer2"_L1;
-        });
-        m_plan.spark.masterCount = 1;
-        QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
+        m_plan = test::samplePlanWithHomes(m_folder->path(), {u"receiver1"_s, u"dashboard"_s});
         m_filesAtTestStart = test::snapshotTree(installationsFolder());
     }
 
@@ -108,10 +102,10 @@ private slots:
 
     void node_option_leaves_the_other_nodes_unchanged()
     {
-        QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile(), u"--node"_s, u"indexer1"_s})
+        QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile(), u"--node"_s, u"dashboard"_s})
                      .exitCode,
                  int(ExitDone));
-        QVERIFY(test::snapshotTree(home(u"indexer1"_s)) != initialFilesOfNode(u"indexer1"_s));
+        QVERIFY(test::snapshotTree(home(u"dashboard"_s)) != initialFilesOfNode(u"dashboard"_s));
         QCOMPARE(test::firstDifference(test::snapshotTree(home(u"receiver1"_s)),
                                        initialFilesOfNode(u"receiver1"_s)),
                  QString());
@@ -176,7 +170,7 @@ private slots:
     void restore_refuses_edited_files_unless_forced()
     {
         QCOMPARE(runApply().exitCode, int(ExitDone));
-        const QString carbonXmlPath = home(u"analyzer1"_s) + u"/repository/conf/carbon.xml"_s;
+        const QString carbonXmlPath = home(u"receiver1"_s) + u"/repository/conf/carbon.xml"_s;
         const QByteArray editedContent = readFile(carbonXmlPath).value() + "<!-- by hand -->\n";
         QVERIFY_OK(writeFile(carbonXmlPath, editedContent, kPublicFileMode));
         const test::FolderSnapshot snapshotBefore = test::snapshotTree(installationsFolder());
@@ -194,7 +188,7 @@ private slots:
             test::firstDifference(test::snapshotTree(installationsFolder()), m_filesAtTestStart),
             QString());
         const QString editedFileBackupPath =
-            backupFolders(u"analyzer1"_s).first() + u"/written/repository/conf/carbon.xml"_s;
+            backupFolders(u"receiver1"_s).first() + u"/written/repository/conf/carbon.xml"_s;
         QCOMPARE(readFile(editedFileBackupPath).value_or(QByteArray()), editedContent);
     }
 
@@ -243,11 +237,11 @@ private slots:
     void changes_are_computed_from_each_nodes_own_files()
     {
         const QString axis2XmlPath = u"/repository/conf/axis2/axis2.xml"_s;
-        const QString editedFile = home(u"indexer1"_s) + axis2XmlPath;
+        const QString editedFile = home(u"dashboard"_s) + axis2XmlPath;
         QVERIFY_OK(writeFile(editedFile, readFile(editedFile).value() + "<!-- by hand -->",
                              kPublicFileMode));
-        // Give analyzer1 an additional datasource file. Its other files stay unchanged.
-        const QString datasourcesFolder = home(u"analyzer1"_s) + u"/repository/conf/datasources/"_s;
+        // Give receiver1 an additional datasource file. Its other files stay unchanged.
+        const QString datasourcesFolder = home(u"receiver1"_s) + u"/repository/conf/datasources/"_s;
         QVERIFY(QFile::copy(datasourcesFolder + u"master-datasources.xml"_s,
                             datasourcesFolder + u"old-datasources.xml"_s));
         const CliRun run = runApply();
@@ -255,7 +249,7 @@ private slots:
         QCOMPARE(run.err.count("old-datasources.xml"), 1);
         for (const NodePlan &node : std::as_const(m_plan.nodes))
             QCOMPARE(readFile(node.home + axis2XmlPath).value().contains("by hand"),
-                     node.id == u"indexer1"_s);
+                     node.id == u"dashboard"_s);
     }
 
     void import_takes_the_roles_from_the_last_deployment()
@@ -280,7 +274,7 @@ private slots:
         QVERIFY(QDir().mkpath(folder + u"/das-setup-backup/pack.ready/bin"_s));
         QVERIFY_OK(writeFile(folder + u"/das-setup-backup/unpacked"_s,
                              "incomplete\n" + folder.toUtf8() + '\n', kPrivateFileMode));
-        QVERIFY(QDir(home(u"indexer1"_s)).removeRecursively()); // A missing folder is no obstacle.
+        QVERIFY(QDir(home(u"receiver1"_s)).removeRecursively()); // A missing folder is no obstacle.
         const CliRun run = runCliCommand({u"undo"_s, planFile(), u"--local"_s});
         QVERIFY2(run.exitCode == ExitDone, (run.out + run.err).constData());
         QVERIFY(!QFileInfo::exists(folder));
@@ -424,7 +418,7 @@ private slots:
 
     void installation_folder_locked_by_another_process_is_refused()
     {
-        const QString lock = home(u"indexer1"_s) + u"/das-setup-backup/lock"_s;
+        const QString lock = home(u"dashboard"_s) + u"/das-setup-backup/lock"_s;
         QVERIFY(QDir().mkpath(lock));
         const QString entry =
             u"%1/%2@%3"_s.arg(lock).arg(::getpid()).arg(QSysInfo::machineHostName());
@@ -439,7 +433,7 @@ private slots:
 
     void lock_of_another_deployment_is_respected()
     {
-        const QString lock = home(u"indexer1"_s) + u"/das-setup-backup/deployment-lock"_s;
+        const QString lock = home(u"dashboard"_s) + u"/das-setup-backup/deployment-lock"_s;
         QVERIFY(QDir().mkpath(lock));
         QVERIFY_OK(writeFile(lock + u"/other"_s, "ann@laptop\n", kPublicFileMode));
         QStringList arguments{u"deploy"_s, u"--local"_s, planFile(), u"--yes"_s};
@@ -479,15 +473,15 @@ private slots:
     {
         m_plan.spark.symbolicLink = path(u"link"_s);
         QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
-        QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile(), u"--node"_s, u"analyzer1"_s})
+        QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile(), u"--node"_s, u"receiver1"_s})
                      .exitCode,
                  int(ExitDone));
         QVERIFY(!QFileInfo(path(u"link"_s)).isSymLink());
-        QVERIFY(QDir().rename(home(u"analyzer1"_s), path(u"on its host"_s)));
+        QVERIFY(QDir().rename(home(u"receiver1"_s), path(u"on its host"_s)));
         QCOMPARE(QProcess::execute(u"sh"_s, {path(u"on its host/das-setup/node.sh"_s), u"undo"_s}),
                  0);
         QCOMPARE(test::firstDifference(test::snapshotTree(path(u"on its host"_s)),
-                                       initialFilesOfNode(u"analyzer1"_s)),
+                                       initialFilesOfNode(u"receiver1"_s)),
                  QString());
     }
 
@@ -495,7 +489,7 @@ private slots:
     /// name.
     void backups_of_version_2_0_are_undone_one_deployment_at_a_time()
     {
-        const QStringList nodes{u"receiver1"_s, u"receiver2"_s};
+        const QStringList nodes{u"receiver1"_s, u"dashboard"_s};
         for (const QString &node : nodes) {
             QCOMPARE(
                 runCliCommand({u"deploy"_s, u"--local"_s, planFile(), u"--node"_s, node}).exitCode,
@@ -503,8 +497,9 @@ private slots:
             QDir backups(home(node) + u"/das-setup-backup"_s);
             QVERIFY(QFile::remove(backupFolders(node).first() + u"/deployment"_s) &&
                     backups.remove(u"history"_s));
-            QVERIFY(backups.rename(backupFolders(node).first(),
-                                   u"20260101T100000Z-10"_s + node.back()));
+            QVERIFY(
+                backups.rename(backupFolders(node).first(),
+                               u"20260101T100000Z-10"_s + QString::number(nodes.indexOf(node))));
         }
         QCOMPARE(runRestore({}).out.count("restored  "), 1);
         QVERIFY(test::snapshotTree(home(u"receiver1"_s)) != initialFilesOfNode(u"receiver1"_s));
@@ -516,7 +511,7 @@ private slots:
 
     void changing_a_running_server_requires_the_yes_option()
     {
-        const test::StandInServer server(home(u"analyzer1"_s));
+        const test::StandInServer server(home(u"receiver1"_s));
         m_filesAtTestStart = test::snapshotTree(installationsFolder());
         const CliRun refusedRun = runApply({u"--accept=data-left-behind"_s});
         QCOMPARE(refusedRun.exitCode, int(ExitUsage));
@@ -558,11 +553,11 @@ private slots:
         m_plan.cluster.domain = u"another.domain"_s;
         QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
         QCOMPARE(runApply().exitCode, int(ExitDone));
-        const QString axis2XmlPath = home(u"indexer1"_s) + u"/repository/conf/axis2/axis2.xml"_s;
+        const QString axis2XmlPath = home(u"dashboard"_s) + u"/repository/conf/axis2/axis2.xml"_s;
         QVERIFY_OK(writeFile(axis2XmlPath, readFile(axis2XmlPath).value() + "<!-- by hand -->\n",
                              kPublicFileMode));
         const CliRun runAfterEdit = runCliCommand(
-            {u"diff"_s, planFile(), u"--sides"_s, u"--node"_s, u"indexer1"_s, u"--json"_s});
+            {u"diff"_s, planFile(), u"--sides"_s, u"--node"_s, u"dashboard"_s, u"--json"_s});
         QCOMPARE(runAfterEdit.exitCode, int(ExitIssuesFound));
         QStringList diffFromToLabels;
         QString diffs;

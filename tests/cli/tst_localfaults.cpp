@@ -104,10 +104,7 @@ private slots:
     void init()
     {
         m_folder = std::make_unique<QTemporaryDir>();
-        m_plan = test::samplePlanWithHomes(m_folder->path());
-        m_plan.nodes.resize(2);
-        m_plan.nodes[0].roles = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
-        m_plan.pattern = Pattern::Custom;
+        m_plan = test::samplePlanWithHomes(m_folder->path(), {u"receiver1"_s, u"receiver2"_s});
         m_plan.spark = {};
         QVERIFY_OK(
             writeFile(test::samplePlanPath(m_folder->path()), planToJson(m_plan), kPublicFileMode));

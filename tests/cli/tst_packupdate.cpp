@@ -149,11 +149,8 @@ private slots:
         m_folder = std::make_unique<QTemporaryDir>();
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "db-secret");
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-secret");
-        m_plan = test::samplePlanWithHomes(m_folder->path());
-        m_plan.nodes.removeIf([](const NodePlan &candidate) {
-            return candidate.id == "analyzer2"_L1 || candidate.id == "indexer2"_L1;
-        });
-        m_plan.spark.masterCount = 1;
+        m_plan = test::samplePlanWithHomes(
+            m_folder->path(), {u"receiver1"_s, u"receiver2"_s, u"analyzer1"_s, u"indexer1"_s});
         m_plan.spark.symbolicLink = path(u"link"_s);
         m_plan.deploymentSync = {};
         m_plan.deploymentSync.kind = DeploymentSyncKind::None;

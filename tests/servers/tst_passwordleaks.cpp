@@ -104,11 +104,7 @@ void TestPasswordLeaks::initTestCase()
     m_svn.emplace(PasswordLeakChecker::kOldPasswords.svnPassword());
     QVERIFY2(m_svn->start(), m_svn->output().constData());
     run({u"sample"_s, u"--out"_s, path(u"sample"_s)});
-    m_plan = test::samplePlanWithHomes(path(u"cluster"_s));
-    // node.sh is slow under strace, so keep only enough nodes for each role.
-    m_plan.nodes.removeIf(
-        [](const NodePlan &node) { return node.id == "analyzer2"_L1 || node.id == "indexer2"_L1; });
-    m_plan.spark.masterCount = 1;
+    m_plan = test::samplePlanWithHomes(path(u"cluster"_s), {u"receiver1"_s, u"dashboard"_s});
     m_plan.source = path(u"sample/"_s) + QDir(path(u"sample"_s)).entryList({u"*.zip"_s}).value(0);
     QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
     storeInKeyring(u"mysql://root@192.0.2.53:3306"_s,

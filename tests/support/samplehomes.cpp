@@ -11,6 +11,8 @@
 #include <QFile>
 #include <QFileInfo>
 
+#include <algorithm>
+
 #include <sys/stat.h>
 
 namespace das::test {
@@ -34,11 +36,26 @@ void unpackSamplePack(const QString &home)
     }
 }
 
+void keepOnlyNodes(ClusterPlan &plan, const QStringList &nodeIds)
+{
+    plan.nodes.removeIf([&nodeIds](const NodePlan &node) { return !nodeIds.contains(node.id); });
+    for (const Role role : allRoles()) {
+        if (std::ranges::none_of(
+                plan.nodes, [role](const NodePlan &node) { return node.roles.testFlag(role); })) {
+            plan.nodes.first().roles |= role;
+            plan.pattern = Pattern::Custom;
+        }
+    }
+    plan.spark.masterCount = 1;
+}
+
 } // namespace
 
-ClusterPlan samplePlanWithHomes(const QString &folder)
+ClusterPlan samplePlanWithHomes(const QString &folder, const QStringList &nodeIds)
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kSamplePackProductId);
+    if (!nodeIds.isEmpty())
+        keepOnlyNodes(plan, nodeIds);
     for (NodePlan &node : plan.nodes) {
         node.home = folder + u"/homes/"_s + node.id;
         unpackSamplePack(node.home);

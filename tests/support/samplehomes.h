@@ -7,7 +7,10 @@ namespace das::test {
 
 /// Returns the sample plan with seven nodes and saves it as cluster.dasplan in `folder`. Unpacks
 /// the sample pack into an installation folder below `folder` for each node.
-ClusterPlan samplePlanWithHomes(const QString &folder);
+///
+/// Each node makes a deployment slower, so a test should name the nodes that it needs in `nodeIds`.
+/// The first node of such a plan also takes the roles that the others lack.
+ClusterPlan samplePlanWithHomes(const QString &folder, const QStringList &nodeIds = {});
 
 /// Returns the path of the plan file that samplePlanWithHomes() saves in `folder`.
 QString samplePlanPath(const QString &folder);

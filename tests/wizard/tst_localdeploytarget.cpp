@@ -36,7 +36,8 @@ class LocalDeploymentFixture {
 public:
     LocalDeploymentFixture()
     {
-        plan = test::samplePlanWithHomes(m_folder.path());
+        plan = test::samplePlanWithHomes(m_folder.path(),
+                                         {u"receiver1"_s, u"indexer1"_s, u"dashboard"_s});
         initialSnapshot = test::snapshotTree(homesFolder());
         QVERIFY_OK(driver.session().open(planFile()));
         driver.wizard().resize(1180, 800);
@@ -54,7 +55,7 @@ public:
     void deployAndWait()
     {
         QVERIFY(!page()->validatePage());
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes configured"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"3 nodes configured"_s,
                                   test::kBackgroundWorkTimeoutMs);
     }
     /// Undoes the last deployment on the History page.
@@ -133,7 +134,7 @@ private slots:
         const QAbstractItemModelTester tester(
             fixture.driver.find<QTableView>(u"homesTable"_s)->model());
         fixture.enterPasswords();
-        QCOMPARE(fixture.headline(), u"7 nodes will be changed"_s);
+        QCOMPARE(fixture.headline(), u"3 nodes will be changed"_s);
         fixture.driver.saveScreenshot(u"write-homes-ready"_s);
         QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
         fixture.deployAndWait();
@@ -155,22 +156,22 @@ private slots:
         const test::FolderSnapshot afterFirstDeployment = test::snapshotTree(fixture.homesFolder());
         fixture.driver.session().update(
             u"domain"_s, [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes will be changed"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"3 nodes will be changed"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         fixture.deployAndWait();
         {
-            const test::StandInServer server(fixture.home(u"analyzer1"_s));
+            const test::StandInServer server(fixture.home(u"receiver1"_s));
             fixture.clickUndo();
-            QVERIFY(test::answerReview(false).contains(u"1 server is running: analyzer1"_s));
+            QVERIFY(test::answerReview(false).contains(u"1 server is running: receiver1"_s));
             fixture.waitForEndOfRun();
         }
-        QFile::remove(fixture.home(u"analyzer1"_s) + u"/wso2carbon.pid"_s);
+        QFile::remove(fixture.home(u"receiver1"_s) + u"/wso2carbon.pid"_s);
         QCOMPARE(fixture.headline(), u"Nothing was changed"_s);
         for (const test::FolderSnapshot &expected :
              {afterFirstDeployment, fixture.initialSnapshot}) {
             fixture.undo();
-            QVERIFY(fixture.headline().startsWith(u"7 nodes restored"_s));
+            QVERIFY(fixture.headline().startsWith(u"3 nodes restored"_s));
             QCOMPARE(test::firstDifference(
                          test::withoutScriptContents(test::snapshotTree(fixture.homesFolder())),
                          test::withoutScriptContents(expected)),
@@ -191,7 +192,7 @@ private slots:
         const QString indexDataPath = u"/repository/data"_s;
         const QString newInstallationFolder = fixture.home(u"updated"_s);
         QCOMPARE(QProcess::execute(u"cp"_s,
-                                   {u"-a"_s, fixture.home(u"indexer2"_s), newInstallationFolder}),
+                                   {u"-a"_s, fixture.home(u"dashboard"_s), newInstallationFolder}),
                  0);
         QCOMPARE(test::runCliCommand({u"undo"_s, newInstallationFolder}).exitCode, 0);
         QVERIFY(QDir().mkpath(QFileInfo(fixture.home(u"indexer1"_s) + logPath).path()));
@@ -273,7 +274,7 @@ private slots:
         fixture.enterPasswords();
         // Start a fake server only now, after the wizard has inspected the installation folders.
         // The wizard must still notice it and ask before deploying.
-        const test::StandInServer server(fixture.home(u"analyzer1"_s));
+        const test::StandInServer server(fixture.home(u"receiver1"_s));
         fixture.initialSnapshot = test::snapshotTree(fixture.homesFolder());
         const auto leaveDataBehind = [] {
             auto *dialog = test::waitForDialog<ReviewDialog>();
@@ -315,7 +316,7 @@ private slots:
         QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
         fixture.driver.saveScreenshot(u"write-homes-failed"_s);
         fixture.driver.click(u"writeRemedyButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes will be changed"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"3 nodes will be changed"_s,
                                   test::kBackgroundWorkTimeoutMs);
         fixture.deployAndWait();
         QVERIFY(readFile(carbonXmlPath).value().endsWith("<!-- by hand -->\n"));
@@ -328,10 +329,10 @@ private slots:
         fixture.driver.session().update(u"home"_s,
                                         [](ClusterPlan &plan) { plan.nodes[0].home.clear(); });
         fixture.enterPasswords();
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"5 nodes will be changed"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"1 node will be changed"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QCOMPARE(fixture.nodeStateText(0), u"no folder chosen"_s);
-        QCOMPARE(fixture.nodeStateText(6), u"no folder chosen"_s);
+        QCOMPARE(fixture.nodeStateText(2), u"no folder chosen"_s);
         fixture.driver.saveScreenshot(u"write-homes-elsewhere"_s);
     }
 
@@ -342,8 +343,8 @@ private slots:
                              "WSO2 Data Analytics Server v3.1.0", kPublicFileMode));
         fixture.driver.fill(u"writeDatabasePasswordEdit"_s, u"mysql-pass"_s);
         fixture.driver.fill(u"writeSvnPasswordEdit"_s, u"svn-pass"_s);
-        QTRY_VERIFY2_WITH_TIMEOUT(fixture.nodeStateText(4).contains(u"3.1.0"_s),
-                                  qPrintable(fixture.nodeStateText(4)),
+        QTRY_VERIFY2_WITH_TIMEOUT(fixture.nodeStateText(1).contains(u"3.1.0"_s),
+                                  qPrintable(fixture.nodeStateText(1)),
                                   test::kBackgroundWorkTimeoutMs);
         QCOMPARE(fixture.nodeStateText(0), u"not compared"_s);
         fixture.driver.saveScreenshot(u"folders-wrong"_s);
@@ -368,7 +369,7 @@ private slots:
         QVERIFY(!QSettings().contains(inProgressKey));
         QVERIFY(!fixture.page()->validatePage());
         QCOMPARE(QSettings().value(inProgressKey).toString(), fixture.planFile());
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes configured"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"3 nodes configured"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QVERIFY(!QSettings().contains(inProgressKey));
     }

@@ -35,15 +35,14 @@ const Secrets kValidPasswords{{kDatabasePasswordName, u"db-works"_s},
                               {kSvnPasswordName, u"svn-works"_s}};
 const QString kAxis2File = u"/repository/conf/axis2/axis2.xml"_s;
 
-/// A window with the sample plan, whose seven installation folders are on this computer.
+/// A window with the sample plan, whose three installation folders are on this computer.
 class LocalClusterFixture {
 public:
-    LocalClusterFixture() : plan(test::samplePlanWithHomes(m_folder.path()))
+    LocalClusterFixture()
+        : plan(test::samplePlanWithHomes(m_folder.path(),
+                                         {u"receiver1"_s, u"indexer1"_s, u"dashboard"_s}))
     {
         plan.source = writeSamplePack(m_folder.path()).value();
-        // Keep only one Spark (analyzer) node. With several, the bundle's install script (node.sh)
-        // would create a symbolic link for Spark outside the test's temporary folder.
-        plan.nodes[3].roles = Role::Indexer;
         plan.spark = {};
         driver.session().start(plan, true);
         driver.session().setSecrets(kValidPasswords);
@@ -114,11 +113,11 @@ public:
     }
 
     /// Makes the installation folders look like a cluster that was configured by hand, and imports
-    /// that cluster. The node indexer2 gets a different cluster domain than the others.
+    /// that cluster. The node indexer1 gets a different cluster domain than the others.
     void importCluster(bool usesSnapshots)
     {
         deployAndVerifyReviewedFiles(u"homes"_s);
-        const QString axis2 = plan.node(u"indexer2")->home + kAxis2File;
+        const QString axis2 = plan.node(u"indexer1")->home + kAxis2File;
         QVERIFY_OK(writeFile(axis2, readFile(axis2)->replace(plan.cluster.domain.toUtf8(), "odd"),
                              kPublicFileMode));
         QVERIFY_OK(writeFile(path(u"snapshot.sh"_s),
@@ -136,6 +135,7 @@ public:
         ClusterPlan importedPlan = cluster.plan;
         for (NodePlan &node : importedPlan.nodes) // The import has to guess some of the roles.
             node.roles = plan.node(node.id)->roles;
+        importedPlan.pattern = plan.pattern;
         driver.session().start(importedPlan, true);
         driver.session().setImportIssues(cluster.issues);
     }
@@ -157,7 +157,7 @@ public:
 
     void installBundles()
     {
-        QCOMPARE(labelText(u"writeHeadline"_s), u"7 bundles created"_s);
+        QCOMPARE(labelText(u"writeHeadline"_s), u"3 bundles created"_s);
         for (const NodePlan &node : std::as_const(plan.nodes))
             runShell(u"rm -rf bundle; unzip -q bundles/%1.zip -d bundle; "
                      "sh bundle/das-setup/node.sh install --no-host-check \"$PWD/homes/%1\""_s.arg(
@@ -232,10 +232,10 @@ private slots:
         window.driver.saveScreenshot(u"review-imported"_s);
         const Issue clusterDomainIssue = window.driver.session().allIssues().value(0);
         QCOMPARE(clusterDomainIssue.id, u"import.domain"_s);
-        QCOMPARE(clusterDomainIssue.where, u"nodes/5/id"_s);
+        QCOMPARE(clusterDomainIssue.where, u"nodes/1/id"_s);
         window.deployAndVerifyReviewedFiles(way);
         QCOMPARE(window.driver.session().importIssues().isEmpty(), way == "homes"_L1);
-        QCOMPARE(window.reviewedFiles.keys(), QStringList(u"indexer2"_s + kAxis2File));
+        QCOMPARE(window.reviewedFiles.keys(), QStringList(u"indexer1"_s + kAxis2File));
         QVERIFY(!window.productFiles().values().join().contains("db-mistyped"));
     }
 
@@ -251,7 +251,7 @@ private slots:
         for (const QJsonValueRef file : QJsonDocument::fromJson(run.out).array())
             files.append(file.toObject()[u"node"].toString() + u'/' +
                          file.toObject()[u"path"].toString());
-        QCOMPARE(files, QStringList(u"indexer2"_s + kAxis2File));
+        QCOMPARE(files, QStringList(u"indexer1"_s + kAxis2File));
         QCOMPARE(window.reviewedFiles.keys(), files);
 
         QVERIFY(window.driver.wizard().goToStep(u"review"_s));
@@ -393,11 +393,11 @@ private slots:
         window.driver.click(u"chooseParentFolderButton"_s);
         window.driver.dialogs().path = window.path(u"empty"_s);
         QVERIFY(QDir().mkpath(window.driver.dialogs().path));
-        window.driver.click(u"chooseNodeFolderButton6"_s);
+        window.driver.click(u"chooseNodeFolderButton2"_s);
         QTRY_VERIFY_WITH_TIMEOUT(window.driver.isNextEnabled(), kBackgroundWorkTimeoutMs);
         window.driver.saveScreenshot(u"folders-chosen"_s);
         window.startDeployment();
-        QCOMPARE(window.labelText(u"writeHeadline"_s), u"7 nodes configured"_s);
+        QCOMPARE(window.labelText(u"writeHeadline"_s), u"3 nodes configured"_s);
         window.driver.saveScreenshot(u"folders-done"_s);
         for (const QString &folder : {u"homes/receiver1"_s, u"homes/indexer1"_s, u"empty"_s})
             QVERIFY(readFile(window.path(folder) + kAxis2File)
