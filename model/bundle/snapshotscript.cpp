@@ -2,6 +2,7 @@
 
 #include "change/peerfiles.h"
 #include "document/xmlpath.h"
+#include "profile/poolsettings.h"
 #include "profile/profilecatalog.h"
 #include "support/shellquote.h"
 
@@ -125,6 +126,10 @@ QString maskingRules()
         op.location = QString::fromLatin1(place);
         exemptionRules += maskingExemptionsForXmlSetting(op);
     }
+    for (const QLatin1StringView name : kPoolSettingNames)
+        exemptionRules.append(
+            u"xml /datasources-configuration/datasources/datasource/definition/configuration/"_s +
+            name);
     for (const QString &name : QString(kHarmlessUrlParameters).split(u' '))
         exemptionRules.append(u"parameter "_s + name);
     exemptionRules.removeDuplicates();

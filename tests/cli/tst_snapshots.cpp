@@ -4,6 +4,7 @@
 #include "document/planedit.h"
 #include "document/secretvalues.h"
 #include "pack/keystore.h"
+#include "pack/packinspection.h"
 #include "pack/snapshot.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
@@ -99,14 +100,11 @@ class TestSnapshots : public QObject {
 
     void simulateManualSetup()
     {
-        m_plan = test::samplePlanWithHomes(m_folder->path());
-        if (!test::isExhaustiveRun()) {
-            // Each snapshot takes a third of a second, so leave out the nodes that no test names.
-            m_plan.nodes.removeIf([](const NodePlan &node) {
-                return node.id == "analyzer2"_L1 || node.id == "indexer2"_L1;
-            });
-            m_plan.spark.masterCount = 1;
-        }
+        m_plan = test::samplePlanWithHomes(
+            m_folder->path(), test::isExhaustiveRun()
+                                  ? QStringList()
+                                  : QStringList{u"receiver1"_s, u"receiver2"_s, u"analyzer1"_s,
+                                                u"indexer1"_s, u"dashboard"_s});
         m_plan.spark.symbolicLink = path(u"link"_s);
         savePlan();
         test::configureByHand(
@@ -461,6 +459,16 @@ private slots:
         for (NodePlan &node : m_plan.nodes)
             QCOMPARE(std::exchange(node.snapshot, {}), node.id + kSnapshotSuffix);
         QCOMPARE(planToJson(m_plan), planToJson(planImportedFromFolders));
+    }
+
+    void pool_settings_stay_readable_in_a_snapshot()
+    {
+        simulateManualSetup();
+        takeSnapshot(u"receiver1"_s);
+        const Snapshot snapshot = openSnapshot(path(u"receiver1"_s + kSnapshotSuffix)).value();
+        const PackInspectionResult inspection =
+            inspectPackFiles(snapshot, *profileById(m_plan.product));
+        QCOMPARE(inspection.missingStorePoolSettings.keys(), QStringList());
     }
 
     void spark_executor_is_not_taken_for_the_server()
