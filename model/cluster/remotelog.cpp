@@ -8,8 +8,9 @@ QStringList RemoteLog::argumentsForNextRead() const
 {
     static const QString texts = relevantLogSearchTexts().join(u'\n');
     static const QString lossTexts = lostEventSearchTexts().join(u'\n');
-    return {u"--observe"_s, m_logReadPosition, u"--log-texts"_s,
-            texts,          u"--loss-texts"_s, lossTexts};
+    static const QString traceTexts = scriptFailureSearchTexts().join(u'\n');
+    return {u"--observe"_s,    m_logReadPosition, u"--log-texts"_s,   texts,
+            u"--loss-texts"_s, lossTexts,         u"--trace-texts"_s, traceTexts};
 }
 
 /// Passes one line to the log parser. The node filters its server log with grep, so `text` has the

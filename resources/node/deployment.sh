@@ -50,6 +50,7 @@ read_deployment_value() { # OPTION VALUE
     --observe) log_cursor=$2 ;;
     --log-texts) log_texts=$2 ;;
     --loss-texts) loss_texts=$2 ;;
+    --trace-texts) trace_texts=$2 ;;
     --working-copy) known_working_copy=$2 ;;
     --record) records=$records$2$newline ;;
     *) return 1 ;;

@@ -3,9 +3,12 @@
 
 # To limit the transfer, only this many bytes at the end of a log are sent in full. From the older part, only the lines that
 # contain a text from --log-texts or --loss-texts are sent. Each is sent with the preceding line, where its log event may begin.
+# The latest lines with a text from --trace-texts are sent with the lines that follow them.
 recent_log_bytes=4194304
 max_log_bytes=2147483648
 max_fact_lines=50000
+lines_per_trace=100
+max_trace_lines=2000
 max_working_copy_bytes=16777216
 
 # Prints "INODE SIZE TIME PATH" for the log and then for its rotated files, newest first (facts: logs, file).
@@ -43,9 +46,12 @@ print_bytes() { # FILE FROM TO
 
 print_log_part() { # FROM RECENT SIZE PATH
     if [ "$2" -gt "$1" ]; then
-        for texts in "$log_texts" "$loss_texts"; do
-            print_bytes "$4" "$1" "$2" | grep -a -n -B 1 -F -e "$texts" | tail -n "$max_fact_lines"
-        done | sort -n -u | sed 's/^/log_fact=/'
+        {
+            for texts in "$log_texts" "$loss_texts"; do
+                print_bytes "$4" "$1" "$2" | grep -a -n -B 1 -F -e "$texts" | tail -n "$max_fact_lines"
+            done
+            print_bytes "$4" "$1" "$2" | grep -a -n -A "$lines_per_trace" -F -e "$trace_texts" | tail -n "$max_trace_lines"
+        } | sort -n -u | sed 's/^/log_fact=/'
         report log_skipped "$(print_bytes "$4" "$1" "$2" | wc -l)"
     fi
     # The server may still be writing the last log line, so echo adds a line break to terminate it. The reader in DAS Setup removes

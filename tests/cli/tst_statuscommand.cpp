@@ -188,6 +188,21 @@ private slots:
         QCOMPARE(refreshAndGetLogFacts(*createMonitor()).errors.value(0).lostEventCount, 3);
     }
 
+    void failed_script_keeps_its_cause_behind_a_flood_of_errors()
+    {
+        appendToFile(
+            logFile(),
+            test::logLine(u"2016-09-21 11:40:00,000"_s, u"ERROR"_s, u"a.AnalyticsTask"_s,
+                          u"Error while executing the scheduled task for the script: A"_s) +
+                "\tat a.B.run(B.java:1)\n"_ba.repeated(14) +
+                "Caused by: a.CommunicationsException: Communications link failure\n" +
+                errorLogLine(QString(1000, u'x')).repeated(5000));
+        const QList<LoggedError> errors = refreshAndGetLogFacts(*createMonitor()).errors;
+        const auto script = std::ranges::find(errors, u"A"_s, &LoggedError::signature);
+        QVERIFY(script != errors.end() && script->cause != nullptr);
+        QCOMPARE(script->cause->id, u"database.unreachable"_s);
+    }
+
     void working_copy_has_its_url_revision_and_conflicts()
     {
         DAS_NEEDS_PROGRAM("svn");

@@ -477,6 +477,11 @@ QStringList lostEventSearchTexts()
     return texts;
 }
 
+QStringList scriptFailureSearchTexts()
+{
+    return std::ranges::find(knownErrors(), u"spark.script"_s, &KnownError::id)->searchTexts;
+}
+
 void updateFactsFromLogEvent(LogFacts &facts, const LogEvent &event)
 {
     // The only log events without a timestamp are the JVM's own messages that it could not start.

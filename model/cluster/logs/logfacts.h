@@ -138,6 +138,9 @@ QStringList relevantLogSearchTexts();
 /// Returns the search strings for lost events. A host limits their lines separately, because a
 /// flood of them would displace those of relevantLogSearchTexts().
 QStringList lostEventSearchTexts();
+/// Returns the search strings for the failures of scheduled scripts. A host sends their stack
+/// traces too, because only the cause shows whether such a failure has ended.
+QStringList scriptFailureSearchTexts();
 
 /// Updates `facts` with the information in one log event. If the event shows that the server has
 /// restarted, all earlier facts except lost events are discarded (facts: logs, file).
