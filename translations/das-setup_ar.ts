@@ -9386,10 +9386,6 @@
         <translation>خزّن الخادم لوحات معلوماته وبعض الإعدادات في سجل موارده المحلي. وهي لا تُنسخ.</translation>
     </message>
     <message>
-        <source>Save the dashboards that you need, and add them again after the deployment</source>
-        <translation>احفظ لوحات المعلومات التي تحتاج إليها، وأضفها مرة أخرى بعد النشر</translation>
-    </message>
-    <message>
         <source>DAS Setup passes only known characters to ssh, sudo and Ansible.</source>
         <translation>لا يمرر DAS Setup إلى ssh و sudo و Ansible إلا المحارف المعروفة.</translation>
     </message>
@@ -11293,6 +11289,10 @@
     <message>
         <source>That is the number of nodes (%1) times their pools (%2) times the size of a pool (%3). </source>
         <translation>وهذا حاصل ضرب عدد العقد (%1) في عدد مجمّعات كل منها (%2) في حجم المجمّع (%3). </translation>
+    </message>
+    <message>
+        <source>To take them along, follow the page &quot;From one server to a cluster&quot; of the guide</source>
+        <translation>لنقلها، اتبع صفحة &quot;From one server to a cluster&quot; في الدليل</translation>
     </message>
 </context>
 <context>

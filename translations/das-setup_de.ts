@@ -9286,10 +9286,6 @@
         <translation>Der Server hat seine Dashboards und einige Einstellungen in seiner lokalen Registry gespeichert. Sie werden nicht kopiert.</translation>
     </message>
     <message>
-        <source>Save the dashboards that you need, and add them again after the deployment</source>
-        <translation>Sichern Sie die benötigten Dashboards und fügen Sie sie nach der Bereitstellung wieder hinzu</translation>
-    </message>
-    <message>
         <source>DAS Setup passes only known characters to ssh, sudo and Ansible.</source>
         <translation>DAS Setup übergibt nur bekannte Zeichen an ssh, sudo und Ansible.</translation>
     </message>
@@ -11141,6 +11137,10 @@
     <message>
         <source>That is the number of nodes (%1) times their pools (%2) times the size of a pool (%3). </source>
         <translation>Das ist die Zahl der Knoten (%1) mal ihre Pools (%2) mal die Größe eines Pools (%3). </translation>
+    </message>
+    <message>
+        <source>To take them along, follow the page &quot;From one server to a cluster&quot; of the guide</source>
+        <translation>Um sie mitzunehmen, folgen Sie der Seite „From one server to a cluster“ der Anleitung</translation>
     </message>
 </context>
 <context>

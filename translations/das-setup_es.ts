@@ -9286,10 +9286,6 @@
         <translation>El servidor guardó sus paneles y parte de su configuración en su registro local. No se copian.</translation>
     </message>
     <message>
-        <source>Save the dashboards that you need, and add them again after the deployment</source>
-        <translation>Guarde los paneles que necesite y vuelva a agregarlos después del despliegue</translation>
-    </message>
-    <message>
         <source>DAS Setup passes only known characters to ssh, sudo and Ansible.</source>
         <translation>DAS Setup solo pasa caracteres conocidos a ssh, sudo y Ansible.</translation>
     </message>
@@ -11141,6 +11137,10 @@
     <message>
         <source>That is the number of nodes (%1) times their pools (%2) times the size of a pool (%3). </source>
         <translation>Es el número de nodos (%1) por sus pools (%2) por el tamaño de un pool (%3). </translation>
+    </message>
+    <message>
+        <source>To take them along, follow the page &quot;From one server to a cluster&quot; of the guide</source>
+        <translation>Para conservarlos, siga la página «From one server to a cluster» de la guía</translation>
     </message>
 </context>
 <context>

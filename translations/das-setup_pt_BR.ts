@@ -9286,10 +9286,6 @@
         <translation>O servidor armazenou seus dashboards e algumas configurações no registro local. Eles não são copiados.</translation>
     </message>
     <message>
-        <source>Save the dashboards that you need, and add them again after the deployment</source>
-        <translation>Salve os dashboards de que precisa e adicione-os novamente após a implantação</translation>
-    </message>
-    <message>
         <source>DAS Setup passes only known characters to ssh, sudo and Ansible.</source>
         <translation>O DAS Setup passa apenas caracteres conhecidos para ssh, sudo e Ansible.</translation>
     </message>
@@ -11141,6 +11137,10 @@
     <message>
         <source>That is the number of nodes (%1) times their pools (%2) times the size of a pool (%3). </source>
         <translation>É o número de nós (%1) vezes seus pools (%2) vezes o tamanho de um pool (%3). </translation>
+    </message>
+    <message>
+        <source>To take them along, follow the page &quot;From one server to a cluster&quot; of the guide</source>
+        <translation>Para levá-los junto, siga a página “From one server to a cluster” do guia</translation>
     </message>
 </context>
 <context>

@@ -9261,10 +9261,6 @@
         <translation>服务器已将其仪表板和部分设置存储在本地注册表中。这些内容不会被复制。</translation>
     </message>
     <message>
-        <source>Save the dashboards that you need, and add them again after the deployment</source>
-        <translation>请保存所需的仪表板，并在部署后重新添加</translation>
-    </message>
-    <message>
         <source>DAS Setup passes only known characters to ssh, sudo and Ansible.</source>
         <translation>DAS Setup 只向 ssh、sudo 和 Ansible 传递已知字符。</translation>
     </message>
@@ -11102,7 +11098,11 @@
     </message>
     <message>
         <source>That is the number of nodes (%1) times their pools (%2) times the size of a pool (%3). </source>
-        <translation>即节点数（%1）乘以每个节点的连接池数（%2）再乘以连接池大小（%3）。</translation>
+        <translation>即节点数（%1）乘以每个节点的连接池数（%2）再乘以连接池大小（%3）。 </translation>
+    </message>
+    <message>
+        <source>To take them along, follow the page &quot;From one server to a cluster&quot; of the guide</source>
+        <translation>要保留它们，请参阅指南中的“From one server to a cluster”页面</translation>
     </message>
 </context>
 <context>

@@ -317,8 +317,8 @@ void checkLocalRegistryIsLeftBehind(const RuleInput &input, Issues &issues)
                     .arg(nodeLabel(input.plan, pack.nodeIndex)),
                 Text::tr("The server has stored its dashboards and some settings in its local "
                          "registry. They are not copied."),
-                manualFix(Text::tr(
-                    "Save the dashboards that you need, and add them again after the deployment")));
+                manualFix(Text::tr("To take them along, follow the page \"From one server to a "
+                                   "cluster\" of the guide")));
     }
 }
 

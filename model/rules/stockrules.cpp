@@ -39,11 +39,18 @@ Fix makeCustomAdminPasswordFix()
             [](ClusterPlan &plan) { plan.security.hasCustomAdminPassword = true; }};
 }
 
+/// Returns true if the folder may already have an administrator, whose password a deployment cannot
+/// change (facts: registry, administrator).
+bool mayHaveAdministrator(const PackInspectionResult &home)
+{
+    return home.hasRun || !home.editedFiles.isEmpty();
+}
+
 /// Reports a plan in which all nodes are new and would keep the administrator's default password.
 void checkPlanKeepsDefaultAdminPassword(const RuleInput &input, Issues &issues)
 {
     const auto isUnconfiguredWithDefaultPassword = [](const PackInspectionResult &pack) {
-        return pack.hasDefaultAdminPassword && pack.editedFiles.isEmpty();
+        return pack.hasDefaultAdminPassword && !mayHaveAdministrator(pack);
     };
     const auto wouldKeepDefaultPassword = [&](const NodePlan &node) {
         const auto home = input.packs.homes.constFind(node.currentConfigurationPath());
@@ -68,7 +75,7 @@ void checkDefaultAdminPassword(const RuleInput &input, Issues &issues)
     addIssueForAffectedNodes(
         input, issues,
         [](const PackInspectionResult &home) {
-            return home.hasDefaultAdminPassword && !home.editedFiles.isEmpty();
+            return home.hasDefaultAdminPassword && mayHaveAdministrator(home);
         },
         Text::tr("user-mgt.xml contains the default administrator password, admin, on %1"),
         Text::tr("Anyone can sign in with it, unless it was changed after the first start."),

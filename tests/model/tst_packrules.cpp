@@ -438,6 +438,14 @@ QList<Trace> tracesOfEarlierUse()
                        QStringList{u"repository/conf/user-mgt.xml"_s};
                }
            });
+    addRow("default password on a used server", {u"hint pack.administrator nodes/0/home"_s},
+           u"admin, on intake1"_s,
+           [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
+               packs.source->hasDefaultAdminPassword = true;
+               PackInspectionResult &usedServer = addInspectionForNode(plan, packs, 0);
+               usedServer.hasDefaultAdminPassword = usedServer.hasRun = true;
+               usedServer.mountsConfigRegistry = true;
+           });
     addRow("default password in a new plan",
            {u"warning security.admin-password security/ownAdminLogin"_s},
            u"default administrator"_s, [](ClusterPlan &, PackInspectionResults &packs) {
