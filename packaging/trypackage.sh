@@ -7,5 +7,6 @@ cd "$(dirname "$0")/.."
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 chmod 755 "$folder"
-cp build/release/packages/*.deb packaging/clean/* "$folder"
+cp -R build/release/packages/*.deb packaging/clean/* tests/hosts "$folder"
 sh packaging/cleandebian.sh bookworm "$folder" sh whole.sh
+sh packaging/cleandebian.sh bookworm "$folder" sh -c 'sh ssh.sh das-setup_*.deb'

@@ -15,5 +15,6 @@ trap 'kill $!; rm -rf "$folder"' EXIT
 read -r display <"$folder/display"
 ln "/tmp/.X11-unix/X$display" "$folder/x-socket"
 
-cp build/portable/packages/*.tar.gz packaging/clean/portable.sh packaging/clean/commandline.sh "$folder"
+cp -R build/portable/packages/*.tar.gz packaging/clean/* tests/hosts "$folder"
 sh packaging/cleandebian.sh bullseye "$folder" sh portable.sh
+sh packaging/cleandebian.sh bullseye "$folder" sh -c 'sh ssh.sh das-setup-*.tar.gz'
