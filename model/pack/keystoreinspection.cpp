@@ -9,6 +9,7 @@
 #include "support/text.h"
 
 #include <QDir>
+#include <QFileInfo>
 #include <QMutex>
 
 namespace das {
@@ -147,7 +148,8 @@ KeystoreInspectionResult inspectKeystoreFile(const QString &path, const QString 
 {
     const Result<QByteArray> bytes = readRegularFile(path);
     return bytes ? inspectKeystoreCached(*bytes, password)
-                 : KeystoreInspectionResult{.problem = bytes.error().message};
+                 : KeystoreInspectionResult{.problem = bytes.error().message,
+                                            .isMissing = !QFileInfo::exists(path)};
 }
 
 QString KeystoreProblem::text() const

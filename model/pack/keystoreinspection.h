@@ -28,6 +28,7 @@ struct KeystoreInspectionResult {
     /// The reason why the keystore cannot be read, such as a wrong password. Empty if there is
     /// none.
     QString problem = {};
+    bool isMissing = false; ///< True if the problem is that the file does not exist.
     bool isPkcs12 = false;
     /// The aliases of the private keys. It is std::nullopt if the entries could not be read.
     std::optional<QStringList> keyAliases = {};

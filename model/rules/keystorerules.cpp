@@ -33,7 +33,21 @@ QString defaultPrivateKeyWarning()
 KeystoreProblems findKeystoreStartupProblems(const RuleInput & /*input*/,
                                              const KeystoreInspectionResult &inspectedKeystore)
 {
-    return findKeystoreProblems(inspectedKeystore);
+    return inspectedKeystore.isMissing ? KeystoreProblems()
+                                       : findKeystoreProblems(inspectedKeystore);
+}
+
+/// An administrator needs no keystore to change nodes that have their key already.
+KeystoreProblems findMissingKeystore(const RuleInput & /*input*/,
+                                     const KeystoreInspectionResult &inspectedKeystore)
+{
+    if (!inspectedKeystore.isMissing)
+        return {};
+    return {
+        {Text::tr("The keystore is not on this computer"),
+         Text::tr(
+             "Deployed nodes keep their key. A first deployment and node bundles need the file."),
+         Text::tr("Copy the file here, or run `das-setup keys --from-nodes`")}};
 }
 
 KeystoreProblems findSecureVaultKeyProblems(const RuleInput &input,
@@ -267,6 +281,8 @@ constexpr Rule kKeystoreRules[] = {
      "vault, own keystore"},
     {"keystore.vault", Severity::Error, checkKeystoreOfPlan<findSecureVaultKeyProblems>,
      "vault, key for the vault"},
+    {"keystore.missing", Severity::Warning, checkKeystoreOfPlan<findMissingKeystore>,
+     "vault, own keystore"},
     {"keystore.format", Severity::Warning, checkKeystoreOfPlan<findKeystoreFormatProblems>,
      "vault, own keystore"},
     {"keystore.expiry", Severity::Warning, checkKeystoreOfPlan<findCertificateExpiryProblems>,

@@ -436,6 +436,14 @@ private slots:
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitUsage);
     }
 
+    void colleague_without_the_keystore_gets_no_error()
+    {
+        m_plan.security.keystore = u"elsewhere/cluster.jks"_s;
+        savePlan();
+        QVERIFY(keystoreIssuesText().startsWith("warning keystore.missing"_L1));
+        QVERIFY_EXIT(run(u"check"_s), ExitDone);
+    }
+
     void check_reads_the_keystores_of_the_nodes_data()
     {
         QTest::addColumn<QString>("name");

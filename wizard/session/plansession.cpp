@@ -113,23 +113,12 @@ Fix adaptFixAdviceToGui(const Fix &fix)
     if (fix.label.contains("das-setup keys"_L1) && fix.label.contains("JKS"_L1))
         return {PlanSession::tr("With the keystore in the plan, click Convert to JKS on the "
                                 "Security page")};
-    if (!fix.label.contains("das-setup keys"_L1))
+    if (!fix.label.contains("das-setup keys"_L1) || fix.label.contains("--from-nodes"_L1))
         return fix;
     if (const Result<QString> keytool = findKeytool(); !keytool)
         return {keytool.error().message};
     return {PlanSession::tr("Give the cluster its own key pair"),
             [](ClusterPlan &plan) { plan.security.keystore = kNewKeystorePathPlaceholder; }};
-}
-
-/// Turns the error about a keystore that cannot be read into a warning that the file is missing.
-/// An administrator needs no keystore to change nodes that have their key already.
-void describeAsMissingKeystore(Issue &issue)
-{
-    issue.severity = Severity::Warning;
-    issue.message = PlanSession::tr("The keystore is not on this computer");
-    issue.detail = PlanSession::tr("Deployed nodes keep their key. A first deployment and node "
-                                   "bundles need the file.");
-    issue.fix = {PlanSession::tr("Copy the file here, or run `das-setup keys --from-nodes`")};
 }
 
 } // namespace
@@ -204,12 +193,8 @@ const QList<Issue> &PlanSession::issues() const
         m_issues = validate(m_plan, profile(), m_packInspectionResults);
         m_issues.removeIf(isResolvedByDeployment);
         m_issues.removeIf(isExplainedBesideItsField);
-        for (Issue &issue : m_issues) {
+        for (Issue &issue : m_issues)
             issue.fix = adaptFixAdviceToGui(issue.fix);
-            if (issue.id == "keystore.unusable"_L1 &&
-                !QFileInfo::exists(resolvePath(m_plan.security.keystore)))
-                describeAsMissingKeystore(issue);
-        }
         std::ranges::stable_sort(m_issues, std::ranges::greater{}, &Issue::severity);
         const auto missing =
             std::stable_partition(m_issues.begin(), m_issues.end(), [this](const Issue &issue) {
