@@ -70,15 +70,17 @@ QJsonObject recordedPlanIdentity(const QByteArray &record)
 /// Returns true if the plan being exported (`current`) is the one that was last exported to the
 /// output folder (`recorded`).
 ///
-/// A saved plan matches if its file path is the same. The file may have been moved, so the plan
-/// also matches if its cluster domain and at least one node address are the same. An unsaved plan
-/// matches only by its draft ID.
+/// A saved plan matches if its file path is the same. If the recorded file no longer exists, it may
+/// have been moved. The plan then also matches if its cluster domain and at least one node address
+/// are the same. An unsaved plan matches only by its draft ID.
 bool isSamePlan(const QJsonObject &current, const QJsonObject &recorded)
 {
     if (current.contains(u"draft"_s))
         return current[u"draft"_s] == recorded[u"draft"_s];
     if (current[u"file"_s] == recorded[u"file"_s])
         return true;
+    if (QFileInfo::exists(recorded[u"file"_s].toString()))
+        return false;
     const QJsonArray nodes = recorded[u"nodes"_s].toArray();
     return current[u"domain"_s] == recorded[u"domain"_s] &&
            std::ranges::any_of(current[u"nodes"_s].toArray(),

@@ -106,6 +106,12 @@ private slots:
                  run.err.constData());
         QCOMPARE(snapshotTree(path(u"out"_s)), filesBefore);
 
+        const QString copiedPlanFile = path(u"copy.dasplan"_s);
+        QVERIFY(QFile::copy(firstPlanFile, copiedPlanFile));
+        QCOMPARE(runCliCommand({u"bundle"_s, copiedPlanFile, u"--out"_s, path(u"out"_s)}).exitCode,
+                 int(ExitFailure));
+        QCOMPARE(snapshotTree(path(u"out"_s)), filesBefore);
+
         // Moving the plan file does not make it a different plan, so it may still overwrite the
         // bundles that it created.
         const QString movedPlanFile = path(u"moved.dasplan"_s);
