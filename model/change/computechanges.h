@@ -104,6 +104,12 @@ QList<NodeChanges> predictStartScriptChanges(const ProductProfile &profile,
 QStringList filesWithWithdrawnSettings(const ProductProfile &profile, const ClusterPlan &before,
                                        const ClusterPlan &after, const QString &nodeId);
 
+/// Returns those of filesWithWithdrawnSettings() that still have all the withdrawn values in
+/// `files`, the node's current files.
+QStringList filesThatKeepWithdrawnSettings(const ProductProfile &profile, const ClusterPlan &before,
+                                           const ClusterPlan &after, const QString &nodeId,
+                                           const PackSource &files);
+
 /// Returns the names of the mandatory passwords that are missing from `secrets`. The names are
 /// defined in plan/secrets.h. NodeChangeCalculator::changesFor() may require more passwords,
 /// depending on the node's existing files.

@@ -258,6 +258,30 @@ void noteKeptAdminPassword(DeploymentRun &run, const DeploymentInput &sources)
                                   "one that this computer remembers."));
 }
 
+/// Returns how to get rid of a value that `plan` no longer sets. The files of an imported node are
+/// never made from the product pack.
+QString adviceOnKeptValues(const ClusterPlan &plan)
+{
+    if (std::ranges::all_of(plan.nodes, &QString::isEmpty, &NodePlan::snapshot))
+        return Text::tr("Only a deployment with the product pack, the keystore and all passwords "
+                        "can restore them, and only if no file was edited.");
+    return Text::tr("To restore them, undo the deployment that has set them, or edit these files "
+                    "on the nodes.");
+}
+
+/// Returns the files of `node` that still have values which only an earlier plan has set.
+QStringList filesWithValuesOfEarlierPlans(const NodeState &node, const DeploymentInput &work)
+{
+    QStringList paths;
+    for (const AppliedBackup &backup : node.history.backups) {
+        if (const std::optional<ClusterPlan> plan = node.history.storedPlan(backup.name);
+            plan && node.snapshot)
+            paths += filesThatKeepWithdrawnSettings(*work.profile, *plan, work.plan, node.node,
+                                                    *node.snapshot);
+    }
+    return paths;
+}
+
 /// Tells the user about the values that stay on nodes which start from their own files, and about
 /// the new nodes that copy such files.
 void noteKeptFiles(DeploymentRun &run, const DeploymentInput &sources)
@@ -275,7 +299,8 @@ void noteKeptFiles(DeploymentRun &run, const DeploymentInput &sources)
                                  .arg(node.id, node.templateNodeId));
         else if (stored)
             fileNames +=
-                filesWithWithdrawnSettings(*sources.profile, *stored, run.work.plan, node.id);
+                filesWithWithdrawnSettings(*sources.profile, *stored, run.work.plan, node.id) +
+                filesWithValuesOfEarlierPlans(*state, run.work);
         else
             lacksStoredPlan = lacksStoredPlan || state->history.isDeployed();
     }
@@ -284,10 +309,9 @@ void noteKeptFiles(DeploymentRun &run, const DeploymentInput &sources)
     fileNames.removeDuplicates();
     if (!fileNames.isEmpty())
         run.notes.append(
-            Text::tr("The values that the plan no longer sets stay in effect, in these files: %1. "
-                     "Only a deployment with the product pack, the keystore and all passwords can "
-                     "restore them, and only if no file was edited.")
-                .arg(fileNames.join(u", "_s)));
+            Text::tr("The values that the plan no longer sets stay in effect, in these files: %1.")
+                .arg(fileNames.join(u", "_s)) +
+            u' ' + adviceOnKeptValues(run.work.plan));
     if (lacksStoredPlan)
         run.notes.append(Text::tr("The previous deployment has not stored its plan. Values that "
                                   "only that plan has set stay in effect."));

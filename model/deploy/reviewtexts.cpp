@@ -107,7 +107,7 @@ QStringList Review::summary() const
 {
     QStringList lines = describeLastDeployment(*this);
     if (revertsSettings)
-        lines.append(Text::tr("This plan reverts what a deployment has changed. If that is not "
+        lines.append(Text::tr("This plan lacks a change that a deployment has made. If that is not "
                               "intended, get the current plan, or import it from the nodes."));
     for (const SettingChange &setting : settings)
         lines.append(setting.text());

@@ -281,7 +281,7 @@ private:
              {std::pair(u"diff"_s, ExitIssuesFound), std::pair(u"deploy"_s, ExitUsage)}) {
             const test::CliRun olderRun = run(m_alice, command);
             VERIFY_EXIT(olderRun, exitCode);
-            VERIFY_PRINTS(olderRun, "This plan reverts what a deployment has changed");
+            VERIFY_PRINTS(olderRun, "This plan lacks a change that a deployment has made");
             VERIFY_PRINTS(olderRun, "Days to keep events: 30 → none");
         }
         QCOMPARE(startAndStopCount(), countBefore);
@@ -290,11 +290,15 @@ private:
     void removed_setting_returns_or_is_said_to_stay()
     {
         const test::CliRun diffRun = run({m_bob.planFile, m_alice.plan}, u"diff"_s);
-        VERIFY_PRINTS(diffRun, "stay in effect, in these files: analytics-config.xml");
+        VERIFY_PRINTS(diffRun, "stay in effect, in these files: analytics-config.xml. Only a "
+                               "deployment with the product pack");
         const test::CliRun deployRun = run(m_alice, u"deploy"_s, {kYes});
         VERIFY_EXIT(deployRun, ExitDone);
         QVERIFY2(!deployRun.err.contains("stay in effect"), deployRun.err.constData());
         QCOMPARE(fileOf(firstNode(), kAnalyticsConfiguration), m_firstAnalyticsConfiguration);
+        const test::CliRun laterRun = run({m_bob.planFile, m_alice.plan}, u"diff"_s);
+        VERIFY_EXIT(laterRun, ExitDone);
+        QVERIFY(!(laterRun.out + laterRun.err).contains("stay in effect"));
     }
 
     void undo_shows_the_history_and_what_it_reverts()
@@ -325,8 +329,17 @@ private:
         const test::CliRun withPack = run({m_alice.planFile, bob.plan, "db-Passw0rd"}, u"diff"_s);
         VERIFY_EXIT(withPack, ExitIssuesFound);
         VERIFY_PRINTS(withPack, "<data-retention-days>30<");
-        const test::CliRun undoRun = run(m_bob, u"undo"_s, {kYes});
-        VERIFY_EXIT(undoRun, ExitDone);
+
+        // Events are still deleted after a later deployment has changed another file.
+        bob.plan.cluster.failoverSeconds += 5;
+        const test::CliRun otherChangeRun = run(bob, u"deploy"_s, {kYes});
+        VERIFY_EXIT(otherChangeRun, ExitDone);
+        const test::CliRun laterRun = run(bob, u"diff"_s);
+        VERIFY_PRINTS(laterRun, "stay in effect, in these files: analytics-config.xml");
+        for (int i = 0; i < 2; ++i) {
+            const test::CliRun undoRun = run(m_bob, u"undo"_s, {kYes});
+            VERIFY_EXIT(undoRun, ExitDone);
+        }
     }
 
     void edited_file_is_named()
@@ -437,6 +450,12 @@ private:
         QVERIFY(QDir(m_cluster.path(u"found.snapshots"_s)).removeRecursively());
         const test::CliRun diffRun = run({u"bob/found.dasplan"_s, found}, u"diff"_s);
         VERIFY_EXIT(diffRun, ExitDone);
+
+        // No product pack can restore a value of an imported node.
+        ClusterPlan withoutPurging = found;
+        withoutPurging.eventStore.eventRetentionDays = 0;
+        const test::CliRun withdrawnRun = run({u"bob/found.dasplan"_s, withoutPurging}, u"diff"_s);
+        VERIFY_PRINTS(withdrawnRun, "analytics-config.xml. To restore them, undo the deployment");
     }
 
     void new_node_asks_for_the_pack_and_gets_the_secrets_of_its_peer()
