@@ -177,8 +177,9 @@ private slots:
         const QString das310Id = u"wso2das-3.1.0"_s;
         QTest::newRow("5.6") << das310Id << kMySql56Variables << kPassed << QString()
                              << u"dbscripts/mysql.sql"_s;
-        QTest::newRow("8, 3.1.0") << das310Id << kMySql8Variables << kWarned << u"1067"_s
-                                  << u"Run dbscripts/mysql5.7.sql yourself"_s;
+        QTest::newRow("8, 3.1.0")
+            << das310Id << kMySql8Variables << kWarned << u"1067"_s
+            << u"still create the tables. By hand, run dbscripts/mysql5.7.sql"_s;
         QTest::newRow("8, 3.0.0") << das300Id << kMySql8Variables << kWarned << u"1067"_s
                                   << u"SET SESSION sql_mode=''"_s;
         QTest::newRow("Galera") << das310Id

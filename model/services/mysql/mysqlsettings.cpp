@@ -182,19 +182,19 @@ QList<CheckResult> warnIfSomeTablesAreMissing(const MySqlServer &server,
 }
 
 /// Returns a warning that the MySQL server rejects the date 0000-00-00, which WSO2's table creation
-/// script contains. The user must therefore run the script by hand
+/// script contains. DAS Setup turns that mode off in its own session, but -Dsetup does not
 /// (facts: databases, mysql scripts).
 CheckResult zeroDatesRejectedWarning(const QString &script)
 {
     const QString summary = Text::tr(
         "sql_mode contains NO_ZERO_DATE, so dbscripts/mysql.sql and -Dsetup fail with error 1067");
-    return {
-        ProbeStatus::Warned, summary,
-        script != "dbscripts/mysql.sql"_L1
-            ? Text::tr("Run %1 yourself before the first start, and do not use -Dsetup").arg(script)
-            : Text::tr("Run %1 yourself before the first start, after SET SESSION sql_mode=''. Or "
-                       "remove NO_ZERO_DATE from the server's sql_mode")
-                  .arg(script)};
+    const QString hint =
+        script == "dbscripts/mysql.sql"_L1
+            ? Text::tr("A deployment over SSH and `das-setup databases --create --tables` still "
+                       "create the tables. By hand, run %1 after SET SESSION sql_mode=''")
+            : Text::tr("A deployment over SSH and `das-setup databases --create --tables` still "
+                       "create the tables. By hand, run %1");
+    return {ProbeStatus::Warned, summary, hint.arg(script)};
 }
 
 /// Returns advice on how to allow non-Latin letters in DAS user names, by switching the database or
