@@ -55,8 +55,7 @@ Command startCommand()
         Text::tr(
             "It changes no files. A host that cannot be reached does not keep the other servers "
             "from starting. Exit code 1: a node failed, or the cluster is not working afterwards."),
-        {u"das-setup start orders.dasplan --user admin"_s,
-         u"das-setup start orders.dasplan --user admin --node receiver2"_s},
+        {u"das-setup start orders.dasplan"_s, u"das-setup start orders.dasplan --node receiver2"_s},
         serverCommandOptions({closeEventPortsOption()}),
         [](CommandContext &context) { controlServers(DeploymentKind::Start, context); }};
 }
@@ -67,7 +66,7 @@ Command stopCommand()
         u"stop"_s,
         Text::tr("Stops the servers in the reverse of the start order"),
         Text::tr("It asks first. Without a terminal, it needs --yes. Exit code 1: a node failed."),
-        {u"das-setup stop orders.dasplan --user admin"_s},
+        {u"das-setup stop orders.dasplan"_s},
         serverCommandOptions({skipConfirmationOption()}),
         [](CommandContext &context) { controlServers(DeploymentKind::Stop, context); }};
 }
@@ -79,8 +78,8 @@ Command restartCommand()
             Text::tr("It asks first, and changes no files. A server restarts only while the nodes "
                      "that share its roles are running. Exit code 1: a node failed, or the cluster "
                      "is not working afterwards."),
-            {u"das-setup restart orders.dasplan --user admin"_s,
-             u"das-setup restart orders.dasplan --user admin --node indexer1 --yes"_s},
+            {u"das-setup restart orders.dasplan"_s,
+             u"das-setup restart orders.dasplan --node indexer1 --yes"_s},
             serverCommandOptions({skipConfirmationOption(), closeEventPortsOption()}),
             [](CommandContext &context) { controlServers(DeploymentKind::Restart, context); }};
 }

@@ -214,9 +214,8 @@ Command statusCommand()
                  "asked from the nodes, without a password. Exit code 1: a node or a service is "
                  "down, there is an error, or the test event has not passed. With --logs, only an "
                  "error in the logs counts."),
-        {u"das-setup status orders.dasplan --user admin"_s,
-         u"das-setup status orders.dasplan --user admin --watch"_s,
-         u"das-setup status orders.dasplan --user admin --event"_s,
+        {u"das-setup status orders.dasplan"_s, u"das-setup status orders.dasplan --watch"_s,
+         u"das-setup status orders.dasplan --event"_s,
          u"das-setup status orders.dasplan --logs receiver1=receiver1.log analyzer1=analyzer1.log"_s},
         options + signInOptions(),
         runStatus};

@@ -220,8 +220,7 @@ Command undoCommand()
                      "before. If files were edited since, it changes nothing. The options --force "
                      "and --remove-restored are for folders on this computer. Exit code 1: a node "
                      "failed or is not working afterwards, or files were edited."),
-            {u"das-setup undo orders.dasplan --user admin --owner wso2"_s,
-             u"das-setup undo orders.dasplan --local"_s,
+            {u"das-setup undo orders.dasplan"_s, u"das-setup undo orders.dasplan --local"_s,
              u"das-setup undo /srv/receiver1/das --list"_s},
             options + deploymentOptions(),
             runUndo};
