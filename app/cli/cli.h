@@ -26,8 +26,8 @@ struct CliStreams {
 enum ExitCode : int {
     ExitDone = 0,        ///< The command succeeded and found no errors or differences.
     ExitIssuesFound = 1, ///< The command found errors or differences, or a test failed.
-    ExitUsage = 2,       ///< The command line or the plan is not valid. Nothing was changed.
-    ExitFailure = 3,     ///< Reading or writing failed. Existing files are unchanged.
+    ExitUsage = 2,   ///< The command line or the plan is not valid, or a confirmation is missing.
+    ExitFailure = 3, ///< Reading or writing failed. Existing files are unchanged.
 };
 
 /// Runs one subcommand, such as `check`, and returns the exit code. The first of `arguments` is
