@@ -1731,14 +1731,6 @@
         <translation>يحتوي sql_mode على NO_ZERO_DATE، لذا يفشل dbscripts/mysql.sql و -Dsetup بالخطأ 1067</translation>
     </message>
     <message>
-        <source>Run %1 yourself before the first start, and do not use -Dsetup</source>
-        <translation>شغّل %1 بنفسك قبل أول تشغيل، ولا تستخدم -Dsetup</translation>
-    </message>
-    <message>
-        <source>Run %1 yourself before the first start, after SET SESSION sql_mode=&apos;&apos;. Or remove NO_ZERO_DATE from the server&apos;s sql_mode</source>
-        <translation>شغّل %1 بنفسك قبل أول تشغيل، بعد تنفيذ SET SESSION sql_mode=&apos;&apos;. أو أزل NO_ZERO_DATE من sql_mode في الخادم</translation>
-    </message>
-    <message>
         <source>The character sets are correct</source>
         <translation>مجموعات الأحرف صحيحة</translation>
     </message>
@@ -9793,10 +9785,6 @@
         <translation>تحصل %1 على الإعدادات وكلمات المرور والمفتاح وملفات jar من %2.</translation>
     </message>
     <message>
-        <source>The values that the plan no longer sets stay in effect, in these files: %1. Only a deployment with the product pack, the keystore and all passwords can restore them, and only if no file was edited.</source>
-        <translation>تبقى القيم التي لم تعد الخطة تعيّنها سارية في هذه الملفات: %1. لا تستعيد أصلها إلا عملية نشر بحزمة المنتج ومخزن المفاتيح وكل كلمات المرور، وبشرط ألا يكون أي ملف قد عُدِّل.</translation>
-    </message>
-    <message>
         <source>The previous deployment has not stored its plan. Values that only that plan has set stay in effect.</source>
         <translation>لم تحفظ عملية النشر السابقة خطتها. تبقى القيم التي عيّنتها تلك الخطة وحدها سارية.</translation>
     </message>
@@ -9950,10 +9938,6 @@
     <message>
         <source>Deploy these changes?</source>
         <translation>هل تريد نشر هذه التغييرات؟</translation>
-    </message>
-    <message>
-        <source>This plan reverts what a deployment has changed. If that is not intended, get the current plan, or import it from the nodes.</source>
-        <translation>تلغي هذه الخطة ما غيّرته إحدى عمليات النشر. إن لم يكن ذلك مقصودًا، فاحصل على الخطة الحالية، أو استوردها من العقد.</translation>
     </message>
     <message numerus="yes">
         <source>Events older than %n days will be deleted every night.</source>
@@ -11293,6 +11277,42 @@
     <message>
         <source>To take them along, follow the page &quot;From one server to a cluster&quot; of the guide</source>
         <translation>لنقلها، اتبع صفحة &quot;From one server to a cluster&quot; في الدليل</translation>
+    </message>
+    <message>
+        <source>Only a deployment with the product pack, the keystore and all passwords can restore them, and only if no file was edited.</source>
+        <translation>لا تستعيد أصلها إلا عملية نشر بحزمة المنتج ومخزن المفاتيح وكل كلمات المرور، وبشرط ألا يكون أي ملف قد عُدِّل.</translation>
+    </message>
+    <message>
+        <source>To restore them, undo the deployment that has set them, or edit these files on the nodes.</source>
+        <translation>لاستعادة أصلها، تراجع عن عملية النشر التي عيّنتها، أو عدّل هذه الملفات على العقد.</translation>
+    </message>
+    <message>
+        <source>The values that the plan no longer sets stay in effect, in these files: %1.</source>
+        <translation>تبقى القيم التي لم تعد الخطة تعيّنها سارية في هذه الملفات: %1.</translation>
+    </message>
+    <message>
+        <source>This plan lacks a change that a deployment has made. If that is not intended, get the current plan, or import it from the nodes.</source>
+        <translation>ينقص هذه الخطة تغيير أجرته إحدى عمليات النشر. إن لم يكن ذلك مقصودًا، فاحصل على الخطة الحالية، أو استوردها من العقد.</translation>
+    </message>
+    <message>
+        <source>A deployment over SSH and `das-setup databases --create --tables` still create the tables. By hand, run %1 after SET SESSION sql_mode=&apos;&apos;</source>
+        <translation>ما زال النشر عبر SSH والأمر `das-setup databases --create --tables` ينشئان الجداول. لإنشائها يدويًا، شغّل %1 بعد تنفيذ SET SESSION sql_mode=&apos;&apos;</translation>
+    </message>
+    <message>
+        <source>A deployment over SSH and `das-setup databases --create --tables` still create the tables. By hand, run %1</source>
+        <translation>ما زال النشر عبر SSH والأمر `das-setup databases --create --tables` ينشئان الجداول. لإنشائها يدويًا، شغّل %1</translation>
+    </message>
+    <message>
+        <source>The keystore is not on this computer</source>
+        <translation>مخزن المفاتيح ليس على هذا الحاسوب</translation>
+    </message>
+    <message>
+        <source>Deployed nodes keep their key. A first deployment and node bundles need the file.</source>
+        <translation>تحتفظ العقد المنشورة بمفتاحها. تحتاج عملية النشر الأولى ورزم العقد إلى الملف.</translation>
+    </message>
+    <message>
+        <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
+        <translation>انسخ الملف إلى هنا، أو شغّل `das-setup keys --from-nodes`</translation>
     </message>
 </context>
 <context>
@@ -14317,18 +14337,6 @@ before: %2</source>
     <message>
         <source>change to full paths</source>
         <translation>التغيير إلى المسارات الكاملة</translation>
-    </message>
-    <message>
-        <source>The keystore is not on this computer</source>
-        <translation>مخزن المفاتيح ليس على هذا الحاسوب</translation>
-    </message>
-    <message>
-        <source>Deployed nodes keep their key. A first deployment and node bundles need the file.</source>
-        <translation>تحتفظ العقد المنشورة بمفتاحها. تحتاج عملية النشر الأولى ورزم العقد إلى الملف.</translation>
-    </message>
-    <message>
-        <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
-        <translation>انسخ الملف إلى هنا، أو شغّل `das-setup keys --from-nodes`</translation>
     </message>
     <message>
         <source>With the keystore in the plan, click Renew certificate on the Security page</source>

@@ -1727,14 +1727,6 @@
         <translation>sql_mode enthält NO_ZERO_DATE, daher schlagen dbscripts/mysql.sql und -Dsetup mit Fehler 1067 fehl</translation>
     </message>
     <message>
-        <source>Run %1 yourself before the first start, and do not use -Dsetup</source>
-        <translation>Führen Sie %1 vor dem ersten Start selbst aus und verwenden Sie -Dsetup nicht</translation>
-    </message>
-    <message>
-        <source>Run %1 yourself before the first start, after SET SESSION sql_mode=&apos;&apos;. Or remove NO_ZERO_DATE from the server&apos;s sql_mode</source>
-        <translation>Führen Sie %1 vor dem ersten Start selbst aus, nach SET SESSION sql_mode=&apos;&apos;. Oder entfernen Sie NO_ZERO_DATE aus dem sql_mode des Servers</translation>
-    </message>
-    <message>
         <source>The character sets are correct</source>
         <translation>Die Zeichensätze sind korrekt</translation>
     </message>
@@ -9689,10 +9681,6 @@
         <translation>%1 erhält die Einstellungen, die Passwörter, den Schlüssel und die JAR-Dateien von %2.</translation>
     </message>
     <message>
-        <source>The values that the plan no longer sets stay in effect, in these files: %1. Only a deployment with the product pack, the keystore and all passwords can restore them, and only if no file was edited.</source>
-        <translation>Die Werte, die der Plan nicht mehr festlegt, bleiben in diesen Dateien wirksam: %1. Nur eine Bereitstellung mit dem Produktpaket, dem Keystore und allen Passwörtern kann sie zurücksetzen, und nur, wenn keine Datei bearbeitet wurde.</translation>
-    </message>
-    <message>
         <source>The previous deployment has not stored its plan. Values that only that plan has set stay in effect.</source>
         <translation>Die vorherige Bereitstellung hat ihren Plan nicht gespeichert. Werte, die nur jener Plan festgelegt hat, bleiben wirksam.</translation>
     </message>
@@ -9826,10 +9814,6 @@
     <message>
         <source>Deploy these changes?</source>
         <translation>Diese Änderungen bereitstellen?</translation>
-    </message>
-    <message>
-        <source>This plan reverts what a deployment has changed. If that is not intended, get the current plan, or import it from the nodes.</source>
-        <translation>Dieser Plan nimmt zurück, was eine Bereitstellung geändert hat. Falls das nicht beabsichtigt ist, besorgen Sie sich den aktuellen Plan oder importieren Sie ihn von den Knoten.</translation>
     </message>
     <message numerus="yes">
         <source>Events older than %n days will be deleted every night.</source>
@@ -11141,6 +11125,42 @@
     <message>
         <source>To take them along, follow the page &quot;From one server to a cluster&quot; of the guide</source>
         <translation>Um sie mitzunehmen, folgen Sie der Seite „From one server to a cluster“ der Anleitung</translation>
+    </message>
+    <message>
+        <source>Only a deployment with the product pack, the keystore and all passwords can restore them, and only if no file was edited.</source>
+        <translation>Nur eine Bereitstellung mit dem Produktpaket, dem Keystore und allen Passwörtern kann sie zurücksetzen, und nur, wenn keine Datei bearbeitet wurde.</translation>
+    </message>
+    <message>
+        <source>To restore them, undo the deployment that has set them, or edit these files on the nodes.</source>
+        <translation>Um sie zurückzusetzen, machen Sie die Bereitstellung rückgängig, die sie gesetzt hat, oder bearbeiten Sie diese Dateien auf den Knoten.</translation>
+    </message>
+    <message>
+        <source>The values that the plan no longer sets stay in effect, in these files: %1.</source>
+        <translation>Die Werte, die der Plan nicht mehr festlegt, bleiben in diesen Dateien wirksam: %1.</translation>
+    </message>
+    <message>
+        <source>This plan lacks a change that a deployment has made. If that is not intended, get the current plan, or import it from the nodes.</source>
+        <translation>Diesem Plan fehlt eine Änderung, die eine Bereitstellung vorgenommen hat. Falls das nicht beabsichtigt ist, besorgen Sie sich den aktuellen Plan oder importieren Sie ihn von den Knoten.</translation>
+    </message>
+    <message>
+        <source>A deployment over SSH and `das-setup databases --create --tables` still create the tables. By hand, run %1 after SET SESSION sql_mode=&apos;&apos;</source>
+        <translation>Eine Bereitstellung über SSH und `das-setup databases --create --tables` legen die Tabellen trotzdem an. Von Hand führen Sie %1 nach SET SESSION sql_mode=&apos;&apos; aus</translation>
+    </message>
+    <message>
+        <source>A deployment over SSH and `das-setup databases --create --tables` still create the tables. By hand, run %1</source>
+        <translation>Eine Bereitstellung über SSH und `das-setup databases --create --tables` legen die Tabellen trotzdem an. Von Hand führen Sie %1 aus</translation>
+    </message>
+    <message>
+        <source>The keystore is not on this computer</source>
+        <translation>Der Keystore ist nicht auf diesem Computer</translation>
+    </message>
+    <message>
+        <source>Deployed nodes keep their key. A first deployment and node bundles need the file.</source>
+        <translation>Bereitgestellte Knoten behalten ihren Schlüssel. Eine erste Bereitstellung und Knoten-Bundles benötigen die Datei.</translation>
+    </message>
+    <message>
+        <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
+        <translation>Kopieren Sie die Datei hierher oder führen Sie `das-setup keys --from-nodes` aus</translation>
     </message>
 </context>
 <context>
@@ -13953,18 +13973,6 @@ vorher: %2</translation>
     <message>
         <source>change to full paths</source>
         <translation>Umstellung auf vollständige Pfade</translation>
-    </message>
-    <message>
-        <source>The keystore is not on this computer</source>
-        <translation>Der Keystore ist nicht auf diesem Computer</translation>
-    </message>
-    <message>
-        <source>Deployed nodes keep their key. A first deployment and node bundles need the file.</source>
-        <translation>Bereitgestellte Knoten behalten ihren Schlüssel. Eine erste Bereitstellung und Knoten-Bundles benötigen die Datei.</translation>
-    </message>
-    <message>
-        <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
-        <translation>Kopieren Sie die Datei hierher oder führen Sie `das-setup keys --from-nodes` aus</translation>
     </message>
     <message>
         <source>With the keystore in the plan, click Renew certificate on the Security page</source>

@@ -1727,14 +1727,6 @@
         <translation>sql_mode contiene NO_ZERO_DATE, por lo que dbscripts/mysql.sql y -Dsetup fallan con el error 1067</translation>
     </message>
     <message>
-        <source>Run %1 yourself before the first start, and do not use -Dsetup</source>
-        <translation>Ejecute %1 manualmente antes del primer inicio y no use -Dsetup</translation>
-    </message>
-    <message>
-        <source>Run %1 yourself before the first start, after SET SESSION sql_mode=&apos;&apos;. Or remove NO_ZERO_DATE from the server&apos;s sql_mode</source>
-        <translation>Ejecute %1 manualmente antes del primer inicio, después de SET SESSION sql_mode=&apos;&apos;. O quite NO_ZERO_DATE del sql_mode del servidor</translation>
-    </message>
-    <message>
         <source>The character sets are correct</source>
         <translation>Los juegos de caracteres son correctos</translation>
     </message>
@@ -9689,10 +9681,6 @@
         <translation>%1 recibe los ajustes, las contraseñas, la clave y los jars de %2.</translation>
     </message>
     <message>
-        <source>The values that the plan no longer sets stay in effect, in these files: %1. Only a deployment with the product pack, the keystore and all passwords can restore them, and only if no file was edited.</source>
-        <translation>Los valores que el plan ya no establece siguen vigentes en estos archivos: %1. Solo un despliegue con la distribución del producto, el keystore y todas las contraseñas puede restaurarlos, y solo si no se editó ningún archivo.</translation>
-    </message>
-    <message>
         <source>The previous deployment has not stored its plan. Values that only that plan has set stay in effect.</source>
         <translation>El despliegue anterior no guardó su plan. Los valores que solo estableció ese plan siguen vigentes.</translation>
     </message>
@@ -9826,10 +9814,6 @@
     <message>
         <source>Deploy these changes?</source>
         <translation>¿Desplegar estos cambios?</translation>
-    </message>
-    <message>
-        <source>This plan reverts what a deployment has changed. If that is not intended, get the current plan, or import it from the nodes.</source>
-        <translation>Este plan revierte lo que cambió un despliegue. Si no es lo que desea, obtenga el plan actual o impórtelo desde los nodos.</translation>
     </message>
     <message numerus="yes">
         <source>Events older than %n days will be deleted every night.</source>
@@ -11141,6 +11125,42 @@
     <message>
         <source>To take them along, follow the page &quot;From one server to a cluster&quot; of the guide</source>
         <translation>Para conservarlos, siga la página «From one server to a cluster» de la guía</translation>
+    </message>
+    <message>
+        <source>Only a deployment with the product pack, the keystore and all passwords can restore them, and only if no file was edited.</source>
+        <translation>Solo un despliegue con la distribución del producto, el keystore y todas las contraseñas puede restaurarlos, y solo si no se editó ningún archivo.</translation>
+    </message>
+    <message>
+        <source>To restore them, undo the deployment that has set them, or edit these files on the nodes.</source>
+        <translation>Para restaurarlos, deshaga el despliegue que los estableció o edite estos archivos en los nodos.</translation>
+    </message>
+    <message>
+        <source>The values that the plan no longer sets stay in effect, in these files: %1.</source>
+        <translation>Los valores que el plan ya no establece siguen vigentes en estos archivos: %1.</translation>
+    </message>
+    <message>
+        <source>This plan lacks a change that a deployment has made. If that is not intended, get the current plan, or import it from the nodes.</source>
+        <translation>A este plan le falta un cambio que hizo un despliegue. Si no es lo que desea, obtenga el plan actual o impórtelo desde los nodos.</translation>
+    </message>
+    <message>
+        <source>A deployment over SSH and `das-setup databases --create --tables` still create the tables. By hand, run %1 after SET SESSION sql_mode=&apos;&apos;</source>
+        <translation>Un despliegue por SSH y `das-setup databases --create --tables` crean las tablas de todos modos. Para crearlas manualmente, ejecute %1 después de SET SESSION sql_mode=&apos;&apos;</translation>
+    </message>
+    <message>
+        <source>A deployment over SSH and `das-setup databases --create --tables` still create the tables. By hand, run %1</source>
+        <translation>Un despliegue por SSH y `das-setup databases --create --tables` crean las tablas de todos modos. Para crearlas manualmente, ejecute %1</translation>
+    </message>
+    <message>
+        <source>The keystore is not on this computer</source>
+        <translation>El keystore no está en este equipo</translation>
+    </message>
+    <message>
+        <source>Deployed nodes keep their key. A first deployment and node bundles need the file.</source>
+        <translation>Los nodos desplegados conservan su clave. Un primer despliegue y los paquetes de nodo necesitan el archivo.</translation>
+    </message>
+    <message>
+        <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
+        <translation>Copie el archivo aquí o ejecute `das-setup keys --from-nodes`</translation>
     </message>
 </context>
 <context>
@@ -13953,18 +13973,6 @@ antes: %2</translation>
     <message>
         <source>change to full paths</source>
         <translation>cambio a rutas completas</translation>
-    </message>
-    <message>
-        <source>The keystore is not on this computer</source>
-        <translation>El keystore no está en este equipo</translation>
-    </message>
-    <message>
-        <source>Deployed nodes keep their key. A first deployment and node bundles need the file.</source>
-        <translation>Los nodos desplegados conservan su clave. Un primer despliegue y los paquetes de nodo necesitan el archivo.</translation>
-    </message>
-    <message>
-        <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
-        <translation>Copie el archivo aquí o ejecute `das-setup keys --from-nodes`</translation>
     </message>
     <message>
         <source>With the keystore in the plan, click Renew certificate on the Security page</source>

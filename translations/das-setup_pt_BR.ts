@@ -1727,14 +1727,6 @@
         <translation>sql_mode contém NO_ZERO_DATE, por isso dbscripts/mysql.sql e -Dsetup falham com o erro 1067</translation>
     </message>
     <message>
-        <source>Run %1 yourself before the first start, and do not use -Dsetup</source>
-        <translation>Execute %1 manualmente antes da primeira inicialização e não use -Dsetup</translation>
-    </message>
-    <message>
-        <source>Run %1 yourself before the first start, after SET SESSION sql_mode=&apos;&apos;. Or remove NO_ZERO_DATE from the server&apos;s sql_mode</source>
-        <translation>Execute %1 manualmente antes da primeira inicialização, após SET SESSION sql_mode=&apos;&apos;. Ou remova NO_ZERO_DATE do sql_mode do servidor</translation>
-    </message>
-    <message>
         <source>The character sets are correct</source>
         <translation>Os charsets estão corretos</translation>
     </message>
@@ -9689,10 +9681,6 @@
         <translation>%1 recebe as configurações, as senhas, a chave e os jars de %2.</translation>
     </message>
     <message>
-        <source>The values that the plan no longer sets stay in effect, in these files: %1. Only a deployment with the product pack, the keystore and all passwords can restore them, and only if no file was edited.</source>
-        <translation>Os valores que o plano não define mais continuam em vigor nestes arquivos: %1. Somente uma implantação com o pacote do produto, o keystore e todas as senhas pode restaurá-los, e apenas se nenhum arquivo tiver sido editado.</translation>
-    </message>
-    <message>
         <source>The previous deployment has not stored its plan. Values that only that plan has set stay in effect.</source>
         <translation>A implantação anterior não armazenou seu plano. Os valores definidos apenas por aquele plano continuam em vigor.</translation>
     </message>
@@ -9826,10 +9814,6 @@
     <message>
         <source>Deploy these changes?</source>
         <translation>Implantar estas alterações?</translation>
-    </message>
-    <message>
-        <source>This plan reverts what a deployment has changed. If that is not intended, get the current plan, or import it from the nodes.</source>
-        <translation>Este plano reverte o que uma implantação alterou. Se essa não for a intenção, obtenha o plano atual ou importe-o dos nós.</translation>
     </message>
     <message numerus="yes">
         <source>Events older than %n days will be deleted every night.</source>
@@ -11141,6 +11125,42 @@
     <message>
         <source>To take them along, follow the page &quot;From one server to a cluster&quot; of the guide</source>
         <translation>Para levá-los junto, siga a página “From one server to a cluster” do guia</translation>
+    </message>
+    <message>
+        <source>Only a deployment with the product pack, the keystore and all passwords can restore them, and only if no file was edited.</source>
+        <translation>Somente uma implantação com o pacote do produto, o keystore e todas as senhas pode restaurá-los, e apenas se nenhum arquivo tiver sido editado.</translation>
+    </message>
+    <message>
+        <source>To restore them, undo the deployment that has set them, or edit these files on the nodes.</source>
+        <translation>Para restaurá-los, desfaça a implantação que os definiu ou edite esses arquivos nos nós.</translation>
+    </message>
+    <message>
+        <source>The values that the plan no longer sets stay in effect, in these files: %1.</source>
+        <translation>Os valores que o plano não define mais continuam em vigor nestes arquivos: %1.</translation>
+    </message>
+    <message>
+        <source>This plan lacks a change that a deployment has made. If that is not intended, get the current plan, or import it from the nodes.</source>
+        <translation>Falta neste plano uma alteração feita por uma implantação. Se essa não for a intenção, obtenha o plano atual ou importe-o dos nós.</translation>
+    </message>
+    <message>
+        <source>A deployment over SSH and `das-setup databases --create --tables` still create the tables. By hand, run %1 after SET SESSION sql_mode=&apos;&apos;</source>
+        <translation>Uma implantação por SSH e `das-setup databases --create --tables` criam as tabelas mesmo assim. Para criá-las manualmente, execute %1 após SET SESSION sql_mode=&apos;&apos;</translation>
+    </message>
+    <message>
+        <source>A deployment over SSH and `das-setup databases --create --tables` still create the tables. By hand, run %1</source>
+        <translation>Uma implantação por SSH e `das-setup databases --create --tables` criam as tabelas mesmo assim. Para criá-las manualmente, execute %1</translation>
+    </message>
+    <message>
+        <source>The keystore is not on this computer</source>
+        <translation>O keystore não está neste computador</translation>
+    </message>
+    <message>
+        <source>Deployed nodes keep their key. A first deployment and node bundles need the file.</source>
+        <translation>Os nós implantados mantêm sua chave. Uma primeira implantação e os bundles dos nós precisam do arquivo.</translation>
+    </message>
+    <message>
+        <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
+        <translation>Copie o arquivo para cá ou execute `das-setup keys --from-nodes`</translation>
     </message>
 </context>
 <context>
@@ -13953,18 +13973,6 @@ antes: %2</translation>
     <message>
         <source>change to full paths</source>
         <translation>mudança para caminhos completos</translation>
-    </message>
-    <message>
-        <source>The keystore is not on this computer</source>
-        <translation>O keystore não está neste computador</translation>
-    </message>
-    <message>
-        <source>Deployed nodes keep their key. A first deployment and node bundles need the file.</source>
-        <translation>Os nós implantados mantêm sua chave. Uma primeira implantação e os bundles dos nós precisam do arquivo.</translation>
-    </message>
-    <message>
-        <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
-        <translation>Copie o arquivo para cá ou execute `das-setup keys --from-nodes`</translation>
     </message>
     <message>
         <source>With the keystore in the plan, click Renew certificate on the Security page</source>

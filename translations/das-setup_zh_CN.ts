@@ -1726,14 +1726,6 @@
         <translation>sql_mode 包含 NO_ZERO_DATE，因此 dbscripts/mysql.sql 和 -Dsetup 会失败并报错误 1067</translation>
     </message>
     <message>
-        <source>Run %1 yourself before the first start, and do not use -Dsetup</source>
-        <translation>请在首次启动前自行运行 %1，不要使用 -Dsetup</translation>
-    </message>
-    <message>
-        <source>Run %1 yourself before the first start, after SET SESSION sql_mode=&apos;&apos;. Or remove NO_ZERO_DATE from the server&apos;s sql_mode</source>
-        <translation>请在首次启动前先执行 SET SESSION sql_mode=&apos;&apos;，再自行运行 %1。或从服务器的 sql_mode 中删除 NO_ZERO_DATE</translation>
-    </message>
-    <message>
         <source>The character sets are correct</source>
         <translation>字符集正确</translation>
     </message>
@@ -9663,10 +9655,6 @@
         <translation>%1 将获得 %2 的设置、密码、密钥和 jar。</translation>
     </message>
     <message>
-        <source>The values that the plan no longer sets stay in effect, in these files: %1. Only a deployment with the product pack, the keystore and all passwords can restore them, and only if no file was edited.</source>
-        <translation>方案不再设置的值在以下文件中仍然有效：%1。只有提供产品包、密钥库和所有密码的部署才能将其还原，且前提是没有文件被编辑过。</translation>
-    </message>
-    <message>
         <source>The previous deployment has not stored its plan. Values that only that plan has set stay in effect.</source>
         <translation>上一次部署未保存其方案。仅由该方案设置的值仍然有效。</translation>
     </message>
@@ -9795,10 +9783,6 @@
     <message>
         <source>Deploy these changes?</source>
         <translation>要部署这些更改吗？</translation>
-    </message>
-    <message>
-        <source>This plan reverts what a deployment has changed. If that is not intended, get the current plan, or import it from the nodes.</source>
-        <translation>此方案会撤回某次部署所做的更改。如果这不是您的本意，请获取最新的方案，或从节点导入。</translation>
     </message>
     <message numerus="yes">
         <source>Events older than %n days will be deleted every night.</source>
@@ -11103,6 +11087,42 @@
     <message>
         <source>To take them along, follow the page &quot;From one server to a cluster&quot; of the guide</source>
         <translation>要保留它们，请参阅指南中的“From one server to a cluster”页面</translation>
+    </message>
+    <message>
+        <source>Only a deployment with the product pack, the keystore and all passwords can restore them, and only if no file was edited.</source>
+        <translation>只有提供产品包、密钥库和所有密码的部署才能将其还原，且前提是没有文件被编辑过。</translation>
+    </message>
+    <message>
+        <source>To restore them, undo the deployment that has set them, or edit these files on the nodes.</source>
+        <translation>要将其还原，请撤销设置这些值的部署，或在节点上编辑这些文件。</translation>
+    </message>
+    <message>
+        <source>The values that the plan no longer sets stay in effect, in these files: %1.</source>
+        <translation>方案不再设置的值在以下文件中仍然有效：%1。</translation>
+    </message>
+    <message>
+        <source>This plan lacks a change that a deployment has made. If that is not intended, get the current plan, or import it from the nodes.</source>
+        <translation>此方案缺少某次部署所做的更改。如果这不是您的本意，请获取最新的方案，或从节点导入。</translation>
+    </message>
+    <message>
+        <source>A deployment over SSH and `das-setup databases --create --tables` still create the tables. By hand, run %1 after SET SESSION sql_mode=&apos;&apos;</source>
+        <translation>通过 SSH 部署和 `das-setup databases --create --tables` 仍可创建这些表。如需手动创建，请先执行 SET SESSION sql_mode=&apos;&apos;，再运行 %1</translation>
+    </message>
+    <message>
+        <source>A deployment over SSH and `das-setup databases --create --tables` still create the tables. By hand, run %1</source>
+        <translation>通过 SSH 部署和 `das-setup databases --create --tables` 仍可创建这些表。如需手动创建，请运行 %1</translation>
+    </message>
+    <message>
+        <source>The keystore is not on this computer</source>
+        <translation>密钥库不在本机上</translation>
+    </message>
+    <message>
+        <source>Deployed nodes keep their key. A first deployment and node bundles need the file.</source>
+        <translation>已部署的节点会保留其密钥。首次部署和节点包需要该文件。</translation>
+    </message>
+    <message>
+        <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
+        <translation>请将该文件复制到此处，或运行 `das-setup keys --from-nodes`</translation>
     </message>
 </context>
 <context>
@@ -13862,18 +13882,6 @@ before: %2</source>
     <message>
         <source>change to full paths</source>
         <translation>改为完整路径</translation>
-    </message>
-    <message>
-        <source>The keystore is not on this computer</source>
-        <translation>密钥库不在本机上</translation>
-    </message>
-    <message>
-        <source>Deployed nodes keep their key. A first deployment and node bundles need the file.</source>
-        <translation>已部署的节点会保留其密钥。首次部署和节点包需要该文件。</translation>
-    </message>
-    <message>
-        <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
-        <translation>请将该文件复制到此处，或运行 `das-setup keys --from-nodes`</translation>
     </message>
     <message>
         <source>With the keystore in the plan, click Renew certificate on the Security page</source>
