@@ -16,7 +16,7 @@ esac
 # The simulated hosts need more programs, so das-setup runs in a copy of the system as it is now. It shares /tmp with the test,
 # and /etc/passwd, in which the test sets the home folder for SSH.
 mkdir /bare
-tar -C / --one-file-system --exclude=./bare -c . | tar -C /bare -x
+tar -C / --one-file-system --exclude=./bare --exclude=./ccache --exclude=./mnt --exclude=./var/cache/apt -c . | tar -C /bare -x
 cat >das-setup <<'END'
 #!/bin/sh
 exec unshare --mount sh -ec '
