@@ -130,6 +130,8 @@ QString maskingRules()
         exemptionRules.append(
             u"xml /datasources-configuration/datasources/datasource/definition/configuration/"_s +
             name);
+    // This option is part of a value in spark-defaults.conf (facts: spark, configuration folder).
+    exemptionRules.append(u"shell -Dcarbon.config.dir.path"_s);
     for (const QString &name : QString(kHarmlessUrlParameters).split(u' '))
         exemptionRules.append(u"parameter "_s + name);
     exemptionRules.removeDuplicates();

@@ -404,6 +404,8 @@ function mask_property(line,    start, key, separator, is_vault) {
     }
     if (!is_vault) {
         start = start mask_key(key) separator
+        if (("key " key) in rules && key ~ /JavaOptions$/)
+            return start mask_words(line, 1)
         return start (("key " key) in rules ? mask_allowed(line) : mask_value(line))
     }
     start = start keep_if(line != "" || separator ~ /=/, key) separator

@@ -322,7 +322,8 @@ private slots:
             addCase("repository/conf/output-event-adapters.xml", text);
         for (const char *text :
              {"spark.authenticate.secret Qq", "spark.executorEnv.AWS_SECRET_ACCESS_KEY Qq",
-              "spark.executor.extraJavaOptions -Ddb.pw=Qq"})
+              "spark.executor.extraJavaOptions -Ddb.pw=Qq",
+              "spark.executor.extraJavaOptions Qq -Dcarbon.config.dir.path=a:Zz@b -Da='b Qq'"})
             addCase("repository/conf/analytics/spark/spark-defaults.conf", text);
         for (const char *text :
              {"export MYSQL_PWD=Qq", "export DB_PW=Qq", "PW=Qq", "export PASSWORD_PROD=Qq",
@@ -469,6 +470,39 @@ private slots:
         const PackInspectionResult inspection =
             inspectPackFiles(snapshot, *profileById(m_plan.product));
         QCOMPARE(inspection.missingStorePoolSettings.keys(), QStringList());
+    }
+
+    void deployed_node_needs_no_change_according_to_its_snapshot_data()
+    {
+        QTest::addColumn<QString>("product");
+        for (const ProductProfile &profile : builtInProfiles()) {
+            if (test::isExhaustiveRun() || profile.id == "wso2ei-6.1.0"_L1)
+                QTest::newRow(qPrintable(profile.id)) << profile.id;
+        }
+    }
+    /// A value that a deployment writes, but a snapshot masks, would restart the node every time.
+    void deployed_node_needs_no_change_according_to_its_snapshot()
+    {
+        QFETCH(QString, product);
+        m_plan = samplePlan(Pattern::MinimumHa, product);
+        m_plan.security.hasCustomAdminPassword = false;
+        m_plan.eventStore.eventRetentionDays = 30;
+        for (NodePlan &node : m_plan.nodes) {
+            node.home = home(node.id);
+            QVERIFY_OK(test::StandInPack(product).writeTo(node.home));
+        }
+        test::configureByHand(m_plan,
+                              {{kDatabasePasswordName, u"a"_s}, {kSvnPasswordName, u"b"_s}});
+        NodePlan &node = m_plan.nodes.first();
+        node.startsFromDeployedFiles = true;
+        takeSnapshot(node.id);
+        const Result<NodeChanges> changes =
+            computeChanges(*profileById(product), m_plan, node, {},
+                           openSnapshot(path(node.id + kSnapshotSuffix)).value());
+        QVERIFY_OK(changes);
+        for (const FileChange &file : changes->files)
+            QFAIL(qPrintable(file.path + u": "_s + file.changes.first().editId + u' ' +
+                             file.changes.first().before));
     }
 
     void spark_executor_is_not_taken_for_the_server()
