@@ -15,6 +15,9 @@ namespace {
 /// application is represented by one file: its .war file or its jaggery.conf.
 QStringList listArtifactFiles(const QDir &artifactTypeFolder)
 {
+    // User stores are configuration, and each server writes its own metafiles
+    // (facts: files, applications).
+    static const QStringList foldersWithoutArtifacts{u"userstores"_s, u"artifactMetafiles"_s};
     QStringList files;
     if (artifactTypeFolder.dirName() == "webapps"_L1) {
         for (const QString &name : artifactTypeFolder.entryList({u"*.war"_s}, QDir::Files))
@@ -25,8 +28,7 @@ QStringList listArtifactFiles(const QDir &artifactTypeFolder)
             if (artifactTypeFolder.exists(name + u"/jaggery.conf"_s))
                 files.append(artifactTypeFolder.filePath(name + u"/jaggery.conf"_s));
         }
-        // User stores are treated as configuration, not as deployed artifacts.
-    } else if (artifactTypeFolder.dirName() != "userstores"_L1) {
+    } else if (!foldersWithoutArtifacts.contains(artifactTypeFolder.dirName())) {
         for (QDirIterator file(artifactTypeFolder.path(), QDir::Files | QDir::NoSymLinks,
                                QDirIterator::Subdirectories);
              file.hasNext();)

@@ -98,7 +98,7 @@ snapshot_list_applications() {
         for kind in "$1"/*/; do
             case $kind in
             */webapps/ | */jaggeryapps/) for path in "$kind"*.war "$kind"*/jaggery.conf; do [ ! -f "$path" ] || printf "%s\n" "- $path"; done ;;
-            */userstores/ | */"*"/) ;;
+            */userstores/ | */artifactMetafiles/ | */"*"/) ;;
             *) find -H "${kind%/}" -name ".*" -prune -o -type f -print | while IFS= read -r path; do
                 digest=-
                 grep -q -i -E "passw|secret|token|credential|(api|access).?key" "$path" ||

@@ -429,6 +429,8 @@ private slots:
                        id.toUtf8());
             createFile(node(id).home + kArtifactsFolder + u"eventreceivers/jms.xml"_s,
                        "password=guessable");
+            createFile(node(id).home + kArtifactsFolder + u"artifactMetafiles/a.properties"_s,
+                       id.toUtf8());
             if (usesSnapshot)
                 takeSnapshot(id);
             arguments.append(node(id).currentConfigurationPath());
@@ -437,7 +439,7 @@ private slots:
         VERIFY_OUTPUT("receiver1 lacks applications that receiver2 has: carbonapps/my orders.car");
         VERIFY_OUTPUT("receiver2 and receiver1 have different versions of applications: "
                       "eventstreams/orders.json");
-        QVERIFY(!output().contains("same.json"));
+        QVERIFY(!output().contains("same.json") && !output().contains("artifactMetafiles"));
         if (usesSnapshot)
             QVERIFY(
                 fileContent(arguments.last())
