@@ -180,6 +180,8 @@ NodeDiagnosis diagnoseNode(const ProductProfile &profile, const ClusterPlan &pla
     } else if (state.wasInspected()) {
         addHostIssues(findHostIssues(profile, plan, state, node.state, facts), node);
     }
+    if (state.lock)
+        node.details.append(Text::tr("locked by a deployment: %1").arg(state.lock->holder));
     if (!assessment.isDown && !state.isServerSuspended)
         addFailoverDetails(facts, assessment, node);
     if (state.workingCopy)

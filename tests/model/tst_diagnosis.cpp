@@ -101,6 +101,14 @@ private slots:
         }
     }
 
+    void deployment_of_a_colleague_is_named()
+    {
+        ClusterState state = healthyState(m_plan);
+        state.nodes[0].lock = {u"1"_s, u"bob@laptop"_s};
+        const ClusterDiagnosis diagnosis = diagnose(profile(), m_plan, state);
+        QVERIFY(diagnosis.nodes[0].details.contains(u"locked by a deployment: bob@laptop"_s));
+    }
+
     void copied_logs_never_show_a_working_cluster()
     {
         ClusterState state;
