@@ -28,10 +28,6 @@
         <translation>source: أدخل حزمة المنتج: ملف zip من WSO2، أو مجلده بعد فك الضغط</translation>
     </message>
     <message>
-        <source>%1: not deployed to %2</source>
-        <translation>%1: لم تُنشر في %2</translation>
-    </message>
-    <message>
         <source>--only: unknown test %1; use %2</source>
         <translation>--only: الاختبار %1 غير معروف؛ استخدم %2</translation>
     </message>
@@ -3890,10 +3886,6 @@
         <translation>يعرض كل سطر سيتغير، بتنسيق diff الموحد</translation>
     </message>
     <message>
-        <source>Shows what the last deployment changed, and what was edited since</source>
-        <translation>يعرض ما غيّرته آخر عملية نشر، وما عُدّل بعدها</translation>
-    </message>
-    <message>
         <source>%1 (default: %2)</source>
         <translation>%1 (الافتراضي: %2)</translation>
     </message>
@@ -6807,28 +6799,12 @@
         <translation>اضبط AutoCommit على false في هذه العقدة: das-setup deploy --local</translation>
     </message>
     <message>
-        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup test on this node</source>
-        <translation>أضف أسماء كل مضيفات HBase وZooKeeper إلى DNS أو ملف hosts. شغّل das-setup test على هذه العقدة</translation>
-    </message>
-    <message>
-        <source>Check address, port and firewall. Run das-setup test on this node</source>
-        <translation>تحقق من العنوان والمنفذ وجدار الحماية. شغّل das-setup test على هذه العقدة</translation>
-    </message>
-    <message>
-        <source>Check the NameNode&apos;s name and port. Run das-setup test on this node</source>
-        <translation>تحقق من اسم NameNode ومنفذه. شغّل das-setup test على هذه العقدة</translation>
-    </message>
-    <message>
         <source>Check the user&apos;s permission to commit with das-setup test</source>
         <translation>تحقق من إذن المستخدم بالإيداع باستخدام das-setup test</translation>
     </message>
     <message>
         <source>Deploy the plan again: das-setup deploy --local</source>
         <translation>انشر الخطة مرة أخرى: das-setup deploy --local</translation>
-    </message>
-    <message>
-        <source>Read the SQL message in this line. Run das-setup test on this node</source>
-        <translation>اقرأ رسالة SQL في هذا السطر. شغّل das-setup test على هذه العقدة</translation>
     </message>
     <message>
         <source>Set localMemberHost to the node&apos;s address: das-setup deploy --local</source>
@@ -7735,10 +7711,6 @@
     <message>
         <source>&quot;%1&quot;, logged at %2</source>
         <translation>&quot;%1&quot;، سُجّل في %2</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot;, logged first at %2 and last at %3</source>
-        <translation>&quot;%1&quot;، سُجّل أول مرة في %2 وآخر مرة في %3</translation>
     </message>
     <message>
         <source>The log has an error that DAS Setup does not know</source>
@@ -11313,6 +11285,38 @@
     <message>
         <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
         <translation>انسخ الملف إلى هنا، أو شغّل `das-setup keys --from-nodes`</translation>
+    </message>
+    <message>
+        <source>%1: this computer has no deployment in %2</source>
+        <translation>%1: لا توجد على هذا الحاسوب عملية نشر في %2</translation>
+    </message>
+    <message>
+        <source>For folders on this computer: shows what the last deployment changed, and what was edited since</source>
+        <translation>للمجلدات على هذا الحاسوب: يعرض ما غيّرته آخر عملية نشر، وما عُدّل بعدها</translation>
+    </message>
+    <message>
+        <source>locked by a deployment: %1</source>
+        <translation>مقفلة بعملية نشر: %1</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;, logged at least from %2 to %3</source>
+        <translation>&quot;%1&quot;، سُجّل على الأقل من %2 إلى %3</translation>
+    </message>
+    <message>
+        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. das-setup deploy --check tests the connection from each node</source>
+        <translation>أضف أسماء كل مضيفات HBase وZooKeeper إلى DNS أو ملف hosts. يختبر das-setup deploy --check الاتصال من كل عقدة</translation>
+    </message>
+    <message>
+        <source>Check address, port and firewall. das-setup deploy --check tests the connection from each node</source>
+        <translation>تحقق من العنوان والمنفذ وجدار الحماية. يختبر das-setup deploy --check الاتصال من كل عقدة</translation>
+    </message>
+    <message>
+        <source>Check the NameNode&apos;s name and port. das-setup deploy --check tests the connection from each node</source>
+        <translation>تحقق من اسم NameNode ومنفذه. يختبر das-setup deploy --check الاتصال من كل عقدة</translation>
+    </message>
+    <message>
+        <source>Read the SQL message in this line. Run das-setup test</source>
+        <translation>اقرأ رسالة SQL في هذا السطر. شغّل das-setup test</translation>
     </message>
 </context>
 <context>

@@ -28,10 +28,6 @@
         <translation>source: Geben Sie das Produktpaket an: die ZIP-Datei von WSO2 oder deren entpackten Ordner</translation>
     </message>
     <message>
-        <source>%1: not deployed to %2</source>
-        <translation>%1: nicht in %2 bereitgestellt</translation>
-    </message>
-    <message>
         <source>--only: unknown test %1; use %2</source>
         <translation>--only: unbekannter Test %1; verwenden Sie %2</translation>
     </message>
@@ -3882,10 +3878,6 @@
         <translation>Zeigt jede Zeile, die sich ändern wird, als Unified Diff</translation>
     </message>
     <message>
-        <source>Shows what the last deployment changed, and what was edited since</source>
-        <translation>Zeigt, was die letzte Bereitstellung geändert hat und was seitdem bearbeitet wurde</translation>
-    </message>
-    <message>
         <source>%1 (default: %2)</source>
         <translation>%1 (Standard: %2)</translation>
     </message>
@@ -6767,28 +6759,12 @@
         <translation>Setzen Sie AutoCommit auf diesem Knoten auf false: das-setup deploy --local</translation>
     </message>
     <message>
-        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup test on this node</source>
-        <translation>Tragen Sie die Namen aller HBase- und ZooKeeper-Hosts im DNS oder in der hosts-Datei ein. Führen Sie das-setup test auf diesem Knoten aus</translation>
-    </message>
-    <message>
-        <source>Check address, port and firewall. Run das-setup test on this node</source>
-        <translation>Prüfen Sie Adresse, Port und Firewall. Führen Sie das-setup test auf diesem Knoten aus</translation>
-    </message>
-    <message>
-        <source>Check the NameNode&apos;s name and port. Run das-setup test on this node</source>
-        <translation>Prüfen Sie Namen und Port des NameNode. Führen Sie das-setup test auf diesem Knoten aus</translation>
-    </message>
-    <message>
         <source>Check the user&apos;s permission to commit with das-setup test</source>
         <translation>Prüfen Sie mit das-setup test, ob der Benutzer committen darf</translation>
     </message>
     <message>
         <source>Deploy the plan again: das-setup deploy --local</source>
         <translation>Stellen Sie den Plan erneut bereit: das-setup deploy --local</translation>
-    </message>
-    <message>
-        <source>Read the SQL message in this line. Run das-setup test on this node</source>
-        <translation>Lesen Sie die SQL-Meldung in dieser Zeile. Führen Sie das-setup test auf diesem Knoten aus</translation>
     </message>
     <message>
         <source>Set localMemberHost to the node&apos;s address: das-setup deploy --local</source>
@@ -7671,10 +7647,6 @@
     <message>
         <source>&quot;%1&quot;, logged at %2</source>
         <translation>„%1“, protokolliert um %2</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot;, logged first at %2 and last at %3</source>
-        <translation>„%1“, zuerst um %2 und zuletzt um %3 protokolliert</translation>
     </message>
     <message>
         <source>The log has an error that DAS Setup does not know</source>
@@ -11161,6 +11133,38 @@
     <message>
         <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
         <translation>Kopieren Sie die Datei hierher oder führen Sie `das-setup keys --from-nodes` aus</translation>
+    </message>
+    <message>
+        <source>%1: this computer has no deployment in %2</source>
+        <translation>%1: Auf diesem Computer gibt es keine Bereitstellung in %2</translation>
+    </message>
+    <message>
+        <source>For folders on this computer: shows what the last deployment changed, and what was edited since</source>
+        <translation>Für Ordner auf diesem Computer: Zeigt, was die letzte Bereitstellung geändert hat und was seitdem bearbeitet wurde</translation>
+    </message>
+    <message>
+        <source>locked by a deployment: %1</source>
+        <translation>von einer Bereitstellung gesperrt: %1</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;, logged at least from %2 to %3</source>
+        <translation>„%1“, mindestens von %2 bis %3 protokolliert</translation>
+    </message>
+    <message>
+        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. das-setup deploy --check tests the connection from each node</source>
+        <translation>Tragen Sie die Namen aller HBase- und ZooKeeper-Hosts im DNS oder in der hosts-Datei ein. das-setup deploy --check testet die Verbindung von jedem Knoten aus</translation>
+    </message>
+    <message>
+        <source>Check address, port and firewall. das-setup deploy --check tests the connection from each node</source>
+        <translation>Prüfen Sie Adresse, Port und Firewall. das-setup deploy --check testet die Verbindung von jedem Knoten aus</translation>
+    </message>
+    <message>
+        <source>Check the NameNode&apos;s name and port. das-setup deploy --check tests the connection from each node</source>
+        <translation>Prüfen Sie Namen und Port des NameNode. das-setup deploy --check testet die Verbindung von jedem Knoten aus</translation>
+    </message>
+    <message>
+        <source>Read the SQL message in this line. Run das-setup test</source>
+        <translation>Lesen Sie die SQL-Meldung in dieser Zeile. Führen Sie das-setup test aus</translation>
     </message>
 </context>
 <context>

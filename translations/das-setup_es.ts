@@ -28,10 +28,6 @@
         <translation>source: introduzca la distribución del producto: el zip de WSO2 o su carpeta descomprimida</translation>
     </message>
     <message>
-        <source>%1: not deployed to %2</source>
-        <translation>%1: no desplegado en %2</translation>
-    </message>
-    <message>
         <source>--only: unknown test %1; use %2</source>
         <translation>--only: prueba desconocida %1; use %2</translation>
     </message>
@@ -3882,10 +3878,6 @@
         <translation>Muestra cada línea que cambiará, como diff unificado</translation>
     </message>
     <message>
-        <source>Shows what the last deployment changed, and what was edited since</source>
-        <translation>Muestra qué cambió el último despliegue y qué se editó desde entonces</translation>
-    </message>
-    <message>
         <source>%1 (default: %2)</source>
         <translation>%1 (predeterminado: %2)</translation>
     </message>
@@ -6767,28 +6759,12 @@
         <translation>Establezca AutoCommit en false en este nodo: das-setup deploy --local</translation>
     </message>
     <message>
-        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup test on this node</source>
-        <translation>Agregue los nombres de todos los hosts de HBase y ZooKeeper al DNS o al archivo hosts. Ejecute das-setup test en este nodo</translation>
-    </message>
-    <message>
-        <source>Check address, port and firewall. Run das-setup test on this node</source>
-        <translation>Compruebe la dirección, el puerto y el firewall. Ejecute das-setup test en este nodo</translation>
-    </message>
-    <message>
-        <source>Check the NameNode&apos;s name and port. Run das-setup test on this node</source>
-        <translation>Compruebe el nombre y el puerto del NameNode. Ejecute das-setup test en este nodo</translation>
-    </message>
-    <message>
         <source>Check the user&apos;s permission to commit with das-setup test</source>
         <translation>Compruebe con das-setup test el permiso del usuario para hacer commit</translation>
     </message>
     <message>
         <source>Deploy the plan again: das-setup deploy --local</source>
         <translation>Vuelva a desplegar el plan: das-setup deploy --local</translation>
-    </message>
-    <message>
-        <source>Read the SQL message in this line. Run das-setup test on this node</source>
-        <translation>Lea el mensaje SQL de esta línea. Ejecute das-setup test en este nodo</translation>
     </message>
     <message>
         <source>Set localMemberHost to the node&apos;s address: das-setup deploy --local</source>
@@ -7671,10 +7647,6 @@
     <message>
         <source>&quot;%1&quot;, logged at %2</source>
         <translation>&quot;%1&quot;, registrado el %2</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot;, logged first at %2 and last at %3</source>
-        <translation>&quot;%1&quot;, registrado por primera vez el %2 y por última vez el %3</translation>
     </message>
     <message>
         <source>The log has an error that DAS Setup does not know</source>
@@ -11161,6 +11133,38 @@
     <message>
         <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
         <translation>Copie el archivo aquí o ejecute `das-setup keys --from-nodes`</translation>
+    </message>
+    <message>
+        <source>%1: this computer has no deployment in %2</source>
+        <translation>%1: este equipo no tiene ningún despliegue en %2</translation>
+    </message>
+    <message>
+        <source>For folders on this computer: shows what the last deployment changed, and what was edited since</source>
+        <translation>Para carpetas de este equipo: muestra qué cambió el último despliegue y qué se editó desde entonces</translation>
+    </message>
+    <message>
+        <source>locked by a deployment: %1</source>
+        <translation>bloqueado por un despliegue: %1</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;, logged at least from %2 to %3</source>
+        <translation>&quot;%1&quot;, registrado al menos desde el %2 hasta el %3</translation>
+    </message>
+    <message>
+        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. das-setup deploy --check tests the connection from each node</source>
+        <translation>Agregue los nombres de todos los hosts de HBase y ZooKeeper al DNS o al archivo hosts. das-setup deploy --check prueba la conexión desde cada nodo</translation>
+    </message>
+    <message>
+        <source>Check address, port and firewall. das-setup deploy --check tests the connection from each node</source>
+        <translation>Compruebe la dirección, el puerto y el firewall. das-setup deploy --check prueba la conexión desde cada nodo</translation>
+    </message>
+    <message>
+        <source>Check the NameNode&apos;s name and port. das-setup deploy --check tests the connection from each node</source>
+        <translation>Compruebe el nombre y el puerto del NameNode. das-setup deploy --check prueba la conexión desde cada nodo</translation>
+    </message>
+    <message>
+        <source>Read the SQL message in this line. Run das-setup test</source>
+        <translation>Lea el mensaje SQL de esta línea. Ejecute das-setup test</translation>
     </message>
 </context>
 <context>

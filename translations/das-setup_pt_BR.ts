@@ -28,10 +28,6 @@
         <translation>source: informe o pacote do produto: o zip da WSO2 ou sua pasta descompactada</translation>
     </message>
     <message>
-        <source>%1: not deployed to %2</source>
-        <translation>%1: não implantado em %2</translation>
-    </message>
-    <message>
         <source>--only: unknown test %1; use %2</source>
         <translation>--only: teste desconhecido %1; use %2</translation>
     </message>
@@ -3882,10 +3878,6 @@
         <translation>Mostra cada linha que será alterada, como diff unificado</translation>
     </message>
     <message>
-        <source>Shows what the last deployment changed, and what was edited since</source>
-        <translation>Mostra o que a última implantação alterou e o que foi editado desde então</translation>
-    </message>
-    <message>
         <source>%1 (default: %2)</source>
         <translation>%1 (padrão: %2)</translation>
     </message>
@@ -6767,28 +6759,12 @@
         <translation>Defina AutoCommit como false neste nó: das-setup deploy --local</translation>
     </message>
     <message>
-        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup test on this node</source>
-        <translation>Adicione os nomes de todos os hosts do HBase e do ZooKeeper ao DNS ou ao arquivo hosts. Execute das-setup test neste nó</translation>
-    </message>
-    <message>
-        <source>Check address, port and firewall. Run das-setup test on this node</source>
-        <translation>Verifique o endereço, a porta e o firewall. Execute das-setup test neste nó</translation>
-    </message>
-    <message>
-        <source>Check the NameNode&apos;s name and port. Run das-setup test on this node</source>
-        <translation>Verifique o nome e a porta do NameNode. Execute das-setup test neste nó</translation>
-    </message>
-    <message>
         <source>Check the user&apos;s permission to commit with das-setup test</source>
         <translation>Verifique a permissão de commit do usuário com das-setup test</translation>
     </message>
     <message>
         <source>Deploy the plan again: das-setup deploy --local</source>
         <translation>Implante o plano novamente: das-setup deploy --local</translation>
-    </message>
-    <message>
-        <source>Read the SQL message in this line. Run das-setup test on this node</source>
-        <translation>Leia a mensagem SQL nesta linha. Execute das-setup test neste nó</translation>
     </message>
     <message>
         <source>Set localMemberHost to the node&apos;s address: das-setup deploy --local</source>
@@ -7671,10 +7647,6 @@
     <message>
         <source>&quot;%1&quot;, logged at %2</source>
         <translation>&quot;%1&quot;, registrado em %2</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot;, logged first at %2 and last at %3</source>
-        <translation>&quot;%1&quot;, registrado pela primeira vez em %2 e pela última em %3</translation>
     </message>
     <message>
         <source>The log has an error that DAS Setup does not know</source>
@@ -11161,6 +11133,38 @@
     <message>
         <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
         <translation>Copie o arquivo para cá ou execute `das-setup keys --from-nodes`</translation>
+    </message>
+    <message>
+        <source>%1: this computer has no deployment in %2</source>
+        <translation>%1: este computador não tem nenhuma implantação em %2</translation>
+    </message>
+    <message>
+        <source>For folders on this computer: shows what the last deployment changed, and what was edited since</source>
+        <translation>Para pastas neste computador: mostra o que a última implantação alterou e o que foi editado desde então</translation>
+    </message>
+    <message>
+        <source>locked by a deployment: %1</source>
+        <translation>bloqueado por uma implantação: %1</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;, logged at least from %2 to %3</source>
+        <translation>&quot;%1&quot;, registrado pelo menos de %2 a %3</translation>
+    </message>
+    <message>
+        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. das-setup deploy --check tests the connection from each node</source>
+        <translation>Adicione os nomes de todos os hosts do HBase e do ZooKeeper ao DNS ou ao arquivo hosts. das-setup deploy --check testa a conexão a partir de cada nó</translation>
+    </message>
+    <message>
+        <source>Check address, port and firewall. das-setup deploy --check tests the connection from each node</source>
+        <translation>Verifique o endereço, a porta e o firewall. das-setup deploy --check testa a conexão a partir de cada nó</translation>
+    </message>
+    <message>
+        <source>Check the NameNode&apos;s name and port. das-setup deploy --check tests the connection from each node</source>
+        <translation>Verifique o nome e a porta do NameNode. das-setup deploy --check testa a conexão a partir de cada nó</translation>
+    </message>
+    <message>
+        <source>Read the SQL message in this line. Run das-setup test</source>
+        <translation>Leia a mensagem SQL nesta linha. Execute das-setup test</translation>
     </message>
 </context>
 <context>

@@ -28,10 +28,6 @@
         <translation>source：请输入产品包，即 WSO2 提供的 zip 或其解压目录</translation>
     </message>
     <message>
-        <source>%1: not deployed to %2</source>
-        <translation>%1：未部署到 %2</translation>
-    </message>
-    <message>
         <source>--only: unknown test %1; use %2</source>
         <translation>--only：未知测试 %1；请使用 %2</translation>
     </message>
@@ -3880,10 +3876,6 @@
         <translation>以统一 diff 格式显示将更改的每一行</translation>
     </message>
     <message>
-        <source>Shows what the last deployment changed, and what was edited since</source>
-        <translation>显示上次部署更改的内容，以及此后被编辑的内容</translation>
-    </message>
-    <message>
         <source>%1 (default: %2)</source>
         <translation>%1（默认：%2）</translation>
     </message>
@@ -6757,28 +6749,12 @@
         <translation>请在此节点上将 AutoCommit 设为 false：das-setup deploy --local</translation>
     </message>
     <message>
-        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup test on this node</source>
-        <translation>请将所有 HBase 和 ZooKeeper 主机的名称添加到 DNS 或 hosts 文件，并在此节点上运行 das-setup test</translation>
-    </message>
-    <message>
-        <source>Check address, port and firewall. Run das-setup test on this node</source>
-        <translation>请检查地址、端口和防火墙，并在此节点上运行 das-setup test</translation>
-    </message>
-    <message>
-        <source>Check the NameNode&apos;s name and port. Run das-setup test on this node</source>
-        <translation>请检查 NameNode 的名称和端口，并在此节点上运行 das-setup test</translation>
-    </message>
-    <message>
         <source>Check the user&apos;s permission to commit with das-setup test</source>
         <translation>请用 das-setup test 检查该用户的提交权限</translation>
     </message>
     <message>
         <source>Deploy the plan again: das-setup deploy --local</source>
         <translation>请重新部署方案：das-setup deploy --local</translation>
-    </message>
-    <message>
-        <source>Read the SQL message in this line. Run das-setup test on this node</source>
-        <translation>请查看此行中的 SQL 消息，并在此节点上运行 das-setup test</translation>
     </message>
     <message>
         <source>Set localMemberHost to the node&apos;s address: das-setup deploy --local</source>
@@ -7655,10 +7631,6 @@
     <message>
         <source>&quot;%1&quot;, logged at %2</source>
         <translation>“%1”，记录于 %2</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot;, logged first at %2 and last at %3</source>
-        <translation>“%1”，首次记录于 %2，最后记录于 %3</translation>
     </message>
     <message>
         <source>The log has an error that DAS Setup does not know</source>
@@ -11123,6 +11095,38 @@
     <message>
         <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
         <translation>请将该文件复制到此处，或运行 `das-setup keys --from-nodes`</translation>
+    </message>
+    <message>
+        <source>%1: this computer has no deployment in %2</source>
+        <translation>%1：此计算机的 %2 中没有部署</translation>
+    </message>
+    <message>
+        <source>For folders on this computer: shows what the last deployment changed, and what was edited since</source>
+        <translation>用于此计算机上的文件夹：显示上次部署更改的内容，以及此后被编辑的内容</translation>
+    </message>
+    <message>
+        <source>locked by a deployment: %1</source>
+        <translation>已被部署锁定：%1</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;, logged at least from %2 to %3</source>
+        <translation>“%1”，至少从 %2 到 %3 有记录</translation>
+    </message>
+    <message>
+        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. das-setup deploy --check tests the connection from each node</source>
+        <translation>请将所有 HBase 和 ZooKeeper 主机的名称添加到 DNS 或 hosts 文件。das-setup deploy --check 会从每个节点测试连接</translation>
+    </message>
+    <message>
+        <source>Check address, port and firewall. das-setup deploy --check tests the connection from each node</source>
+        <translation>请检查地址、端口和防火墙。das-setup deploy --check 会从每个节点测试连接</translation>
+    </message>
+    <message>
+        <source>Check the NameNode&apos;s name and port. das-setup deploy --check tests the connection from each node</source>
+        <translation>请检查 NameNode 的名称和端口。das-setup deploy --check 会从每个节点测试连接</translation>
+    </message>
+    <message>
+        <source>Read the SQL message in this line. Run das-setup test</source>
+        <translation>请查看此行中的 SQL 消息，并运行 das-setup test</translation>
     </message>
 </context>
 <context>

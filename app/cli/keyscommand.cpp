@@ -120,7 +120,7 @@ void printKeyPair(const ClusterPlan &plan, const KeyPair &keyPair, const Command
                                           "may only have letters, digits, hyphens and dots.")
                                      .arg(name));
     }
-    context.suggestNextCommand(u"deploy"_s, context.planFile());
+    context.suggestNextCommand(u"check"_s, context.planFile());
 }
 
 /// Saves the password of the nodes' keystore beside the plan. A different one that is saved there

@@ -157,7 +157,7 @@
            cure="Test the connection with das-setup test. Compare the datasource with cipher-text.properties"/>
     <error id="database.unreachable" until="database" kind="connection" signs="Communications link failure|No operations allowed after connection closed|terminating connection due to administrator command|PSQLException: This connection has been closed|FATAL: the database system is |SQLServerException: The connection is closed|ORA-01034|Exception: Closed Connection|No more data to read from socket|the postmaster is accepting TCP/IP connections|PSQLException: The connection attempt failed|An I/O error occurred while sending to the backend|The TCP/IP connection to the host|SQLServerException: Connection reset|The Network Adapter could not establish the connection"
            means="The database server cannot be reached from the node"
-           cure="Check address, port and firewall. Run das-setup test on this node"/>
+           cure="Check address, port and firewall. das-setup deploy --check tests the connection from each node"/>
     <error id="database.driver" signs="Unable to load class: com.mysql|ClassNotFoundException: com.mysql|ClassNotFoundException: org.postgresql|ClassNotFoundException: oracle.jdbc|ClassNotFoundException: com.microsoft.sqlserver"
            means="The JDBC driver is missing"
            cure="Add the driver's jar, as described in the bundle's README, then restart the server"/>
@@ -223,19 +223,19 @@
            cure="Use MySQL Connector/J instead of MariaDB Connector/J"/>
     <error id="store.database-lookup" until="database" signs="Error in looking up database type"
            means="The database of a store cannot be reached"
-           cure="Read the SQL message in this line. Run das-setup test on this node"/>
+           cure="Read the SQL message in this line. Run das-setup test"/>
     <error id="store.hbase-definition" signs="Failed to initialize HBase configuration"
            means="The HBase datasource is not valid"
            cure="Compare it with the plan: das-setup diff"/>
     <error id="store.hbase" until="event-store" kind="connection" signs="Error establishing connection to HBase instance|Error checking existence of table"
            means="HBase cannot be reached"
-           cure="Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup test on this node"/>
+           cure="Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. das-setup deploy --check tests the connection from each node"/>
     <error id="store.hdfs-definition" signs="Failed to initialize HDFS configuration"
            means="The HDFS datasource is not valid"
            cure="Compare it with the plan: das-setup diff"/>
     <error id="store.hdfs" until="hdfs" kind="connection" signs="Error establishing connection to HDFS instance"
            means="HDFS cannot be reached"
-           cure="Check the NameNode's name and port. Run das-setup test on this node"/>
+           cure="Check the NameNode's name and port. das-setup deploy --check tests the connection from each node"/>
     <error id="store.class" signs="Error in creating analytics record store with name"
            means="A record store could not be created"
            cure="Compare analytics-config.xml with the plan: das-setup diff"/>

@@ -225,7 +225,8 @@ QString errorDetailText(const LoggedError &error)
         return u"\"%1\""_s.arg(error.text());
     if (first == last)
         return Text::tr("\"%1\", logged at %2").arg(error.text(), last);
-    return Text::tr("\"%1\", logged first at %2 and last at %3").arg(error.text(), first, last);
+    // Only a part of a very large log is read, so the error may have begun earlier.
+    return Text::tr("\"%1\", logged at least from %2 to %3").arg(error.text(), first, last);
 }
 
 QString lossDetailText(const LoggedError &error)
