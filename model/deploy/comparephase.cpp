@@ -7,6 +7,7 @@
 #include "support/text.h"
 
 #include <QFileInfo>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -209,6 +210,20 @@ bool hasStoredPlan(const DeploymentRun &run, const QString &node)
            changedSettings(*plan, run.work.plan).isEmpty();
 }
 
+/// Returns the passwords of `sources`, and the parts of its URLs. A snapshot masks a part like a
+/// password, unless it knows that the part is harmless.
+Secrets valuesThatSnapshotsMask(const DeploymentInput &sources)
+{
+    static const QRegularExpression parameterSeparator(u"[?&;]"_s);
+    QStringList parts = sources.plan.deploymentSync.url.split(u'/');
+    for (const DatabaseConnection &connection : sources.plan.connections)
+        parts += (connection.url + u'&' + connection.urlOptions).split(parameterSeparator);
+    Secrets values = sources.secrets;
+    for (const QString &part : std::as_const(parts))
+        values.insert(u"url "_s + part, part);
+    return values;
+}
+
 /// Computes `run.pending`. `deployedFiles` has the current files of the nodes that start from the
 /// product pack although they were deployed before.
 Result<> findPendingChanges(DeploymentRun &run, const DeploymentInput &sources,
@@ -216,8 +231,8 @@ Result<> findPendingChanges(DeploymentRun &run, const DeploymentInput &sources,
 {
     for (NodeState &node : run.state.nodes) {
         if (node.snapshot)
-            node.snapshot =
-                withKnownPasswordsUnmasked(*node.snapshot, run.snapshotSalt, sources.secrets);
+            node.snapshot = withKnownPasswordsUnmasked(*node.snapshot, run.snapshotSalt,
+                                                       valuesThatSnapshotsMask(sources));
     }
     return pendingChanges(sources, run.state).map([&](QList<PendingChanges> allPending) {
         for (PendingChanges &pending : allPending) {

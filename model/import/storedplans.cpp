@@ -2,11 +2,14 @@
 
 #include "change/computechanges.h"
 #include "pack/backups.h"
+#include "pack/snapshot.h"
 #include "plan/sshvalues.h"
 #include "plan/storedplan.h"
 #include "rules/validate.h"
 #include "support/fileio.h"
 #include "support/text.h"
+
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -35,7 +38,21 @@ bool doAllNodesShareOnePlan(const ImportState &state)
            });
 }
 
-/// Returns true if `plan` has no error, and a deployment of it would change no file of any node.
+/// Returns true if `file` changes only in parts of values that a snapshot has masked, such as an
+/// unusual URL parameter. It is unknown then whether it changes at all.
+bool changesOnlyMaskedText(const FileChange &file)
+{
+    return !file.changes.isEmpty() && std::ranges::all_of(file.changes, [](const Change &change) {
+        const QSet<QString> placeholders = secretPlaceholdersIn(change.before.toUtf8());
+        QString pattern = QRegularExpression::escape(change.before);
+        for (const QString &placeholder : placeholders)
+            pattern.replace(placeholder, u"[^&]+"_s);
+        return !placeholders.isEmpty() && change.after.contains(QRegularExpression(
+                                              QRegularExpression::anchoredPattern(pattern)));
+    });
+}
+
+/// Returns true if `plan` has no error, and the files of no node are known to differ from it.
 bool doFilesMatch(const ImportState &state, const ClusterPlan &plan)
 {
     const QList<Issue> issues = validate(plan, &state.profile);
@@ -43,7 +60,7 @@ bool doFilesMatch(const ImportState &state, const ClusterPlan &plan)
            std::ranges::all_of(state.homes, [&](const ImportedInstallation &home) {
                const Result<NodeChanges> changes =
                    computeChanges(state.profile, plan, plan.nodes[home.nodeIndex], {}, *home.pack);
-               return changes && changes->files.isEmpty();
+               return changes && std::ranges::all_of(changes->files, changesOnlyMaskedText);
            });
 }
 
@@ -120,6 +137,10 @@ bool adoptStoredPlan(ImportState &state)
     }
     if (plan.product == state.plan.product && doFilesMatch(state, plan)) {
         state.plan = plan;
+        // The stored plan has the values that were masked in the files.
+        state.issues.removeIf([](const Issue &issue) {
+            return !secretPlaceholdersIn(issue.message.toUtf8()).isEmpty();
+        });
         return true;
     }
     state.issues.append(

@@ -201,6 +201,9 @@ function emit_text(text,    place, count) {
         emit(mask_value(text))
     if (secret_count > count && ("password " place) in rules)
         is_password[secret_count] = 1
+    # A deployment also writes the masked parts of these URLs.
+    while (place ~ /\/(configuration\/url|SvnUrl)$/ && count < secret_count)
+        is_password[++count] = 1
 }
 
 # Emits an XML comment. The whole text is masked, unless it is one commented-out element that a deployment may uncomment. The tags of

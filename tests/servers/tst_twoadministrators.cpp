@@ -150,6 +150,8 @@ private slots:
         ClusterPlan &plan = m_cluster.plan;
         m_mysql.configurePlan(plan, u"das"_s);
         plan.connection().host = u"database"_s;
+        // A snapshot masks this parameter, which must not look like a change.
+        plan.connection().urlOptions += "&sessionVariables=wait_timeout=600"_L1;
         plan.connection().driverJar = QFileInfo(plan.connection().driverJar).fileName();
         plan.name = u"Orders"_s;
         plan.pattern = Pattern::Custom;
