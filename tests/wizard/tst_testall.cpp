@@ -199,8 +199,8 @@ private slots:
         QCOMPARE(fixture.cardLabel(kHBaseCardId), u"HBase 1.1.2, Warning"_s);
         QCOMPARE(fixture.cardIssueText(kHdfsCardId), u"hbase1.example.com:9000 is in safe mode"_s);
         QVERIFY(fixture.cardLabel(kSubversionCardId).contains("No response"_L1));
-        QCOMPARE(errorAndWarningCountText(countIssues(fixture.driver.session().allIssues())),
-                 u"4 errors, 1 warning"_s);
+        QTRY_COMPARE(errorAndWarningCountText(countIssues(fixture.driver.session().allIssues())),
+                     u"4 errors, 1 warning"_s);
         QVERIFY(fixture.cardIssueText(kSubversionCardId).contains("refuses"_L1));
         fixture.driver.saveScreenshot(u"topology-tested"_s);
     }
