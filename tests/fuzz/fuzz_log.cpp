@@ -46,7 +46,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     LogFacts facts;
     for (const LogEvent &event : events) {
         updateFactsFromLogEvent(facts, event);
-        findKnownError(event, false);
+        findKnownErrors(event, false);
     }
     NodeLog node;
     node.beginFile(u"file"_s);
