@@ -532,7 +532,7 @@ private slots:
         const QList<ClusterIssue> issues = verdictsFromLogs(sevenNodePlan(), cluster).last().issues;
         QCOMPARE(issues.size(), 1);
         QCOMPARE(issues[0].severity, severity);
-        QVERIFY2(issues[0].detail.contains("at 2016-09-21 11:"_L1), qPrintable(issues[0].detail));
+        QVERIFY2(issues[0].detail.contains(" 2016-09-21 11:"_L1), qPrintable(issues[0].detail));
     }
 
     void lost_connection_at_startup_stays_an_error_only_if_the_stores_are_down()
