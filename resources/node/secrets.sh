@@ -407,6 +407,7 @@ function mask_property(line,    start, key, separator, is_vault) {
     }
     if (!is_vault) {
         start = start mask_key(key) separator
+        # A list of Java options is masked word by word, so that the option which a deployment writes stays readable.
         if (("key " key) in rules && key ~ /JavaOptions$/)
             return start mask_words(line, 1)
         return start (("key " key) in rules ? mask_allowed(line) : mask_value(line))
