@@ -84,6 +84,7 @@ set(sources
     change/computechanges.cpp
     change/deploymentinput.cpp
     change/fileeditor.cpp
+    change/fileedits.cpp
     change/homechanges.cpp
     change/keptsnapshots.cpp
     change/keypair.cpp

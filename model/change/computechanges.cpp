@@ -19,69 +19,7 @@
 
 namespace das {
 
-/// A configuration file and all edit operations to apply to it.
-struct FileEdits {
-    QString path;
-    DocumentKind kind = DocumentKind::Xml;
-    bool optional = false;
-    QList<EditOp> ops;
-    bool isCreatedIfMissing = false;
-};
-
 namespace {
-
-QList<FileEdits> collectEditsPerFile(const ProductProfile &profile,
-                                     const TemplateVariables &templateVariables)
-{
-    QList<FileEdits> files;
-    for (const FileEditRules &file : profile.files) {
-        if (!templateVariables.satisfies(file.condition))
-            continue;
-        const auto editsForSameFile = std::ranges::find(files, file.path, &FileEdits::path);
-        if (editsForSameFile == files.end())
-            files.append({file.path, file.kind, file.optional,
-                          expandEditRules(file, templateVariables), file.isCreatedIfMissing});
-        else
-            editsForSameFile->ops.append(expandEditRules(file, templateVariables));
-    }
-    return files;
-}
-
-/// Returns the edits of a node that the plan `before` has, at locations that `after` does not edit.
-QList<FileEdits> withdrawnEdits(const ProductProfile &profile, const ClusterPlan &before,
-                                const ClusterPlan &after, const QString &nodeId)
-{
-    const auto editsOf = [&](const ClusterPlan &plan) {
-        return collectEditsPerFile(profile,
-                                   templateVariablesFor(profile, plan, *plan.node(nodeId)));
-    };
-    if (before.node(nodeId) == nullptr || after.node(nodeId) == nullptr)
-        return {};
-    QList<FileEdits> files = editsOf(before);
-    for (const FileEdits &planned : editsOf(after)) {
-        if (const auto file = std::ranges::find(files, planned.path, &FileEdits::path);
-            file != files.end())
-            file->ops.removeIf([&planned](const EditOp &op) {
-                return std::ranges::count(planned.ops, op.location, &EditOp::location) > 0;
-            });
-    }
-    files.removeIf([](const FileEdits &file) { return file.ops.isEmpty(); });
-    return files;
-}
-
-/// Returns true if the file in `files` can be read, and has the values of all `edits`. Passwords
-/// are not compared.
-bool areEditsInEffect(const FileEdits &edits, const PackSource &files)
-{
-    const std::optional<PackFile> file = files.read(edits.path).value_or(std::nullopt);
-    if (!file)
-        return false;
-    const Result<SourceText> source = decodeDocument(edits.kind, file->bytes, edits.path);
-    return source && std::ranges::all_of(edits.ops, [&](const EditOp &op) {
-               const Result<QList<TextEdit>> textEdits = planEdit(edits.kind, *source, op);
-               return textEdits && (op.secret || textEdits->isEmpty());
-           });
-}
 
 /// Returns true if the edits write one of `roleSystemProperties` (the system properties that select
 /// the node's roles) into the file as a Java option.
@@ -584,27 +522,6 @@ QList<NodeChanges> predictStartScriptChanges(const ProductProfile &profile, cons
             });
     }
     return changesPerNode;
-}
-
-QStringList filesWithWithdrawnSettings(const ProductProfile &profile, const ClusterPlan &before,
-                                       const ClusterPlan &after, const QString &nodeId)
-{
-    QStringList paths;
-    for (const FileEdits &file : withdrawnEdits(profile, before, after, nodeId))
-        paths.append(file.path);
-    return paths;
-}
-
-QStringList filesThatKeepWithdrawnSettings(const ProductProfile &profile, const ClusterPlan &before,
-                                           const ClusterPlan &after, const QString &nodeId,
-                                           const PackSource &files)
-{
-    QStringList paths;
-    for (const FileEdits &file : withdrawnEdits(profile, before, after, nodeId)) {
-        if (areEditsInEffect(file, files))
-            paths.append(file.path);
-    }
-    return paths;
 }
 
 QStringList missingRequiredPasswordNames(const ClusterPlan &plan, const Secrets &secrets)

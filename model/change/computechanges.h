@@ -7,6 +7,7 @@
 /// `diff` command and the review page display them.
 #include "change/clusterkey.h"
 #include "change/fileeditor.h"
+#include "change/fileedits.h"
 #include "change/nodechanges.h"
 #include "pack/packsource.h"
 #include "plan/secrets.h"
@@ -18,8 +19,6 @@
 #include <optional>
 
 namespace das {
-
-struct FileEdits;
 
 /// Computes the file changes for the nodes of a plan, and caches the work that nodes have in
 /// common. Use one instance for all nodes, from one thread. The constructor's arguments must
@@ -98,17 +97,6 @@ Result<NodeChanges> computeChanges(const ProductProfile &profile, const ClusterP
 /// `areRolesSetInStartScript` set.
 QList<NodeChanges> predictStartScriptChanges(const ProductProfile &profile,
                                              const ClusterPlan &plan);
-
-/// Returns the paths of a node's files in which the plan `before` sets a value that the plan
-/// `after` no longer sets. No file is read. The result is empty unless both plans have the node.
-QStringList filesWithWithdrawnSettings(const ProductProfile &profile, const ClusterPlan &before,
-                                       const ClusterPlan &after, const QString &nodeId);
-
-/// Returns those of filesWithWithdrawnSettings() that still have all the withdrawn values in
-/// `files`, the node's current files.
-QStringList filesThatKeepWithdrawnSettings(const ProductProfile &profile, const ClusterPlan &before,
-                                           const ClusterPlan &after, const QString &nodeId,
-                                           const PackSource &files);
 
 /// Returns the names of the mandatory passwords that are missing from `secrets`. The names are
 /// defined in plan/secrets.h. NodeChangeCalculator::changesFor() may require more passwords,

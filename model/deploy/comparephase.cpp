@@ -1,6 +1,7 @@
 #include "deploy/phases.h"
 
 #include "change/adminpassword.h"
+#include "change/fileedits.h"
 #include "change/nodepasswords.h"
 #include "plan/databases.h"
 #include "plan/storedplan.h"
