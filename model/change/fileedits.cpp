@@ -1,5 +1,7 @@
 #include "change/fileedits.h"
 
+#include "pack/snapshot.h"
+
 #include <algorithm>
 
 namespace das {
@@ -28,17 +30,23 @@ QList<FileEdits> withdrawnEdits(const ProductProfile &profile, const ClusterPlan
     return files;
 }
 
-/// Returns true if the file in `files` can be read, and has the values of all `edits`. Passwords
-/// are not compared.
+/// Returns true if the file in `files` can be read, and has the values of all `edits`. A password,
+/// and any other value that a snapshot has masked, cannot be compared, and is assumed to be the
+/// same.
 bool areEditsInEffect(const FileEdits &edits, const PackSource &files)
 {
     const std::optional<PackFile> file = files.read(edits.path).value_or(std::nullopt);
     if (!file)
         return false;
     const Result<SourceText> source = decodeDocument(edits.kind, file->bytes, edits.path);
+    const auto replacesMaskedText = [&source](const TextEdit &edit) {
+        const QStringView text = source->text().first(edit.span.end).sliced(edit.span.begin);
+        return !secretPlaceholdersIn(text.toUtf8()).isEmpty();
+    };
     return source && std::ranges::all_of(edits.ops, [&](const EditOp &op) {
                const Result<QList<TextEdit>> textEdits = planEdit(edits.kind, *source, op);
-               return textEdits && (op.secret || textEdits->isEmpty());
+               return textEdits &&
+                      (op.secret || std::ranges::all_of(*textEdits, replacesMaskedText));
            });
 }
 
@@ -59,15 +67,6 @@ QList<FileEdits> collectEditsPerFile(const ProductProfile &profile,
             editsForSameFile->ops.append(expandEditRules(file, templateVariables));
     }
     return files;
-}
-
-QStringList filesWithWithdrawnSettings(const ProductProfile &profile, const ClusterPlan &before,
-                                       const ClusterPlan &after, const QString &nodeId)
-{
-    QStringList paths;
-    for (const FileEdits &file : withdrawnEdits(profile, before, after, nodeId))
-        paths.append(file.path);
-    return paths;
 }
 
 QStringList filesThatKeepWithdrawnSettings(const ProductProfile &profile, const ClusterPlan &before,

@@ -23,13 +23,9 @@ struct FileEdits {
 QList<FileEdits> collectEditsPerFile(const ProductProfile &profile,
                                      const TemplateVariables &templateVariables);
 
-/// Returns the paths of a node's files in which the plan `before` sets a value that the plan
-/// `after` no longer sets. No file is read. The result is empty unless both plans have the node.
-QStringList filesWithWithdrawnSettings(const ProductProfile &profile, const ClusterPlan &before,
-                                       const ClusterPlan &after, const QString &nodeId);
-
-/// Returns those of filesWithWithdrawnSettings() that still have all the withdrawn values in
-/// `files`, the node's current files.
+/// Returns the paths of a node's files that still have all the values which the plan `before` sets,
+/// and which the plan `after` no longer sets. `files` are the node's current files. The result is
+/// empty unless both plans have the node.
 QStringList filesThatKeepWithdrawnSettings(const ProductProfile &profile, const ClusterPlan &before,
                                            const ClusterPlan &after, const QString &nodeId,
                                            const PackSource &files);

@@ -308,15 +308,12 @@ void noteKeptFiles(DeploymentRun &run, const DeploymentInput &sources)
         const NodeState *state = run.state.find(node.id);
         if (state == nullptr || (node.snapshot.isEmpty() && node.templateNodeId.isEmpty()))
             continue;
-        const std::optional<ClusterPlan> stored = planOfDeployedFiles(state->history);
         if (node.snapshot.isEmpty())
             run.notes.append(Text::tr("%1 gets the settings, the passwords, the key and the jars "
                                       "of %2.")
                                  .arg(node.id, node.templateNodeId));
-        else if (stored)
-            fileNames +=
-                filesWithWithdrawnSettings(*sources.profile, *stored, run.work.plan, node.id) +
-                filesWithValuesOfEarlierPlans(*state, run.work);
+        else if (state->history.storedPlan())
+            fileNames += filesWithValuesOfEarlierPlans(*state, run.work);
         else
             lacksStoredPlan = lacksStoredPlan || state->history.isDeployed();
     }

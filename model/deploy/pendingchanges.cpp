@@ -258,6 +258,19 @@ bool isDeployed(const NodePlan &node, const ClusterState &state)
     return nodeState != nullptr && nodeState->history.isDeployed();
 }
 
+/// Returns the stored plan of the last deployment that has changed a file of the node. A later plan
+/// can lack a setting whose value is still in the files.
+std::optional<ClusterPlan> planOfDeployedFiles(const NodeHistory &history)
+{
+    QString lastBackupWithFiles;
+    for (const AppliedBackup &backup : history.backups) {
+        if (!backup.files.isEmpty())
+            lastBackupWithFiles = backup.name;
+    }
+    const std::optional<ClusterPlan> plan = history.storedPlan(lastBackupWithFiles);
+    return plan ? plan : history.storedPlan();
+}
+
 /// Returns the plan with which a node was deployed, together with the local files that it needs.
 /// The current plan stands in for one that version 2.0 has not stored.
 ClusterPlan previousPlanOf(const NodeState &node, const DeploymentInput &work)
@@ -278,17 +291,6 @@ QString chooseTemplateNode(const NodePlan &node, const QList<NodePlan> &deployed
 }
 
 } // namespace
-
-std::optional<ClusterPlan> planOfDeployedFiles(const NodeHistory &history)
-{
-    QString lastBackupWithFiles;
-    for (const AppliedBackup &backup : history.backups) {
-        if (!backup.files.isEmpty())
-            lastBackupWithFiles = backup.name;
-    }
-    const std::optional<ClusterPlan> plan = history.storedPlan(lastBackupWithFiles);
-    return plan ? plan : history.storedPlan();
-}
 
 std::optional<DeployedFilesByNode> reproduceDeployedFiles(const DeploymentInput &work,
                                                           const ClusterState &state)

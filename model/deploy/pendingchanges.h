@@ -35,10 +35,6 @@ struct PendingChanges {
 /// The files that earlier deployments have written, relative to the product pack, by node ID.
 using DeployedFilesByNode = QHash<QString, QList<FileChange>>;
 
-/// Returns the stored plan of the last deployment that has changed a file of the node. A later plan
-/// can lack a setting whose value is still in the files.
-std::optional<ClusterPlan> planOfDeployedFiles(const NodeHistory &history);
-
 /// Computes the files of each deployed node again, from its stored plan and from the pack, the
 /// keystore and the passwords in `work`. Returns them only if every node has exactly these files.
 /// That proves that a deployment which starts from the pack loses no password, key or edit.

@@ -458,6 +458,19 @@ private:
         withoutPurging.eventStore.eventRetentionDays = 0;
         const test::CliRun withdrawnRun = run({u"bob/found.dasplan"_s, withoutPurging}, u"diff"_s);
         VERIFY_PRINTS(withdrawnRun, "analytics-config.xml. To restore them, undo the deployment");
+        QByteArrayList deployedFiles;
+        for (const NodePlan &node : found.nodes) {
+            deployedFiles.append(fileOf(node, kAnalyticsConfiguration));
+            QVERIFY_OK(writeFile(node.home + u'/' + kAnalyticsConfiguration,
+                                 m_firstAnalyticsConfiguration, kPublicFileMode));
+        }
+        const test::CliRun editedRun = run({u"bob/found.dasplan"_s, withoutPurging}, u"diff"_s);
+        VERIFY_PRINTS(editedRun, "Edited on receiver1 since the last deployment");
+        QVERIFY2(!(editedRun.out + editedRun.err).contains("stay in effect"),
+                 (editedRun.out + editedRun.err).constData());
+        for (const NodePlan &node : found.nodes)
+            QVERIFY_OK(writeFile(node.home + u'/' + kAnalyticsConfiguration,
+                                 deployedFiles.takeFirst(), kPublicFileMode));
     }
 
     void new_node_asks_for_the_pack_and_gets_the_secrets_of_its_peer()
