@@ -167,13 +167,25 @@ QString passwordNameOf(const Change &change, const QString &path)
     return path.endsWith("-datasources.xml"_L1) ? QString(kDatabasePasswordName) : QString();
 }
 
+/// Returns true if `password` is the first one for a server: `file` also turns on Subversion, or
+/// leaves the datasource's embedded database. The previous value is then only the product's
+/// default.
+bool isFirstPasswordOfServer(const FileChange &file, const Change &password)
+{
+    const QString owner = password.editId.section(u'.', 0, -2);
+    return std::ranges::any_of(file.changes, [&owner](const Change &change) {
+        return change.editId == owner + u".enabled"_s ||
+               (change.editId == owner + u".url"_s && isEmbeddedUrl(change.before));
+    });
+}
+
 /// Adds the passwords that `files` change. A preview has dummy values for those that `secrets`
 /// lacks, so it is unknown whether they change.
 void addChangedPasswords(Review &review, const QList<FileChange> &files, const Secrets &secrets)
 {
     for (const FileChange &file : files) {
         for (const Change &change : file.changes) {
-            if (change.secret && !change.before.isEmpty())
+            if (change.secret && !change.before.isEmpty() && !isFirstPasswordOfServer(file, change))
                 review.changedPasswordNames.append(passwordNameOf(change, file.path));
         }
     }

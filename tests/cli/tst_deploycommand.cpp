@@ -184,6 +184,20 @@ private slots:
         QVERIFY(!hasDatabaseUser(0, "first"));
     }
 
+    void first_use_of_database_and_subversion_changes_no_password()
+    {
+        // A folder with an edit of its own is changed in place, not replaced from the product pack.
+        QFile file(m_plan.nodes[0].home + u"/repository/conf/datasources/master-datasources.xml"_s);
+        QVERIFY(file.open(QIODevice::Append));
+        file.write("<!-- edited -->");
+        file.close();
+        const test::CliRun dryRun = run(u"deploy"_s, {u"--dry-run"_s});
+        QCOMPARE(dryRun.exitCode, int(ExitDone));
+        QVERIFY((dryRun.out + dryRun.err).contains("jdbc:h2:"));
+        QVERIFY2(!(dryRun.out + dryRun.err).contains("password changes"),
+                 (dryRun.out + dryRun.err).constData());
+    }
+
     void local_check_inspects_the_folders_without_ssh()
     {
         createFile(u"lost"_s, {});
