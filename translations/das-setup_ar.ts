@@ -11318,6 +11318,10 @@
         <source>Read the SQL message in this line. Run das-setup test</source>
         <translation>اقرأ رسالة SQL في هذا السطر. شغّل das-setup test</translation>
     </message>
+    <message>
+        <source>Another deployment has not finished (%1), so the nodes may still change.</source>
+        <translation>هناك عملية نشر أخرى لم تنتهِ (%1)، لذا قد تتغير العقد بعد.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

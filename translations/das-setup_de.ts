@@ -11166,6 +11166,10 @@
         <source>Read the SQL message in this line. Run das-setup test</source>
         <translation>Lesen Sie die SQL-Meldung in dieser Zeile. Führen Sie das-setup test aus</translation>
     </message>
+    <message>
+        <source>Another deployment has not finished (%1), so the nodes may still change.</source>
+        <translation>Eine andere Bereitstellung ist nicht abgeschlossen (%1), daher können sich die Knoten noch ändern.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

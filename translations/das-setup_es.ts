@@ -11166,6 +11166,10 @@
         <source>Read the SQL message in this line. Run das-setup test</source>
         <translation>Lea el mensaje SQL de esta línea. Ejecute das-setup test</translation>
     </message>
+    <message>
+        <source>Another deployment has not finished (%1), so the nodes may still change.</source>
+        <translation>Hay otro despliegue sin terminar (%1), por lo que los nodos aún pueden cambiar.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

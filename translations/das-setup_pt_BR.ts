@@ -11166,6 +11166,10 @@
         <source>Read the SQL message in this line. Run das-setup test</source>
         <translation>Leia a mensagem SQL nesta linha. Execute das-setup test</translation>
     </message>
+    <message>
+        <source>Another deployment has not finished (%1), so the nodes may still change.</source>
+        <translation>Outra implantação não foi concluída (%1), por isso os nós ainda podem mudar.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -11128,6 +11128,10 @@
         <source>Read the SQL message in this line. Run das-setup test</source>
         <translation>请查看此行中的 SQL 消息，并运行 das-setup test</translation>
     </message>
+    <message>
+        <source>Another deployment has not finished (%1), so the nodes may still change.</source>
+        <translation>另一次部署尚未完成（%1），因此节点可能仍会变化。</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

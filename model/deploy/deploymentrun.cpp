@@ -57,19 +57,25 @@ void DeploymentRun::showActivity(const QStringList &nodes, const QString &activi
         options.reportProgress(result.nodes);
 }
 
-bool DeploymentRun::confirmTakeOver()
+std::optional<QString> DeploymentRun::otherLockHolder() const
 {
     const QStringList nodes = nodeIds();
     const auto lockedNode = std::ranges::find_if(nodes, [this](const QString &node) {
         const std::optional<DeploymentLock> &lock = state.find(node)->lock;
         return lock && !RunIdentity::isFinishedLocalRun(lock->runId);
     });
-    if (m_isTakeOverConfirmed || lockedNode == nodes.end())
-        return true;
+    if (lockedNode == nodes.end())
+        return std::nullopt;
     const DeploymentLock lock = state.find(*lockedNode)->lock.value_or(DeploymentLock());
-    m_isTakeOverConfirmed =
-        options.confirmTakeOver &&
-        options.confirmTakeOver(lock.holder.isEmpty() ? lock.runId : lock.holder);
+    return lock.holder.isEmpty() ? lock.runId : lock.holder;
+}
+
+bool DeploymentRun::confirmTakeOver()
+{
+    const std::optional<QString> holder = otherLockHolder();
+    if (m_isTakeOverConfirmed || !holder)
+        return true;
+    m_isTakeOverConfirmed = options.confirmTakeOver && options.confirmTakeOver(*holder);
     if (!m_isTakeOverConfirmed)
         result.status = DeploymentResult::Status::Declined;
     return m_isTakeOverConfirmed;

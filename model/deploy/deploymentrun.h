@@ -83,9 +83,11 @@ struct DeploymentRun {
     /// Displays the progress text `activity`, such as "Checking...", for each of `nodes`, and
     /// clears the progress text of all other nodes.
     void showActivity(const QStringList &nodes, const QString &activity);
+    /// Describes the other deployment that has locked a node, if there is one. Locks of ended runs
+    /// from this computer do not count.
+    std::optional<QString> otherLockHolder() const;
     /// Returns true if no other deployment has locked a node, or if the user agrees to take its
-    /// locks over. Otherwise, the run is declined. Locks of ended runs from this computer do not
-    /// count.
+    /// locks over. Otherwise, the run is declined.
     bool confirmTakeOver();
     void fail(const QString &node, const NodeFailure &failure);
     /// Inspects `nodes` and updates `state`. A node that cannot be inspected is marked as failed.

@@ -314,10 +314,16 @@ Result<> reviewChanges(DeploymentRun &run)
     run.clusterStateWhenScheduled = run.state;
     run.showActivity({}, {});
     const DeploymentOptions &options = run.options;
+    const bool isOnlyShown =
+        options.kind == DeploymentKind::DryRun || options.kind == DeploymentKind::Compare;
+    if (const std::optional<QString> holder = run.otherLockHolder(); holder && isOnlyShown)
+        run.notes.prepend(
+            Text::tr("Another deployment has not finished (%1), so the nodes may still change.")
+                .arg(*holder));
     const Review &review = run.result.review.emplace(reviewOfRun(run));
     if (options.reportReview)
         options.reportReview(review);
-    if (options.kind == DeploymentKind::DryRun || options.kind == DeploymentKind::Compare)
+    if (isOnlyShown)
         return {};
     if (!run.confirmTakeOver() ||
         (!review.risks.isEmpty() && !(options.acceptRisks && options.acceptRisks(review.risks))) ||

@@ -485,9 +485,10 @@ private:
     void foreign_deployment_lock_requires_the_take_over_option()
     {
         QVERIFY(QDir(m_folder->filePath(u"data/das-setup/runs"_s)).removeRecursively());
-        const test::CliRun refusedRun =
-            // The interrupted deployment has left its lock on receiver2.
-            run(u"deploy"_s);
+        // The interrupted deployment has left its lock on receiver2.
+        const test::CliRun dryRun = run(u"deploy"_s, {u"--dry-run"_s});
+        QVERIFY2(dryRun.err.contains("so the nodes may still change"), dryRun.err.constData());
+        const test::CliRun refusedRun = run(u"deploy"_s);
         QVERIFY2(refusedRun.exitCode == ExitUsage && refusedRun.err.contains("--take-over"),
                  (refusedRun.out + refusedRun.err).constData());
         QVERIFY(hasDatabaseUser(0, "first"));
