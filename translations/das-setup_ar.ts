@@ -3946,10 +3946,6 @@
         <translation>عُثر على أخطاء أو فروق، أو فشل اختبار</translation>
     </message>
     <message>
-        <source>the command or the plan is not valid; nothing was changed</source>
-        <translation>الأمر أو الخطة غير صالحين؛ لم يتغير شيء</translation>
-    </message>
-    <message>
         <source>reading or writing failed; existing files are unchanged</source>
         <translation>فشلت القراءة أو الكتابة؛ لم تتغير الملفات الموجودة</translation>
     </message>
@@ -11321,6 +11317,10 @@
     <message>
         <source>Another deployment has not finished (%1), so the nodes may still change.</source>
         <translation>هناك عملية نشر أخرى لم تنتهِ (%1)، لذا قد تتغير العقد بعد.</translation>
+    </message>
+    <message>
+        <source>the command or the plan is not valid, or a confirmation is missing</source>
+        <translation>الأمر أو الخطة غير صالحين، أو ينقص تأكيد</translation>
     </message>
 </context>
 <context>

@@ -3938,10 +3938,6 @@
         <translation>Fehler oder Unterschiede wurden gefunden, oder ein Test ist fehlgeschlagen</translation>
     </message>
     <message>
-        <source>the command or the plan is not valid; nothing was changed</source>
-        <translation>der Befehl oder der Plan ist ungültig; es wurde nichts geändert</translation>
-    </message>
-    <message>
         <source>reading or writing failed; existing files are unchanged</source>
         <translation>Lesen oder Schreiben ist fehlgeschlagen; vorhandene Dateien sind unverändert</translation>
     </message>
@@ -11169,6 +11165,10 @@
     <message>
         <source>Another deployment has not finished (%1), so the nodes may still change.</source>
         <translation>Eine andere Bereitstellung ist nicht abgeschlossen (%1), daher können sich die Knoten noch ändern.</translation>
+    </message>
+    <message>
+        <source>the command or the plan is not valid, or a confirmation is missing</source>
+        <translation>der Befehl oder der Plan ist ungültig, oder eine Bestätigung fehlt</translation>
     </message>
 </context>
 <context>

@@ -3938,10 +3938,6 @@
         <translation>se encontraron errores o diferencias, o falló una prueba</translation>
     </message>
     <message>
-        <source>the command or the plan is not valid; nothing was changed</source>
-        <translation>el comando o el plan no es válido; no se cambió nada</translation>
-    </message>
-    <message>
         <source>reading or writing failed; existing files are unchanged</source>
         <translation>falló la lectura o la escritura; los archivos existentes no cambiaron</translation>
     </message>
@@ -11169,6 +11165,10 @@
     <message>
         <source>Another deployment has not finished (%1), so the nodes may still change.</source>
         <translation>Hay otro despliegue sin terminar (%1), por lo que los nodos aún pueden cambiar.</translation>
+    </message>
+    <message>
+        <source>the command or the plan is not valid, or a confirmation is missing</source>
+        <translation>el comando o el plan no es válido, o falta una confirmación</translation>
     </message>
 </context>
 <context>

@@ -3938,10 +3938,6 @@
         <translation>foram encontrados erros ou diferenças, ou um teste falhou</translation>
     </message>
     <message>
-        <source>the command or the plan is not valid; nothing was changed</source>
-        <translation>o comando ou o plano não é válido; nada foi alterado</translation>
-    </message>
-    <message>
         <source>reading or writing failed; existing files are unchanged</source>
         <translation>falha na leitura ou gravação; os arquivos existentes não foram alterados</translation>
     </message>
@@ -11169,6 +11165,10 @@
     <message>
         <source>Another deployment has not finished (%1), so the nodes may still change.</source>
         <translation>Outra implantação não foi concluída (%1), por isso os nós ainda podem mudar.</translation>
+    </message>
+    <message>
+        <source>the command or the plan is not valid, or a confirmation is missing</source>
+        <translation>o comando ou o plano não é válido, ou falta uma confirmação</translation>
     </message>
 </context>
 <context>

@@ -3936,10 +3936,6 @@
         <translation>发现错误或差异，或测试失败</translation>
     </message>
     <message>
-        <source>the command or the plan is not valid; nothing was changed</source>
-        <translation>命令或方案无效；未做任何更改</translation>
-    </message>
-    <message>
         <source>reading or writing failed; existing files are unchanged</source>
         <translation>读取或写入失败；现有文件未更改</translation>
     </message>
@@ -11131,6 +11127,10 @@
     <message>
         <source>Another deployment has not finished (%1), so the nodes may still change.</source>
         <translation>另一次部署尚未完成（%1），因此节点可能仍会变化。</translation>
+    </message>
+    <message>
+        <source>the command or the plan is not valid, or a confirmation is missing</source>
+        <translation>命令或方案无效，或缺少确认</translation>
     </message>
 </context>
 <context>

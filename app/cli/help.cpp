@@ -98,10 +98,11 @@ QList<HelpRow> environmentVariableRows()
 
 QList<HelpRow> exitCodeRows()
 {
-    return {{u"0"_s, Text::tr("successful")},
-            {u"1"_s, Text::tr("errors or differences were found, or a test failed")},
-            {u"2"_s, Text::tr("the command or the plan is not valid; nothing was changed")},
-            {u"3"_s, Text::tr("reading or writing failed; existing files are unchanged")}};
+    return {
+        {u"0"_s, Text::tr("successful")},
+        {u"1"_s, Text::tr("errors or differences were found, or a test failed")},
+        {u"2"_s, Text::tr("the command or the plan is not valid, or a confirmation is missing")},
+        {u"3"_s, Text::tr("reading or writing failed; existing files are unchanged")}};
 }
 
 HelpRow optionRow(const CommandOption &option)
