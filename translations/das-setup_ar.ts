@@ -11322,6 +11322,14 @@
         <source>the command or the plan is not valid, or a confirmation is missing</source>
         <translation>الأمر أو الخطة غير صالحين، أو ينقص تأكيد</translation>
     </message>
+    <message>
+        <source>No node is on this computer. To check other hosts, use deploy --check.</source>
+        <translation>لا توجد عقدة على هذا الحاسوب. لفحص المضيفين الآخرين، استخدم deploy --check.</translation>
+    </message>
+    <message>
+        <source>The plan has nothing to test for %1.</source>
+        <translation>لا تحتوي الخطة على ما يمكن اختباره لـ %1.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -11170,6 +11170,14 @@
         <source>the command or the plan is not valid, or a confirmation is missing</source>
         <translation>der Befehl oder der Plan ist ungültig, oder eine Bestätigung fehlt</translation>
     </message>
+    <message>
+        <source>No node is on this computer. To check other hosts, use deploy --check.</source>
+        <translation>Kein Knoten liegt auf diesem Computer. Prüfen Sie andere Hosts mit deploy --check.</translation>
+    </message>
+    <message>
+        <source>The plan has nothing to test for %1.</source>
+        <translation>Der Plan enthält für %1 nichts zu testen.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -11170,6 +11170,14 @@
         <source>the command or the plan is not valid, or a confirmation is missing</source>
         <translation>el comando o el plan no es válido, o falta una confirmación</translation>
     </message>
+    <message>
+        <source>No node is on this computer. To check other hosts, use deploy --check.</source>
+        <translation>Ningún nodo está en este equipo. Para comprobar otros hosts, use deploy --check.</translation>
+    </message>
+    <message>
+        <source>The plan has nothing to test for %1.</source>
+        <translation>El plan no tiene nada que probar para %1.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

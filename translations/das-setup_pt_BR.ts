@@ -11170,6 +11170,14 @@
         <source>the command or the plan is not valid, or a confirmation is missing</source>
         <translation>o comando ou o plano não é válido, ou falta uma confirmação</translation>
     </message>
+    <message>
+        <source>No node is on this computer. To check other hosts, use deploy --check.</source>
+        <translation>Nenhum nó está neste computador. Para verificar outros hosts, use deploy --check.</translation>
+    </message>
+    <message>
+        <source>The plan has nothing to test for %1.</source>
+        <translation>O plano não tem nada a testar para %1.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

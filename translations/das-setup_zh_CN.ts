@@ -11132,6 +11132,14 @@
         <source>the command or the plan is not valid, or a confirmation is missing</source>
         <translation>命令或方案无效，或缺少确认</translation>
     </message>
+    <message>
+        <source>No node is on this computer. To check other hosts, use deploy --check.</source>
+        <translation>此计算机上没有节点。要检查其他主机，请使用 deploy --check。</translation>
+    </message>
+    <message>
+        <source>The plan has nothing to test for %1.</source>
+        <translation>方案中没有可供 %1 测试的内容。</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

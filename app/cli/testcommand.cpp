@@ -188,8 +188,17 @@ void runProbe(CommandContext &context)
     if (!work || !loadSecrets(*work, requiredPasswordNames(work->plan, *probesToRun), context,
                               {kAdminPasswordName}))
         return;
-    runProbeTasks(probeTasks({work->plan, work->profile, work->secrets}, *probesToRun), *timeout,
-                  context);
+    const QList<ProbeTask> tasks =
+        probeTasks({work->plan, work->profile, work->secrets}, *probesToRun);
+    for (const QString &name : *probesToRun) {
+        if (std::ranges::count(tasks, name, &ProbeTask::probe) == 0)
+            context.printMessage(
+                name == hostsProbe().name
+                    ? Text::tr(
+                          "No node is on this computer. To check other hosts, use deploy --check.")
+                    : Text::tr("The plan has nothing to test for %1.").arg(name));
+    }
+    runProbeTasks(tasks, *timeout, context);
 }
 
 } // namespace

@@ -227,6 +227,19 @@ private slots:
         QCOMPARE(runTestCommand({u"--timeout"_s, u"soon"_s}).exitCode, int(ExitUsage));
     }
 
+    void selected_test_without_a_target_says_so()
+    {
+        for (NodePlan &node : m_plan.nodes)
+            node.ip = u"192.0.2.1"_s;
+        m_plan.deploymentSync = {};
+        const CliRun run = runTestCommand({u"--only"_s, u"hosts,svn,hdfs"_s});
+        QVERIFY2(run.err.contains(
+                     "No node is on this computer. To check other hosts, use deploy --check"),
+                 run.err.constData());
+        QVERIFY2(run.err.contains("The plan has nothing to test for svn."), run.err.constData());
+        QVERIFY(!run.err.contains("nothing to test for hdfs"));
+    }
+
     void output_groups_passed_checks_and_ends_with_a_summary()
     {
         const CliRun run = runTestCommand({u"--only"_s, u"databases,svn"_s});
