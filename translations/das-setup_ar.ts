@@ -6755,10 +6755,6 @@
         <translation>لم يُكمل المضيف الأمر خلال %1 ث</translation>
     </message>
     <message>
-        <source>The host sent too much output</source>
-        <translation>أرسل المضيف مخرجات أكثر من اللازم</translation>
-    </message>
-    <message>
         <source>The command was cancelled</source>
         <translation>أُلغي الأمر</translation>
     </message>
@@ -11329,6 +11325,10 @@
     <message>
         <source>The plan has nothing to test for %1.</source>
         <translation>لا تحتوي الخطة على ما يمكن اختباره لـ %1.</translation>
+    </message>
+    <message>
+        <source>The host sent more than %1, which is the limit for one answer</source>
+        <translation>أرسل المضيف أكثر من %1، وهو الحد الأقصى للرد الواحد</translation>
     </message>
 </context>
 <context>

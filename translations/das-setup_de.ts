@@ -6715,10 +6715,6 @@
         <translation>Der Host hat den Befehl nicht innerhalb von %1 s abgeschlossen</translation>
     </message>
     <message>
-        <source>The host sent too much output</source>
-        <translation>Der Host hat eine zu große Ausgabe gesendet</translation>
-    </message>
-    <message>
         <source>The command was cancelled</source>
         <translation>Der Befehl wurde abgebrochen</translation>
     </message>
@@ -11177,6 +11173,10 @@
     <message>
         <source>The plan has nothing to test for %1.</source>
         <translation>Der Plan enthält für %1 nichts zu testen.</translation>
+    </message>
+    <message>
+        <source>The host sent more than %1, which is the limit for one answer</source>
+        <translation>Der Host hat mehr als %1 gesendet, die Obergrenze für eine Antwort</translation>
     </message>
 </context>
 <context>

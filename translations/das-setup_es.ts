@@ -6715,10 +6715,6 @@
         <translation>El host no terminó el comando en %1 s</translation>
     </message>
     <message>
-        <source>The host sent too much output</source>
-        <translation>El host envió demasiados datos de salida</translation>
-    </message>
-    <message>
         <source>The command was cancelled</source>
         <translation>Se canceló el comando</translation>
     </message>
@@ -11177,6 +11173,10 @@
     <message>
         <source>The plan has nothing to test for %1.</source>
         <translation>El plan no tiene nada que probar para %1.</translation>
+    </message>
+    <message>
+        <source>The host sent more than %1, which is the limit for one answer</source>
+        <translation>El host envió más de %1, que es el límite de una respuesta</translation>
     </message>
 </context>
 <context>

@@ -6715,10 +6715,6 @@
         <translation>O host não concluiu o comando em %1 s</translation>
     </message>
     <message>
-        <source>The host sent too much output</source>
-        <translation>O host enviou uma saída grande demais</translation>
-    </message>
-    <message>
         <source>The command was cancelled</source>
         <translation>O comando foi cancelado</translation>
     </message>
@@ -11177,6 +11173,10 @@
     <message>
         <source>The plan has nothing to test for %1.</source>
         <translation>O plano não tem nada a testar para %1.</translation>
+    </message>
+    <message>
+        <source>The host sent more than %1, which is the limit for one answer</source>
+        <translation>O host enviou mais de %1, que é o limite de uma resposta</translation>
     </message>
 </context>
 <context>

@@ -6705,10 +6705,6 @@
         <translation>主机未在 %1 秒内完成命令</translation>
     </message>
     <message>
-        <source>The host sent too much output</source>
-        <translation>主机发送的输出过多</translation>
-    </message>
-    <message>
         <source>The command was cancelled</source>
         <translation>命令已取消</translation>
     </message>
@@ -11139,6 +11135,10 @@
     <message>
         <source>The plan has nothing to test for %1.</source>
         <translation>方案中没有可供 %1 测试的内容。</translation>
+    </message>
+    <message>
+        <source>The host sent more than %1, which is the limit for one answer</source>
+        <translation>主机发送的数据超过了单次应答的上限 %1</translation>
     </message>
 </context>
 <context>

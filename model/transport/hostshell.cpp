@@ -1,8 +1,10 @@
 #include "transport/hostshell.h"
 
+#include "support/fileio.h"
 #include "support/shellquote.h"
 #include "support/text.h"
 
+#include <QLocale>
 #include <QStandardPaths>
 #include <QUuid>
 
@@ -220,7 +222,8 @@ SshRefusal explainAbortedCall(const ProcessCallResult &exit, const ProcessCall &
             Other,
             Text::tr("The host did not finish the command within %1 s").arg(call.timeout.count())};
     case ProcessCallResult::Reason::TooMuchOutput:
-        return {Other, Text::tr("The host sent too much output")};
+        return {Other, Text::tr("The host sent more than %1, which is the limit for one answer")
+                           .arg(QLocale().formattedDataSize(kMaxFileSizeBytes, 0))};
     case ProcessCallResult::Reason::InputFailed:
         return {Other, exit.inputError};
     case ProcessCallResult::Reason::Cancelled:

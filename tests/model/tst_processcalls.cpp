@@ -35,6 +35,14 @@ private slots:
                  ProcessCallResult::Reason::TimedOut);
     }
 
+    void endless_answer_is_ended_with_its_limit_named()
+    {
+        const HostResult result = LocalTransport().run({{.host = {}, .script = "yes"}}, {}).first();
+        QVERIFY(!result);
+        QVERIFY2(result.error().cause.contains("more than 64 MiB"_L1),
+                 qPrintable(result.error().cause));
+    }
+
     void sending_stops_when_the_script_has_ended()
     {
         const auto sendEndlessly = [](const InputStream::Receiver &receive) {
