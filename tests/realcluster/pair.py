@@ -261,8 +261,9 @@ class DeployedPair(SmallCluster):
         self.expect_running(*PAIR)
 
     def undo_all_deployments(self):
-        for _ in range(10):
-            if self.servers():
+        # The servers also stop when a later deployment is undone that has started them.
+        for _ in range(12):
+            if any(host.home.exists() for host in self.pair):
                 self.deploy(command='undo')
         expect('no server runs', not self.servers(), self.servers())
         for host in self.pair:
