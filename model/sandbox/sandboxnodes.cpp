@@ -19,7 +19,7 @@ read -r _
 while [ $# -gt 0 ]; do
     job=$(cat "$2/das-setup-backup/job/process")
     ! grep -q run_detached_job "/proc/$job/cmdline" || kill -s TERM -- "-$job"
-    sh "$1" stop --timeout 120 "$2" &
+    sh "$1" stop "$2" &
     shift 2
 done
 wait)"_s;

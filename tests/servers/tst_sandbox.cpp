@@ -5,9 +5,11 @@
 #include "sandbox/sandboxplan.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
+#include "support/networksandbox.h"
 #include "support/packzip.h"
 #include "support/resultmacros.h"
 #include "support/serverprocess.h"
+#include "support/standinjava.h"
 #include "support/testmain.h"
 
 #include <QDir>
@@ -66,6 +68,7 @@ public:
 class TestSandbox : public QObject {
     Q_OBJECT
 
+    test::NetworkSandbox m_network;
     QTemporaryDir m_parentFolder;
     QString m_folder = m_parentFolder.filePath(u"sandbox"_s);
     QString m_planFile = m_folder + u"/sandbox.dasplan"_s;
@@ -180,6 +183,25 @@ private slots:
         QVERIFY_OK(writeFile(m_planFile, planToJson(editedPlan), kPublicFileMode));
         QVERIFY(test::runCliCommand(command).err.contains("outside the sandbox"));
         QCOMPARE(readPlan(), editedPlan);
+    }
+
+    void nodes_of_a_product_pack_stop_with_the_sandbox()
+    {
+        // The servers open their ports, which other tests must find free.
+        if (!m_network.enterNamespaces())
+            DAS_SKIP_UNPRIVILEGED("this user may not create a network namespace");
+        const QString pack = m_parentFolder.filePath(u"server.zip"_s);
+        QVERIFY(test::makePackZip(pack, {u"--scripts"_s, u"--server"_s}));
+        const test::StandInJava java;
+        const auto restoreJava =
+            qScopeGuard([home = qgetenv("JAVA_HOME")] { qputenv("JAVA_HOME", home); });
+        qputenv("JAVA_HOME", java.home().toUtf8());
+        const test::CliRun run =
+            test::runCliCommand({u"sandbox"_s, m_folder, u"--pack"_s, pack, u"--once"_s});
+        QVERIFY2(run.exitCode == 0, run.err.constData());
+        QCOMPARE(java.startedServerFolders().size(), 2);
+        QVERIFY2(java.runningServerCount() == 0,
+                 readFileContent(m_folder + u"/servers/stop.log"_s).constData());
     }
 
     void failed_start_names_the_node_the_reason_and_the_logs()
