@@ -4066,14 +4066,6 @@
         <translation>رُفض الإذن؛ شغّل هذا الأمر بصفة مالكه أو بصفة root</translation>
     </message>
     <message>
-        <source>MySQL 5.7 or newer</source>
-        <translation>MySQL 5.7 أو أحدث</translation>
-    </message>
-    <message>
-        <source>MySQL 5.6</source>
-        <translation>MySQL 5.6</translation>
-    </message>
-    <message>
         <source>Start the indexers</source>
         <translation>تشغيل المفهرسات</translation>
     </message>

@@ -4058,14 +4058,6 @@
         <translation>keine Berechtigung; führen Sie dies als Eigentümer oder als root aus</translation>
     </message>
     <message>
-        <source>MySQL 5.7 or newer</source>
-        <translation>MySQL 5.7 oder neuer</translation>
-    </message>
-    <message>
-        <source>MySQL 5.6</source>
-        <translation>MySQL 5.6</translation>
-    </message>
-    <message>
         <source>Start the indexers</source>
         <translation>Die Indexer starten</translation>
     </message>

@@ -4058,14 +4058,6 @@
         <translation>permiso denegado; ejecute esto como su propietario o como root</translation>
     </message>
     <message>
-        <source>MySQL 5.7 or newer</source>
-        <translation>MySQL 5.7 o posterior</translation>
-    </message>
-    <message>
-        <source>MySQL 5.6</source>
-        <translation>MySQL 5.6</translation>
-    </message>
-    <message>
         <source>Start the indexers</source>
         <translation>Iniciar los indexadores</translation>
     </message>

@@ -4058,14 +4058,6 @@
         <translation>permissão negada; execute como o proprietário ou como root</translation>
     </message>
     <message>
-        <source>MySQL 5.7 or newer</source>
-        <translation>MySQL 5.7 ou posterior</translation>
-    </message>
-    <message>
-        <source>MySQL 5.6</source>
-        <translation>MySQL 5.6</translation>
-    </message>
-    <message>
         <source>Start the indexers</source>
         <translation>Iniciar os indexadores</translation>
     </message>

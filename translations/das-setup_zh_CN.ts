@@ -4056,14 +4056,6 @@
         <translation>权限不足；请以其所有者或 root 身份运行</translation>
     </message>
     <message>
-        <source>MySQL 5.7 or newer</source>
-        <translation>MySQL 5.7 或更高版本</translation>
-    </message>
-    <message>
-        <source>MySQL 5.6</source>
-        <translation>MySQL 5.6</translation>
-    </message>
-    <message>
         <source>Start the indexers</source>
         <translation>启动各索引器</translation>
     </message>

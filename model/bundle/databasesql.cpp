@@ -3,7 +3,6 @@
 #include "plan/databaseservers.h"
 #include "support/languages.h"
 #include "support/oneline.h"
-#include "support/text.h"
 
 #include <QRegularExpression>
 #include <QVersionNumber>
@@ -252,18 +251,6 @@ QString createTablesCommands(const ProductProfile &profile, const ClusterPlan &p
         }
     }
     return commands;
-}
-
-QString createTablesCommands(const ProductProfile &profile, const ClusterPlan &plan)
-{
-    const QString strictModeCommands = createTablesCommands(profile, plan, true);
-    const QString nonStrictModeCommands = createTablesCommands(profile, plan, false);
-    if (strictModeCommands == nonStrictModeCommands)
-        return strictModeCommands;
-    const StrictModeWorkaround &zeroDateWorkaround = *defaultDatabaseType().strictModeWorkaround;
-    return u"# %1\n%2\n# %3\n%4"_s.arg(
-        Text::tr(zeroDateWorkaround.versionsRejectingZeroDates), strictModeCommands,
-        Text::tr(zeroDateWorkaround.versionsAcceptingZeroDates), nonStrictModeCommands);
 }
 
 } // namespace das

@@ -73,8 +73,4 @@ QString createDatabasesCommand(const ClusterPlan &plan, const QString &sqlFile);
 /// (see StrictModeWorkaround).
 QString createTablesCommands(const ProductProfile &profile, const ClusterPlan &plan, bool isStrict);
 
-/// Returns the shell commands that create all tables on a database server of unknown version. If
-/// the commands depend on the version, both variants are listed, each under a comment.
-QString createTablesCommands(const ProductProfile &profile, const ClusterPlan &plan);
-
 } // namespace das

@@ -59,12 +59,6 @@ QList<DatabaseHost> hostsInFailoverOrder(const DatabaseConnection &connection);
 struct StrictModeWorkaround {
     /// The path of the SQL script that works in MySQL's strict mode. Some product packs lack it.
     QLatin1StringView script;
-    /// The server versions that reject the date 0000-00-00, as untranslated text for messages, such
-    /// as "MySQL 5.7 or newer".
-    const char *versionsRejectingZeroDates;
-    /// The server versions that accept the date 0000-00-00, as untranslated text for messages, such
-    /// as "MySQL 5.6".
-    const char *versionsAcceptingZeroDates;
     /// A comment for the generated SQL file that explains which of WSO2's two table scripts suits
     /// which MySQL version. The placeholders {newer} and {older} are replaced with the script
     /// paths.

@@ -48,14 +48,6 @@ private:
     QAbstractItemView &m_view;
 };
 
-class Separator : public QWidget {
-protected:
-    void paintEvent(QPaintEvent * /*event*/) override
-    {
-        QPainter(this).fillRect(width() / 2, 0, 1, height(), hairlineColour(palette()));
-    }
-};
-
 } // namespace
 
 QPushButton *newButton(const QString &text, const QString &objectName)
@@ -115,14 +107,6 @@ QTabBar *newTabBar(const QString &objectName, const QString &accessibleName,
     if (!tabTitles.isEmpty())
         tabBar->setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Fixed);
     return tabBar;
-}
-
-QWidget *newSeparator()
-{
-    auto *line = new Separator;
-    const Grid grid(line);
-    line->setFixedSize(grid.lines(2.0 / 3), grid.lines(5.0 / 4));
-    return line;
 }
 
 QLabel *newHeading(const QString &text, qreal scale)

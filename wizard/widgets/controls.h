@@ -41,9 +41,6 @@ void copyToClipboardWithFeedback(const QString &text, QAbstractButton &button);
 QTabBar *newTabBar(const QString &objectName, const QString &accessibleName,
                    const QStringList &tabTitles);
 
-/// Creates a one-pixel vertical line that separates groups of tool buttons.
-QWidget *newSeparator();
-
 /// Creates a semi-bold section heading. `scale` is relative to the application's font size.
 QLabel *newHeading(const QString &text, qreal scale = 1);
 
