@@ -67,6 +67,19 @@ private slots:
         qunsetenv("DAS_SETUP_SVN_PASSWORD");
     }
 
+    void jar_that_cannot_be_downloaded_is_named_with_its_page()
+    {
+        const QString plan = writeSample();
+        const auto restorePath = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
+        qputenv("PATH", "/nowhere");
+        const CliRun run =
+            runCliCommand({u"bundle"_s, plan, u"--fetch-jars"_s, u"--out"_s, path(u"out"_s)});
+        QVERIFY2(run.exitCode == ExitFailure && run.err.contains("mvn (Maven) is not installed") &&
+                     run.err.contains("Download it from https://"),
+                 run.err.constData());
+        QVERIFY(!QFileInfo::exists(path(u"out"_s)));
+    }
+
     void bundle_command_writes_one_zip_per_node_and_a_cluster_folder()
     {
         const CliRun run = runCliCommand({u"bundle"_s, writeSample(), u"--out"_s, path(u"out"_s)});

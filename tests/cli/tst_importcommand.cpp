@@ -63,6 +63,28 @@ private slots:
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-secret");
     }
 
+    void jump_host_that_only_the_nodes_name_is_not_used()
+    {
+        const QTemporaryDir folder;
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.0.0"_s);
+        plan.ssh.jumpHost = u"gateway"_s;
+        const QString imported = folder.filePath(u"imported.dasplan"_s);
+        QStringList arguments{u"import"_s, u"--out"_s, imported};
+        for (NodePlan &node : plan.nodes) {
+            node.home = folder.filePath(node.id);
+            QVERIFY_OK(StandInPack(plan.product).writeTo(node.home));
+            arguments.append(node.home);
+        }
+        const QString file = folder.filePath(u"cluster.dasplan"_s);
+        QVERIFY_OK(writeFile(file, planToJson(plan), kPublicFileMode));
+        const CliRun deployRun = runCliCommand({u"deploy"_s, u"--local"_s, file});
+        QVERIFY2(deployRun.exitCode == ExitDone, deployRun.err.constData());
+        const CliRun importRun = runCliCommand(arguments);
+        QVERIFY2((importRun.out + importRun.err).contains("through the jump host gateway"),
+                 (importRun.out + importRun.err).constData());
+        QVERIFY(!readFile(imported).value().contains("gateway"));
+    }
+
     void import_reproduces_the_applied_plan_data()
     {
         QTest::addColumn<QString>("product");

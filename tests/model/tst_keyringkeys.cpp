@@ -42,6 +42,23 @@ private slots:
         QTEST(keyringKey(plan, kDatabasePasswordName), "key");
     }
 
+    void ssh_password_is_not_offered_to_other_hosts()
+    {
+        ClusterPlan plan;
+        plan.ssh.user = u"ann"_s;
+        plan.nodes.resize(2);
+        plan.nodes[0].ip = u"192.0.2.12"_s;
+        plan.nodes[1].ip = u"192.0.2.11"_s;
+        const QString key = u"ssh ann 192.0.2.11,192.0.2.12 0"_s;
+        QCOMPARE(keyringKey(plan, kSshPasswordName), key);
+        plan.nodes.swapItemsAt(0, 1);
+        QCOMPARE(keyringKey(plan, kSshPasswordName), key);
+        plan.ssh.jumpHost = u"gateway"_s;
+        QCOMPARE(keyringKey(plan, kSshPasswordName), key + u" gateway"_s);
+        plan.ssh.user.clear();
+        QCOMPARE(keyringKey(plan, kSshPasswordName), QString());
+    }
+
     void additional_users_have_their_own_keys()
     {
         ClusterPlan plan;

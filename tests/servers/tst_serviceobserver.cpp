@@ -199,6 +199,37 @@ private slots:
         QCOMPARE(serversThatAreNotUp(observeOnce(plan, {m_node})), u"database down"_s);
     }
 
+    void database_without_a_known_protocol_is_asked_for_its_port()
+    {
+        ClusterPlan plan = planWithDatabaseAt(0);
+        changeDatabaseType(plan.connection(), *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));
+        {
+            const test::FaultServer server(test::Fault::Silent);
+            plan.connection().port = server.port();
+            QCOMPARE(serversThatAreNotUp(observeOnce(plan, {m_node})), QString());
+        }
+        QCOMPARE(serversThatAreNotUp(observeOnce(plan, {m_node})), u"database down"_s);
+    }
+
+    void standby_name_node_is_up_only_beside_an_active_one()
+    {
+        const test::FakeNameNode active({});
+        const test::FakeNameNode standby({.state = test::FakeNameNode::ServerMode::Standby});
+        const test::FaultServer stopped(test::Fault::Refused);
+        const auto observeStandbyBeside = [&](int otherPort) {
+            ClusterPlan plan = planWithDatabaseAt(stopped.port());
+            plan.eventStore.kind = EventStoreKind::HBase;
+            plan.eventStore.nameNodes = {u"127.0.0.1:%1"_s.arg(standby.port()),
+                                         u"127.0.0.1:%1"_s.arg(otherPort)};
+            QList<ServiceState> services = observeOnce(plan, {m_node});
+            services.removeIf(
+                [&](const ServiceState &state) { return state.port != standby.port(); });
+            return serviceHealthName(services.value(0).health);
+        };
+        QCOMPARE(observeStandbyBeside(active.port()), u"up"_s);
+        QCOMPARE(observeStandbyBeside(stopped.port()), u"down"_s);
+    }
+
     void each_server_of_hbase_is_asked()
     {
         DAS_NEEDS_ZOOKEEPER();

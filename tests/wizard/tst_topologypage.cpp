@@ -268,6 +268,9 @@ private slots:
         card->actionInterface()->doAction(QAccessibleActionInterface::setFocusAction());
         QCOMPARE(fixture.view->selectedCard().id, u"node:receiver2"_s);
         QVERIFY(card->state().selected);
+        QCOMPARE(card->role(), QAccessible::ListItem);
+        QCOMPARE(card->parent(), accessibleView);
+        QCOMPARE(accessibleView->indexOfChild(card), 1);
     }
 
     void removed_node_is_no_longer_selected()
