@@ -11322,6 +11322,10 @@
         <source>The host sent more than %1, which is the limit for one answer</source>
         <translation>أرسل المضيف أكثر من %1، وهو الحد الأقصى للرد الواحد</translation>
     </message>
+    <message>
+        <source>starts with its previous files</source>
+        <translation>تبدأ بملفاتها السابقة</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -11170,6 +11170,10 @@
         <source>The host sent more than %1, which is the limit for one answer</source>
         <translation>Der Host hat mehr als %1 gesendet, die Obergrenze für eine Antwort</translation>
     </message>
+    <message>
+        <source>starts with its previous files</source>
+        <translation>startet mit seinen vorherigen Dateien</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -11170,6 +11170,10 @@
         <source>The host sent more than %1, which is the limit for one answer</source>
         <translation>El host envió más de %1, que es el límite de una respuesta</translation>
     </message>
+    <message>
+        <source>starts with its previous files</source>
+        <translation>se inicia con sus archivos anteriores</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -11170,6 +11170,10 @@
         <source>The host sent more than %1, which is the limit for one answer</source>
         <translation>O host enviou mais de %1, que é o limite de uma resposta</translation>
     </message>
+    <message>
+        <source>starts with its previous files</source>
+        <translation>inicia com seus arquivos anteriores</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -11132,6 +11132,10 @@
         <source>The host sent more than %1, which is the limit for one answer</source>
         <translation>主机发送的数据超过了单次应答的上限 %1</translation>
     </message>
+    <message>
+        <source>starts with its previous files</source>
+        <translation>使用先前的文件启动</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

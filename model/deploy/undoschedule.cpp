@@ -136,6 +136,25 @@ NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState
     return nodes;
 }
 
+/// Restarts the nodes one after another. Stopped servers come first, and start together, because a
+/// server may be unable to finish its start until the others join.
+void restartWithPreviousFiles(ScheduleBuilder &builder, const NodesByUndoAction &nodes)
+{
+    QStringList remaining = builder.restartOrder(nodes.nodesToRestart);
+    const auto isStopped = [&builder](const QString &node) { return !builder.isRunning(node); };
+    const auto firstRunning = std::stable_partition(remaining.begin(), remaining.end(), isStopped);
+    if (const QStringList stopped(remaining.begin(), firstRunning); stopped.size() > 1) {
+        builder.describeNextStep(stopped, Text::tr("starts with its previous files"));
+        builder.addBatch(
+            stopped, [&nodes](const QString &node) { return RestoreFiles{nodes.restoreTo[node]}; });
+        builder.start(stopped);
+        remaining.remove(0, stopped.size());
+    }
+    for (const QString &node : std::as_const(remaining))
+        builder.restart(node, Text::tr("restarts with its previous files"),
+                        {.restoreTo = nodes.restoreTo[node]});
+}
+
 } // namespace
 
 Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool mayRestartTogether)
@@ -158,11 +177,9 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
                            "previous password"));
         builder.stop(nodes.nodesToRestart);
         builder.addBatch(nodes.nodesToRestart, restoreFiles);
+    } else {
+        restartWithPreviousFiles(builder, nodes);
     }
-    for (const QString &node :
-         restartsAllServersAtOnce ? QStringList() : builder.restartOrder(nodes.nodesToRestart))
-        builder.restart(node, Text::tr("restarts with its previous files"),
-                        {.restoreTo = nodes.restoreTo[node]});
     builder.addBatch(nodes.nodesToRestoreWithoutRestart, restoreFiles);
     builder.describeNextStep(nodes.nodesToStop,
                              Text::tr("stops, and its previous files are restored"));

@@ -298,6 +298,19 @@ private slots:
         QCOMPARE(backupNameToRestoreTo(undo.batches[1][0].action), u"20260101T100005Z-101"_s);
     }
 
+    void undo_does_not_start_a_server_that_would_wait_for_a_stopped_one()
+    {
+        for (const qsizetype node : {0, 1})
+            addBackupOfSecondDeployment(node);
+        m_state.nodes[0].server.clear();
+        QCOMPARE(describeBatches(scheduleUndo(m_plan, m_state, true)),
+                 u"lock r1 r2 i1, restart r1, restart r2"_s);
+        for (NodeState &node : m_state.nodes)
+            node.server.clear();
+        QCOMPARE(describeBatches(scheduleUndo(m_plan, m_state, true)),
+                 u"lock r1 r2 i1, restore r2 r1, start r1, start r1 r2"_s);
+    }
+
     void undo_of_the_first_deployment_removes_all_nodes()
     {
         QCOMPARE(describeBatches(scheduleUndo(m_plan, m_state, true)),
