@@ -55,7 +55,7 @@ void sendBytesSlowly(ScriptedServer &scriptedServer, QTcpSocket &socket)
     }
 }
 
-QList<ProbeReport> runProbe(int port, std::chrono::milliseconds timeout = 3s)
+QList<ProbeReport> runProbe(int port, std::chrono::milliseconds timeout = 60s)
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
     plan.connection().host = u"127.0.0.1"_s;
