@@ -168,8 +168,8 @@ QString passwordNameOf(const Change &change, const QString &path)
 }
 
 /// Returns true if `password` is the first one for a server: `file` also turns on Subversion, or
-/// leaves the datasource's embedded database. The previous value is then only the product's
-/// default.
+/// leaves the datasource's embedded database. The node has then not been signing in to any server
+/// with the previous value.
 bool isFirstPasswordOfServer(const FileChange &file, const Change &password)
 {
     const QString owner = password.editId.section(u'.', 0, -2);
