@@ -103,6 +103,14 @@ void ScheduleBuilder::start(const QStringList &nodes)
     }
 }
 
+void ScheduleBuilder::startOnly(const QStringList &nodes)
+{
+    if (nodes.size() == 1 && !isAnyServerRunning() && m_nodesInStartOrder.size() > 1)
+        startAheadOfOthers(nodes.first(), false);
+    else
+        start(nodes);
+}
+
 void ScheduleBuilder::stop(const QStringList &nodes)
 {
     addBatch(nodes, [](const QString &) { return StopServer{}; });

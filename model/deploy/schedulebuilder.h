@@ -34,8 +34,9 @@ public:
 
     void start(const QStringList &nodes);
 
-    /// Starts `node`, but waits only until other servers can join it.
-    void startAheadOfOthers(const QString &node, bool makesFirstCommit);
+    /// Starts `nodes` while the other stopped servers stay stopped. A server that will be alone may
+    /// be unable to finish its start, so it is awaited only until other servers can join it.
+    void startOnly(const QStringList &nodes);
 
     void stop(const QStringList &nodes);
 
@@ -58,6 +59,9 @@ public:
     Schedule takeSchedule(bool shouldLockIfEmpty = false);
 
 private:
+    /// Starts `node`, but waits only until other servers can join it.
+    void startAheadOfOthers(const QString &node, bool makesFirstCommit);
+
     /// Keeps `nodes` from starting before the first commit to Subversion has ended. Every start of
     /// the committing node waits for that commit, even if its server is already running. Returns
     /// true if such a start had to be added as a step of its own.

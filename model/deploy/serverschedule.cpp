@@ -23,12 +23,7 @@ void startStoppedServers(ScheduleBuilder &builder, const QStringList &nodes)
 {
     const QStringList stopped = nodesInState(builder, nodes, false);
     builder.describeNextStep(stopped, Text::tr("starts"));
-    // The first server may be unable to finish its start before another one joins.
-    if (stopped.size() == 1 && !builder.isAnyServerRunning() &&
-        builder.nodesInStartOrder().size() > 1)
-        builder.startAheadOfOthers(stopped.first(), false);
-    else
-        builder.start(stopped);
+    builder.startOnly(stopped);
 }
 
 /// Returns a node that should take over a role of `node`, if no node with that role is running.

@@ -143,11 +143,12 @@ void restartWithPreviousFiles(ScheduleBuilder &builder, const NodesByUndoAction 
     QStringList remaining = builder.restartOrder(nodes.nodesToRestart);
     const auto isStopped = [&builder](const QString &node) { return !builder.isRunning(node); };
     const auto firstRunning = std::stable_partition(remaining.begin(), remaining.end(), isStopped);
-    if (const QStringList stopped(remaining.begin(), firstRunning); stopped.size() > 1) {
+    const QStringList stopped(remaining.begin(), firstRunning);
+    if (stopped.size() > 1 || (stopped.size() == 1 && !builder.isAnyServerRunning())) {
         builder.describeNextStep(stopped, Text::tr("starts with its previous files"));
         builder.addBatch(
             stopped, [&nodes](const QString &node) { return RestoreFiles{nodes.restoreTo[node]}; });
-        builder.start(stopped);
+        builder.startOnly(stopped);
         remaining.remove(0, stopped.size());
     }
     for (const QString &node : std::as_const(remaining))

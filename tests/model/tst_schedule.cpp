@@ -311,6 +311,16 @@ private slots:
                  u"lock r1 r2 i1, restore r2 r1, start r1, start r1 r2"_s);
     }
 
+    void undo_does_not_wait_for_a_server_whose_partners_stay_stopped()
+    {
+        addBackupOfSecondDeployment(0);
+        for (NodeState &node : m_state.nodes)
+            node.server.clear();
+        const Schedule undo = scheduleUndo(m_plan, m_state, true);
+        QCOMPARE(describeBatches(undo), u"lock r1 r2 i1, restore r1, start r1"_s);
+        QVERIFY(std::get<StartServer>(undo.batches.last()[0].action).isFirstClusterMember);
+    }
+
     void undo_of_the_first_deployment_removes_all_nodes()
     {
         QCOMPARE(describeBatches(scheduleUndo(m_plan, m_state, true)),
