@@ -11326,6 +11326,10 @@
         <source>starts with its previous files</source>
         <translation>تبدأ بملفاتها السابقة</translation>
     </message>
+    <message>
+        <source>--only: nothing was tested</source>
+        <translation>--only: لم يُختبر أي شيء</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

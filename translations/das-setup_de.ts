@@ -11174,6 +11174,10 @@
         <source>starts with its previous files</source>
         <translation>startet mit seinen vorherigen Dateien</translation>
     </message>
+    <message>
+        <source>--only: nothing was tested</source>
+        <translation>--only: Es wurde nichts getestet</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -11174,6 +11174,10 @@
         <source>starts with its previous files</source>
         <translation>se inicia con sus archivos anteriores</translation>
     </message>
+    <message>
+        <source>--only: nothing was tested</source>
+        <translation>--only: no se probó nada</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

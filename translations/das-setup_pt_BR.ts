@@ -11174,6 +11174,10 @@
         <source>starts with its previous files</source>
         <translation>inicia com seus arquivos anteriores</translation>
     </message>
+    <message>
+        <source>--only: nothing was tested</source>
+        <translation>--only: nada foi testado</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -11136,6 +11136,10 @@
         <source>starts with its previous files</source>
         <translation>使用先前的文件启动</translation>
     </message>
+    <message>
+        <source>--only: nothing was tested</source>
+        <translation>--only：未测试任何内容</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

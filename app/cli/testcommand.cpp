@@ -198,6 +198,8 @@ void runProbe(CommandContext &context)
                           "No node is on this computer. To check other hosts, use deploy --check.")
                     : Text::tr("The plan has nothing to test for %1.").arg(name));
     }
+    if (tasks.isEmpty() && !probesToRun->isEmpty())
+        return context.reportError(ExitUsage, {Text::tr("--only: nothing was tested")});
     runProbeTasks(tasks, *timeout, context);
 }
 

@@ -238,6 +238,8 @@ private slots:
                  run.err.constData());
         QVERIFY2(run.err.contains("The plan has nothing to test for svn."), run.err.constData());
         QVERIFY(!run.err.contains("nothing to test for hdfs"));
+        QVERIFY(run.exitCode != ExitUsage);
+        QCOMPARE(runTestCommand({u"--only"_s, u"hosts,svn"_s}).exitCode, int(ExitUsage));
     }
 
     void output_groups_passed_checks_and_ends_with_a_summary()
