@@ -11330,6 +11330,10 @@
         <source>--only: nothing was tested</source>
         <translation>--only: لم يُختبر أي شيء</translation>
     </message>
+    <message>
+        <source>Wait for the deployment that has locked the node (%1). If it was interrupted, run it again</source>
+        <translation>انتظر عملية النشر التي قفلت العقدة (%1). إذا قوطعت، فشغّلها مرة أخرى</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -11178,6 +11178,10 @@
         <source>--only: nothing was tested</source>
         <translation>--only: Es wurde nichts getestet</translation>
     </message>
+    <message>
+        <source>Wait for the deployment that has locked the node (%1). If it was interrupted, run it again</source>
+        <translation>Warten Sie auf die Bereitstellung, die den Knoten gesperrt hat (%1). Falls sie unterbrochen wurde, führen Sie sie erneut aus</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -11178,6 +11178,10 @@
         <source>--only: nothing was tested</source>
         <translation>--only: no se probó nada</translation>
     </message>
+    <message>
+        <source>Wait for the deployment that has locked the node (%1). If it was interrupted, run it again</source>
+        <translation>Espere al despliegue que ha bloqueado el nodo (%1). Si se interrumpió, vuelva a ejecutarlo</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

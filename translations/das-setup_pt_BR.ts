@@ -11178,6 +11178,10 @@
         <source>--only: nothing was tested</source>
         <translation>--only: nada foi testado</translation>
     </message>
+    <message>
+        <source>Wait for the deployment that has locked the node (%1). If it was interrupted, run it again</source>
+        <translation>Aguarde a implantação que bloqueou o nó (%1). Se ela foi interrompida, execute-a novamente</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -11140,6 +11140,10 @@
         <source>--only: nothing was tested</source>
         <translation>--only：未测试任何内容</translation>
     </message>
+    <message>
+        <source>Wait for the deployment that has locked the node (%1). If it was interrupted, run it again</source>
+        <translation>请等待锁定该节点的部署（%1）结束。如果该部署已中断，请重新运行</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -1,5 +1,7 @@
 #include "cluster/clustermonitor.h"
 
+#include "support/text.h"
+
 #include <QFileInfo>
 
 #include <algorithm>
@@ -32,7 +34,7 @@ ClusterDiagnosis ClusterMonitor::refresh()
 {
     observeNodes();
     observeServices();
-    return diagnose(*m_work.profile, m_work.plan, m_state);
+    return diagnoseState();
 }
 
 ClusterDiagnosis ClusterMonitor::poll()
@@ -45,7 +47,7 @@ ClusterDiagnosis ClusterMonitor::poll()
     }
     if (m_nextServiceObservation.hasExpired())
         observeServices();
-    const ClusterDiagnosis diagnosis = diagnose(*m_work.profile, m_work.plan, m_state);
+    const ClusterDiagnosis diagnosis = diagnoseState();
     // The error of a node can end without a new line in its log.
     constexpr std::chrono::seconds kIntervalDuringError{15};
     if (!std::ranges::all_of(diagnosis.nodes, &NodeDiagnosis::isWorking))
@@ -76,6 +78,24 @@ QList<ClusterPlan> ClusterMonitor::storedPlans()
             plans.append(*plan);
     }
     return plans;
+}
+
+/// Diagnoses the observed state. A deployment stops servers on purpose, so the advice for a stopped
+/// server of a locked node is to wait. diagnose() cannot give that advice, because a deployment
+/// calls it while it holds the locks itself.
+ClusterDiagnosis ClusterMonitor::diagnoseState() const
+{
+    ClusterDiagnosis diagnosis = diagnose(*m_work.profile, m_work.plan, m_state);
+    for (NodeDiagnosis &node : diagnosis.nodes) {
+        const std::optional<DeploymentLock> &lock = m_state.find(node.node)->lock;
+        for (ClusterIssue &issue : node.issues) {
+            if (lock && issue.id == "start.stopped"_L1)
+                issue.fix.label = Text::tr("Wait for the deployment that has locked the node (%1). "
+                                           "If it was interrupted, run it again")
+                                      .arg(lock->holder);
+        }
+    }
+    return diagnosis;
 }
 
 void ClusterMonitor::observeNodes()

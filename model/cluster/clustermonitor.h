@@ -42,6 +42,7 @@ public:
     ClusterInspector &inspector() { return m_inspector; }
 
 private:
+    ClusterDiagnosis diagnoseState() const;
     void observeNodes();
     void observeServices();
 

@@ -244,6 +244,20 @@ private slots:
         QVERIFY(QDateTime::fromString(node[u"observedAt"_s].toString(), Qt::ISODate).isValid());
     }
 
+    void stopped_server_of_a_locked_node_is_left_to_the_deployment()
+    {
+        killServer();
+        const auto printStatus = [this] {
+            return test::runCliCommand({u"status"_s, planFile()}).out;
+        };
+        QVERIFY(printStatus().contains("start the server"));
+        appendToFile(pathInInstallation(u"das-setup-backup/deployment-lock/1"_s), "bob@laptop\n");
+        const QByteArray output = printStatus();
+        QVERIFY2(output.contains("Wait for the deployment that has locked the node (bob@laptop)") &&
+                     !output.contains("start the server"),
+                 output.constData());
+    }
+
     void spark_executor_with_the_old_process_id_is_not_the_server()
     {
         killServer();
