@@ -252,8 +252,10 @@ check_ports() {
     if [ -n "$server" ]; then
         passed "the server is running, as process $server"
         [ -r "/proc/$server/fd" ] || return # The server belongs to another user, so its sockets cannot be listed.
-        # shellcheck disable=SC2012 # Not every find has -lname.
-        own_sockets=$(ls -l "/proc/$server/fd" 2>/dev/null | sed -n 's/.*socket:\[\([0-9]*\)]$/\1/p')
+        # The server's children listen too (facts: spark, executors).
+        child_folders=$(grep -l -s "^PPid:[[:space:]]*$server\$" /proc/[0-9]*/status | sed 's/status$/fd/')
+        # shellcheck disable=SC2012,SC2086 # Not every find has -lname. The list must be split into words.
+        own_sockets=$(ls -l "/proc/$server/fd" $child_folders 2>/dev/null | sed -n 's/.*socket:\[\([0-9]*\)]$/\1/p')
     fi
     used_ports=$({ say "$own_sockets"; cat /proc/net/tcp /proc/net/tcp6; } 2>/dev/null |
         awk 'NF == 1 { own[$1] } $4 == "0A" && !($10 in own) { sub(".*:", "", $2); printf " %s ", $2 }')

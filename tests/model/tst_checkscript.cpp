@@ -338,6 +338,24 @@ private slots:
         QCOMPARE(runCheck().exitCode, 1);
     }
 
+    void executor_of_the_running_server_may_use_its_ports_data() { test::addShellRows(); }
+    void executor_of_the_running_server_may_use_its_ports()
+    {
+        m_fixture->node.port = findFreePort();
+        m_fixture->chownInstallationFolder(0);
+        const QString child = u"import socket, sys; s = socket.create_server(('127.0.0.1', %1)); "
+                              "print(flush=True); sys.stdin.read()"_s.arg(m_fixture->node.port);
+        QProcess server;
+        server.start(u"sh"_s, {u"-c"_s, u"python3 -c \"$0\"; exit"_s, child,
+                               u"-Dcarbon.home="_s + m_fixture->home,
+                               QString::fromLatin1(test::StandInServer::kServerClass)});
+        QVERIFY(server.waitForReadyRead());
+        const ScriptRun run = runCheck();
+        server.closeWriteChannel();
+        QVERIFY(server.waitForFinished());
+        QVERIFY2(run.exitCode == 0, qPrintable(run.output));
+    }
+
     void start_ignores_a_stale_pid_file_but_not_a_running_server_data() { test::addShellRows(); }
     void start_ignores_a_stale_pid_file_but_not_a_running_server()
     {
