@@ -1,6 +1,8 @@
 #include "cli/cli.h"
+#include "pack/backups.h"
 #include "plan/databaseservers.h"
 #include "plan/secrets.h"
+#include "plan/storedplan.h"
 #include "support/localpair.h"
 #include "support/testmain.h"
 
@@ -84,6 +86,24 @@ private slots:
         QVERIFY(pair.run(u"diff"_s).out.contains("wso2server.sh"));
         QVERIFY2((import.out + import.err).contains("would change wso2server.sh"),
                  import.out.constData());
+    }
+
+    void values_that_the_stored_plan_lacks_are_imported()
+    {
+        LocalPair pair;
+        pair.plan.cluster.javaHome = u"/opt/jdk8"_s; // Only the stored plan has this value.
+        ClusterPlan stored = pair.plan;
+        stored.cluster.failoverSeconds = 0;
+        pair.plan.cluster.failoverSeconds = 25;
+        pair.plan.eventStore.eventRetentionDays = 30;
+        QCOMPARE(pair.deploy().exitCode, int(ExitDone));
+        for (const NodePlan &node : std::as_const(stored.nodes))
+            QVERIFY(writeFile(listBackups(node.home)->last().folder() + u'/' + kStoredPlanFileName,
+                              planToJson(planToStore(stored)), kPrivateFileMode));
+        pair.import();
+        QCOMPARE(pair.plan.eventStore.eventRetentionDays, 30);
+        QCOMPARE(pair.plan.cluster.failoverSeconds, 25);
+        QCOMPARE(pair.plan.cluster.javaHome, stored.cluster.javaHome);
     }
 
     void unused_user_database_is_reported_and_imported()
