@@ -11334,6 +11334,10 @@
         <source>Wait for the deployment that has locked the node (%1). If it was interrupted, run it again</source>
         <translation>انتظر عملية النشر التي قفلت العقدة (%1). إذا قوطعت، فشغّلها مرة أخرى</translation>
     </message>
+    <message>
+        <source>The plan was stored, but no configuration file was changed.</source>
+        <translation>حُفظت الخطة، لكن لم يتغير أي ملف إعدادات.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -11182,6 +11182,10 @@
         <source>Wait for the deployment that has locked the node (%1). If it was interrupted, run it again</source>
         <translation>Warten Sie auf die Bereitstellung, die den Knoten gesperrt hat (%1). Falls sie unterbrochen wurde, führen Sie sie erneut aus</translation>
     </message>
+    <message>
+        <source>The plan was stored, but no configuration file was changed.</source>
+        <translation>Der Plan wurde gespeichert, aber keine Konfigurationsdatei wurde geändert.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -11182,6 +11182,10 @@
         <source>Wait for the deployment that has locked the node (%1). If it was interrupted, run it again</source>
         <translation>Espere al despliegue que ha bloqueado el nodo (%1). Si se interrumpió, vuelva a ejecutarlo</translation>
     </message>
+    <message>
+        <source>The plan was stored, but no configuration file was changed.</source>
+        <translation>Se guardó el plan, pero no se modificó ningún archivo de configuración.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

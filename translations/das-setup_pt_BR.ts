@@ -11182,6 +11182,10 @@
         <source>Wait for the deployment that has locked the node (%1). If it was interrupted, run it again</source>
         <translation>Aguarde a implantação que bloqueou o nó (%1). Se ela foi interrompida, execute-a novamente</translation>
     </message>
+    <message>
+        <source>The plan was stored, but no configuration file was changed.</source>
+        <translation>O plano foi armazenado, mas nenhum arquivo de configuração foi alterado.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -11144,6 +11144,10 @@
         <source>Wait for the deployment that has locked the node (%1). If it was interrupted, run it again</source>
         <translation>请等待锁定该节点的部署（%1）结束。如果该部署已中断，请重新运行</translation>
     </message>
+    <message>
+        <source>The plan was stored, but no configuration file was changed.</source>
+        <translation>已保存方案，但未更改任何配置文件。</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -128,9 +128,9 @@ void printHistory(const DeploymentInput &work, CommandContext &context)
         context.printListItem(deployment.timeAndAuthor() + u"  "_s +
                                   deployment.backups.keys().join(u", "_s),
                               deploymentToJson(deployment));
-        for (const SettingChange &change :
-             context.wantsJson() ? QList<SettingChange>() : deployment.settings)
-            context.print(u"    "_s + change.text());
+        for (const QString &line :
+             context.wantsJson() ? QStringList() : deployment.describeChanges())
+            context.print(u"    "_s + line);
     }
     context.printJsonItems();
     if (!reportFailedNodes(*result, context) && result->history.isEmpty())

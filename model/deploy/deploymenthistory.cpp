@@ -39,6 +39,7 @@ void addBackupTo(PastDeployment &deployment, const QString &node, const AppliedB
     }
     deployment.isFromBundle = backup.deployment.isEmpty() && !backup.startCommand.isEmpty();
     deployment.backups[node] = backup.name;
+    deployment.hasChangedFiles |= !backup.files.isEmpty();
     if (!deployment.plan)
         deployment.plan = readStoredPlan(backup.plan);
 }
@@ -54,6 +55,16 @@ QString PastDeployment::timeAndAuthor() const
         return localTime;
     return (isFromBundle ? Text::tr("%1, from a bundle, by %2") : Text::tr("%1, by %2"))
         .arg(localTime, author);
+}
+
+QStringList PastDeployment::describeChanges() const
+{
+    QStringList lines;
+    for (const SettingChange &setting : settings)
+        lines.append(setting.text());
+    if (!lines.isEmpty() && !hasChangedFiles)
+        lines.append(Text::tr("The plan was stored, but no configuration file was changed."));
+    return lines;
 }
 
 QList<PastDeployment> deploymentHistory(const ClusterState &state)

@@ -20,9 +20,12 @@ struct PastDeployment {
     /// The settings that it has changed. The list is empty unless it and the deployment before it
     /// have both stored their plan.
     QList<SettingChange> settings = {};
+    bool hasChangedFiles = false; ///< False if it has only stored its plan.
 
     /// Returns the local time and the author, such as "2026-12-29 08:34, by alice@desk".
     QString timeAndAuthor() const;
+    /// Returns a translated line for each changed setting, and one more if no file has changed.
+    QStringList describeChanges() const;
 };
 
 /// Returns the deployments of this cluster that are in effect on the nodes, oldest first.

@@ -326,6 +326,8 @@ private:
         bob.plan.eventStore.eventRetentionDays = 0;
         const test::CliRun deployRun = run(bob, u"deploy"_s, {kYes});
         VERIFY_EXIT(deployRun, ExitDone);
+        const test::CliRun listRun = run(bob, u"undo"_s, {u"--list"_s});
+        VERIFY_PRINTS(listRun, "30 → none\n    The plan was stored, but no configuration file");
         const test::CliRun diffRun = run(bob, u"diff"_s);
         VERIFY_PRINTS(diffRun, "stay in effect, in these files: analytics-config.xml");
         const test::CliRun withPack = run({m_alice.planFile, bob.plan, "db-Passw0rd"}, u"diff"_s);

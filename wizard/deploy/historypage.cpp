@@ -26,9 +26,7 @@ constexpr int kFoldersTab = 1;
 
 QWidget *newDeploymentCard(const PastDeployment &deployment)
 {
-    QStringList lines;
-    for (const SettingChange &setting : deployment.settings)
-        lines.append(setting.text());
+    QStringList lines = deployment.describeChanges();
     lines.append(HistoryPage::tr("Nodes: %1").arg(deployment.backups.keys().join(u", "_s)));
     auto *card = new Panel;
     card->setObjectName(u"pastDeployment"_s);
