@@ -11338,6 +11338,14 @@
         <source>The plan was stored, but no configuration file was changed.</source>
         <translation>حُفظت الخطة، لكن لم يتغير أي ملف إعدادات.</translation>
     </message>
+    <message>
+        <source>According to the log: %1</source>
+        <translation>وفقًا للسجل: %1</translation>
+    </message>
+    <message>
+        <source>The service responds now, so check again in a minute. If the error remains: %1</source>
+        <translation>الخدمة تستجيب الآن، لذا تحقق مرة أخرى بعد دقيقة. إذا استمر الخطأ: %1</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -11186,6 +11186,14 @@
         <source>The plan was stored, but no configuration file was changed.</source>
         <translation>Der Plan wurde gespeichert, aber keine Konfigurationsdatei wurde geändert.</translation>
     </message>
+    <message>
+        <source>According to the log: %1</source>
+        <translation>Laut Log: %1</translation>
+    </message>
+    <message>
+        <source>The service responds now, so check again in a minute. If the error remains: %1</source>
+        <translation>Der Dienst antwortet jetzt; prüfen Sie daher in einer Minute erneut. Falls der Fehler bleibt: %1</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

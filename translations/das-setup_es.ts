@@ -11186,6 +11186,14 @@
         <source>The plan was stored, but no configuration file was changed.</source>
         <translation>Se guardó el plan, pero no se modificó ningún archivo de configuración.</translation>
     </message>
+    <message>
+        <source>According to the log: %1</source>
+        <translation>Según el log: %1</translation>
+    </message>
+    <message>
+        <source>The service responds now, so check again in a minute. If the error remains: %1</source>
+        <translation>El servicio ya responde, así que vuelva a comprobarlo en un minuto. Si el error persiste: %1</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

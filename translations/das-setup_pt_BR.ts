@@ -11186,6 +11186,14 @@
         <source>The plan was stored, but no configuration file was changed.</source>
         <translation>O plano foi armazenado, mas nenhum arquivo de configuração foi alterado.</translation>
     </message>
+    <message>
+        <source>According to the log: %1</source>
+        <translation>Segundo o log: %1</translation>
+    </message>
+    <message>
+        <source>The service responds now, so check again in a minute. If the error remains: %1</source>
+        <translation>O serviço responde agora, então verifique novamente em um minuto. Se o erro persistir: %1</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -11148,6 +11148,14 @@
         <source>The plan was stored, but no configuration file was changed.</source>
         <translation>已保存方案，但未更改任何配置文件。</translation>
     </message>
+    <message>
+        <source>According to the log: %1</source>
+        <translation>根据日志：%1</translation>
+    </message>
+    <message>
+        <source>The service responds now, so check again in a minute. If the error remains: %1</source>
+        <translation>该服务现在有响应，请在一分钟后再次检查。如果错误仍然存在：%1</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

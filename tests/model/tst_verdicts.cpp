@@ -312,6 +312,18 @@ private slots:
                  u"unknown unknown unknown unknown unknown"_s);
     }
 
+    void database_that_has_just_returned_is_said_to_respond()
+    {
+        ObservedCluster cluster;
+        cluster.log("receiver1", "B", kLostBatch);
+        const auto isSaidToRespond = [&cluster] {
+            return cluster.diagnose().causes().first().fix.label.contains("responds now"_L1);
+        };
+        QVERIFY(isSaidToRespond());
+        cluster.services[0].health = ServiceHealth::Unknown;
+        QVERIFY(!isSaidToRespond());
+    }
+
     void started_server_never_counts_as_a_failed_start()
     {
         ObservedCluster cluster;

@@ -33,6 +33,16 @@ bool isScriptFailure(const LoggedError &error)
     return error.known != nullptr && error.known->id == "spark.script"_L1;
 }
 
+bool isAboutUnreachableService(const LoggedError &error)
+{
+    return error.known != nullptr && error.known->id.endsWith(".unreachable"_L1);
+}
+
+bool respondsToNode(Recovery service, const LogCheckInput &input)
+{
+    return input.process().value_or(ProcessObservation()).respondingServices.contains(service);
+}
+
 /// Returns how much time must pass without a repetition before `error` counts as resolved. The time
 /// is based on the error's interval if the error recurs regularly, as that of a nightly script
 /// does.
@@ -112,10 +122,8 @@ bool isWithinItsTime(const LoggedError &error, const LogCheckInput &input)
 bool hasStoppedRecurring(const LoggedError &error, const LogCheckInput &input)
 {
     constexpr int kMinOccurrencesOfSteadyError = 5;
-    const bool isDisprovedByPing =
-        error.known != nullptr && error.known->id.endsWith(".unreachable"_L1);
-    const bool isOccasional =
-        !isDisprovedByPing && error.countSinceLastPause < kMinOccurrencesOfSteadyError;
+    const bool isOccasional = !isAboutUnreachableService(error) &&
+                              error.countSinceLastPause < kMinOccurrencesOfSteadyError;
     const std::chrono::seconds interval(isOccasional ? error.lastRepeatIntervalSeconds : 0);
     return input.isDown() ||
            ageOfError(error, input) > std::max(kQuietTimeAfterOutage, 2 * interval);
@@ -127,8 +135,8 @@ bool isEndedByService(const LoggedError &error, Recovery service, const LogCheck
     const bool mayBlockStart = isErrorOfStart(error, facts) &&
                                !facts.eventStoresStartedLine.isKnown() &&
                                !facts.startFailure.isKnown();
-    return input.process().value_or(ProcessObservation()).respondingServices.contains(service) &&
-           !mayBlockStart && (facts.startFailure.isKnown() || hasStoppedRecurring(error, input));
+    return respondsToNode(service, input) && !mayBlockStart &&
+           (facts.startFailure.isKnown() || hasStoppedRecurring(error, input));
 }
 
 /// Returns true if any live node has logged `line` after the last occurrence of `error`.
@@ -279,6 +287,12 @@ ClusterIssue toIssue(const LoggedError &error, ErrorStatus status, const LogChec
         } else if (issue.isPast && issue.severity != Severity::Hint &&
                    error.kind() != ErrorKind::Sporadic) {
             issue.message = Text::tr("Earlier: %1").arg(issue.message);
+        } else if (isAboutUnreachableService(error) &&
+                   respondsToNode(error.known->recovery, input)) {
+            issue.message = Text::tr("According to the log: %1").arg(issue.message);
+            issue.fix = {Text::tr("The service responds now, so check again in a minute. If the "
+                                  "error remains: %1")
+                             .arg(issue.fix.label)};
         }
         issue.message.replace("%1"_L1, redactedLogExcerpt(error.signature));
     }
