@@ -78,6 +78,7 @@ constexpr Explanation kExplanations[] = {
 
     {"server.memory"_L1, "start.stopped member.down port.closed log.errors"_L1, isOnSameNode},
     {"server.spark-worker"_L1, "start.stopped"_L1, isOnSameNode},
+    {"start.stopped"_L1, "port.closed"_L1, isOnSameNode},
     {"server.disk"_L1, "host.disk log.errors"_L1, isOnSameNode},
     {"node.unreachable start.suspended"_L1, "member.down"_L1, isOnSameNode},
     {"server.* database.* datasource.* store.* registry.* users.* port.* tls.* cluster.failed cluster.scheme start.failed start.finalizer"_L1,

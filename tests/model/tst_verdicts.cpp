@@ -324,6 +324,15 @@ private slots:
         QVERIFY(!isSaidToRespond());
     }
 
+    void shutdown_explains_its_closed_ports()
+    {
+        ObservedCluster cluster;
+        cluster.logs.stop(u"receiver1"_s);
+        ClusterState state = cluster.state();
+        state.nodes[0].openPorts = QList<int>();
+        QCOMPARE(causeNames(cluster.diagnose(state)), u"error start.stopped +port.closed"_s);
+    }
+
     void started_server_never_counts_as_a_failed_start()
     {
         ObservedCluster cluster;
