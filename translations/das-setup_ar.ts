@@ -3475,10 +3475,6 @@
         <translation>لا تستجيب العقدة الأخرى على منفذ مزامنة الأحداث الخاص بها</translation>
     </message>
     <message>
-        <source>Start that node, or open the port between them</source>
-        <translation>شغّل تلك العقدة، أو افتح المنفذ بينهما</translation>
-    </message>
-    <message>
         <source>The value of carbon.spark.master is not valid in this version</source>
         <translation>قيمة carbon.spark.master غير صالحة في هذا الإصدار</translation>
     </message>
@@ -3557,10 +3553,6 @@
     <message>
         <source>An indexer cannot be reached</source>
         <translation>يتعذر الوصول إلى أحد المفهرسات</translation>
-    </message>
-    <message>
-        <source>Start all indexers, and check that they have joined the cluster</source>
-        <translation>شغّل كل المفهرسات، وتأكد من أنها انضمت إلى العنقود</translation>
     </message>
     <message>
         <source>More than one node commits</source>
@@ -7952,10 +7944,6 @@
         <translation>شغّل كل المفهرسات. قد تتأخر هذه العقدة في تسجيل الأعضاء الجدد أثناء انتظارها: أعد فحص الحالة بعد دقيقتين</translation>
     </message>
     <message>
-        <source>Start that analyzer, and open Spark&apos;s ports between the analyzers</source>
-        <translation>شغّل ذلك المحلل، وافتح منافذ Spark بين المحللات</translation>
-    </message>
-    <message>
         <source>Start the receiver at that address, and let this node reach it</source>
         <translation>شغّل المستقبِل الموجود على ذلك العنوان، وأتح لهذه العقدة الوصول إليه</translation>
     </message>
@@ -11345,6 +11333,18 @@
     <message>
         <source>The service responds now, so check again in a minute. If the error remains: %1</source>
         <translation>الخدمة تستجيب الآن، لذا تحقق مرة أخرى بعد دقيقة. إذا استمر الخطأ: %1</translation>
+    </message>
+    <message>
+        <source>This is normal while an analyzer restarts. If it continues, check that all analyzers run, and open Spark&apos;s ports between them</source>
+        <translation>هذا طبيعي أثناء إعادة تشغيل محلل. إذا استمر، فتأكد من أن كل المحللات تعمل، وافتح منافذ Spark بينها</translation>
+    </message>
+    <message>
+        <source>This is normal while an indexer restarts. If it continues, check that all indexers run and have joined the cluster</source>
+        <translation>هذا طبيعي أثناء إعادة تشغيل مفهرس. إذا استمر، فتأكد من أن كل المفهرسات تعمل وأنها انضمت إلى العنقود</translation>
+    </message>
+    <message>
+        <source>This is normal while that node restarts. If it continues, check that the node runs, and open the port between them</source>
+        <translation>هذا طبيعي أثناء إعادة تشغيل تلك العقدة. إذا استمر، فتأكد من أن العقدة تعمل، وافتح المنفذ بينهما</translation>
     </message>
 </context>
 <context>

@@ -3471,10 +3471,6 @@
         <translation>Der andere Knoten antwortet nicht auf seinem Port für die Ereignissynchronisierung</translation>
     </message>
     <message>
-        <source>Start that node, or open the port between them</source>
-        <translation>Starten Sie jenen Knoten oder öffnen Sie den Port zwischen beiden</translation>
-    </message>
-    <message>
         <source>The value of carbon.spark.master is not valid in this version</source>
         <translation>Der Wert von carbon.spark.master ist in dieser Version ungültig</translation>
     </message>
@@ -3553,10 +3549,6 @@
     <message>
         <source>An indexer cannot be reached</source>
         <translation>Ein Indexer ist nicht erreichbar</translation>
-    </message>
-    <message>
-        <source>Start all indexers, and check that they have joined the cluster</source>
-        <translation>Starten Sie alle Indexer und prüfen Sie, ob sie dem Cluster beigetreten sind</translation>
     </message>
     <message>
         <source>More than one node commits</source>
@@ -7880,10 +7872,6 @@
         <translation>Starten Sie alle Indexer. Während dieser Knoten wartet, protokolliert er neue Mitglieder möglicherweise verspätet: Prüfen Sie den Status in zwei Minuten erneut</translation>
     </message>
     <message>
-        <source>Start that analyzer, and open Spark&apos;s ports between the analyzers</source>
-        <translation>Starten Sie diesen Analyzer und öffnen Sie die Spark-Ports zwischen den Analyzern</translation>
-    </message>
-    <message>
         <source>Start the receiver at that address, and let this node reach it</source>
         <translation>Starten Sie den Receiver unter dieser Adresse und sorgen Sie dafür, dass dieser Knoten ihn erreicht</translation>
     </message>
@@ -11193,6 +11181,18 @@
     <message>
         <source>The service responds now, so check again in a minute. If the error remains: %1</source>
         <translation>Der Dienst antwortet jetzt; prüfen Sie daher in einer Minute erneut. Falls der Fehler bleibt: %1</translation>
+    </message>
+    <message>
+        <source>This is normal while an analyzer restarts. If it continues, check that all analyzers run, and open Spark&apos;s ports between them</source>
+        <translation>Das ist beim Neustart eines Analyzers normal. Falls es anhält, prüfen Sie, ob alle Analyzer laufen, und öffnen Sie die Spark-Ports zwischen ihnen</translation>
+    </message>
+    <message>
+        <source>This is normal while an indexer restarts. If it continues, check that all indexers run and have joined the cluster</source>
+        <translation>Das ist beim Neustart eines Indexers normal. Falls es anhält, prüfen Sie, ob alle Indexer laufen und dem Cluster beigetreten sind</translation>
+    </message>
+    <message>
+        <source>This is normal while that node restarts. If it continues, check that the node runs, and open the port between them</source>
+        <translation>Das ist beim Neustart dieses Knotens normal. Falls es anhält, prüfen Sie, ob der Knoten läuft, und öffnen Sie den Port zwischen beiden</translation>
     </message>
 </context>
 <context>

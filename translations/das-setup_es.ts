@@ -3471,10 +3471,6 @@
         <translation>El otro nodo no responde en su puerto de sincronización de eventos</translation>
     </message>
     <message>
-        <source>Start that node, or open the port between them</source>
-        <translation>Inicie ese nodo o abra el puerto entre ellos</translation>
-    </message>
-    <message>
         <source>The value of carbon.spark.master is not valid in this version</source>
         <translation>El valor de carbon.spark.master no es válido en esta versión</translation>
     </message>
@@ -3553,10 +3549,6 @@
     <message>
         <source>An indexer cannot be reached</source>
         <translation>No se puede acceder a un indexador</translation>
-    </message>
-    <message>
-        <source>Start all indexers, and check that they have joined the cluster</source>
-        <translation>Inicie todos los indexadores y compruebe que se unieron al clúster</translation>
     </message>
     <message>
         <source>More than one node commits</source>
@@ -7880,10 +7872,6 @@
         <translation>Inicie todos los indexadores. Mientras espera, este nodo puede anotar con retraso los nuevos miembros en el log: vuelva a comprobar el estado dentro de dos minutos</translation>
     </message>
     <message>
-        <source>Start that analyzer, and open Spark&apos;s ports between the analyzers</source>
-        <translation>Inicie ese analizador y abra los puertos de Spark entre los analizadores</translation>
-    </message>
-    <message>
         <source>Start the receiver at that address, and let this node reach it</source>
         <translation>Inicie el receptor de esa dirección y permita que este nodo acceda a él</translation>
     </message>
@@ -11193,6 +11181,18 @@
     <message>
         <source>The service responds now, so check again in a minute. If the error remains: %1</source>
         <translation>El servicio ya responde, así que vuelva a comprobarlo en un minuto. Si el error persiste: %1</translation>
+    </message>
+    <message>
+        <source>This is normal while an analyzer restarts. If it continues, check that all analyzers run, and open Spark&apos;s ports between them</source>
+        <translation>Esto es normal mientras se reinicia un analizador. Si continúa, compruebe que todos los analizadores se ejecutan y abra los puertos de Spark entre ellos</translation>
+    </message>
+    <message>
+        <source>This is normal while an indexer restarts. If it continues, check that all indexers run and have joined the cluster</source>
+        <translation>Esto es normal mientras se reinicia un indexador. Si continúa, compruebe que todos los indexadores se ejecutan y se unieron al clúster</translation>
+    </message>
+    <message>
+        <source>This is normal while that node restarts. If it continues, check that the node runs, and open the port between them</source>
+        <translation>Esto es normal mientras se reinicia ese nodo. Si continúa, compruebe que el nodo se ejecuta y abra el puerto entre ambos</translation>
     </message>
 </context>
 <context>

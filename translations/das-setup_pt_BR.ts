@@ -3471,10 +3471,6 @@
         <translation>O outro nó não responde na sua porta de sincronização de eventos</translation>
     </message>
     <message>
-        <source>Start that node, or open the port between them</source>
-        <translation>Inicie esse nó ou abra a porta entre eles</translation>
-    </message>
-    <message>
         <source>The value of carbon.spark.master is not valid in this version</source>
         <translation>O valor de carbon.spark.master não é válido nesta versão</translation>
     </message>
@@ -3553,10 +3549,6 @@
     <message>
         <source>An indexer cannot be reached</source>
         <translation>Um indexador está inacessível</translation>
-    </message>
-    <message>
-        <source>Start all indexers, and check that they have joined the cluster</source>
-        <translation>Inicie todos os indexadores e verifique se eles ingressaram no cluster</translation>
     </message>
     <message>
         <source>More than one node commits</source>
@@ -7880,10 +7872,6 @@
         <translation>Inicie todos os indexadores. Enquanto aguarda, este nó pode demorar a registrar novos membros no log: verifique o status novamente em dois minutos</translation>
     </message>
     <message>
-        <source>Start that analyzer, and open Spark&apos;s ports between the analyzers</source>
-        <translation>Inicie esse analisador e abra as portas do Spark entre os analisadores</translation>
-    </message>
-    <message>
         <source>Start the receiver at that address, and let this node reach it</source>
         <translation>Inicie o receptor nesse endereço e permita que este nó o acesse</translation>
     </message>
@@ -11193,6 +11181,18 @@
     <message>
         <source>The service responds now, so check again in a minute. If the error remains: %1</source>
         <translation>O serviço responde agora, então verifique novamente em um minuto. Se o erro persistir: %1</translation>
+    </message>
+    <message>
+        <source>This is normal while an analyzer restarts. If it continues, check that all analyzers run, and open Spark&apos;s ports between them</source>
+        <translation>Isso é normal enquanto um analisador reinicia. Se continuar, verifique se todos os analisadores estão em execução e abra as portas do Spark entre eles</translation>
+    </message>
+    <message>
+        <source>This is normal while an indexer restarts. If it continues, check that all indexers run and have joined the cluster</source>
+        <translation>Isso é normal enquanto um indexador reinicia. Se continuar, verifique se todos os indexadores estão em execução e ingressaram no cluster</translation>
+    </message>
+    <message>
+        <source>This is normal while that node restarts. If it continues, check that the node runs, and open the port between them</source>
+        <translation>Isso é normal enquanto esse nó reinicia. Se continuar, verifique se o nó está em execução e abra a porta entre eles</translation>
     </message>
 </context>
 <context>

@@ -3470,10 +3470,6 @@
         <translation>另一个节点的事件同步端口无响应</translation>
     </message>
     <message>
-        <source>Start that node, or open the port between them</source>
-        <translation>请启动该节点，或在两者之间开放端口</translation>
-    </message>
-    <message>
         <source>The value of carbon.spark.master is not valid in this version</source>
         <translation>carbon.spark.master 的值在此版本中无效</translation>
     </message>
@@ -3552,10 +3548,6 @@
     <message>
         <source>An indexer cannot be reached</source>
         <translation>无法访问某个索引器</translation>
-    </message>
-    <message>
-        <source>Start all indexers, and check that they have joined the cluster</source>
-        <translation>请启动所有索引器，并确认它们已加入集群</translation>
     </message>
     <message>
         <source>More than one node commits</source>
@@ -7862,10 +7854,6 @@
         <translation>请启动所有索引器。等待期间，此节点可能延迟记录新成员：请在两分钟后重新检查状态</translation>
     </message>
     <message>
-        <source>Start that analyzer, and open Spark&apos;s ports between the analyzers</source>
-        <translation>请启动该分析器，并在分析器之间开放 Spark 的端口</translation>
-    </message>
-    <message>
         <source>Start the receiver at that address, and let this node reach it</source>
         <translation>请启动该地址上的接收器，并确保此节点能访问它</translation>
     </message>
@@ -11155,6 +11143,18 @@
     <message>
         <source>The service responds now, so check again in a minute. If the error remains: %1</source>
         <translation>该服务现在有响应，请在一分钟后再次检查。如果错误仍然存在：%1</translation>
+    </message>
+    <message>
+        <source>This is normal while an analyzer restarts. If it continues, check that all analyzers run, and open Spark&apos;s ports between them</source>
+        <translation>分析器重启期间出现这种情况是正常的。如果持续出现，请确认所有分析器都在运行，并在它们之间开放 Spark 的端口</translation>
+    </message>
+    <message>
+        <source>This is normal while an indexer restarts. If it continues, check that all indexers run and have joined the cluster</source>
+        <translation>索引器重启期间出现这种情况是正常的。如果持续出现，请确认所有索引器都在运行并已加入集群</translation>
+    </message>
+    <message>
+        <source>This is normal while that node restarts. If it continues, check that the node runs, and open the port between them</source>
+        <translation>该节点重启期间出现这种情况是正常的。如果持续出现，请确认该节点正在运行，并在两者之间开放端口</translation>
     </message>
 </context>
 <context>

@@ -350,7 +350,7 @@
            cure="Open the HA management port between them, then restart the passive node"/>
     <error id="ha.connection" kind="outage" severity="warning" logger="TCPEventPublisher" signs="Error connection to|Ping failed to|Error on sending to|Error on reconnection to"
            means="The other node does not respond on its event sync port"
-           cure="Start that node, or open the port between them"/>
+           cure="This is normal while that node restarts. If it continues, check that the node runs, and open the port between them"/>
     <!-- These errors come from Spark. -->
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-ei#112. -->
     <error id="spark.bind" kind="permanent" signs="Cannot assign requested address" also="Service '"
@@ -412,7 +412,7 @@
            cure="Check that the analyzer runs and has enough memory"/>
     <error id="spark.peer-lost" kind="outage" severity="warning" signs="Connection to master failed|Failed to send RPC|Lost executor "
            means="Spark has lost the connection to another analyzer"
-           cure="Start that analyzer, and open Spark's ports between the analyzers"/>
+           cure="This is normal while an analyzer restarts. If it continues, check that all analyzers run, and open Spark's ports between them"/>
     <!-- A server logs each failure of a scheduled script twice, first as a failed query (facts: logs, scripts). -->
     <error id="spark.script" consequence="true" until="spark" logger="AnalyticsTask" signs="Error while executing the scheduled task for the script" subject-after="for the script:"
            means="The scheduled script %1 fails, so its summaries are not updated"
@@ -437,7 +437,7 @@
            cure="Rebuild the index, as the page &quot;What is supported&quot; of the guide describes"/>
     <error id="index.unreachable" kind="outage" severity="warning" signs="Error in sending remote record batch put to member"
            means="An indexer cannot be reached"
-           cure="Start all indexers, and check that they have joined the cluster"/>
+           cure="This is normal while an indexer restarts. If it continues, check that all indexers run and have joined the cluster"/>
     <!-- These errors come from the deployment synchronizer. -->
     <error id="sync.unreachable" until="subversion" kind="connection" signs="connection refused by the server|timed out waiting for server|Connection refused|No route to host" also="svn: "
            means="The Subversion server cannot be reached from the node"
