@@ -3795,14 +3795,14 @@
         <translation>عقدة الإيداع</translation>
     </message>
     <message numerus="yes">
-        <source> (%n times)</source>
+        <source> (at least %n times)</source>
         <translation>
-            <numerusform> (%n مرة)</numerusform>
-            <numerusform> (مرة واحدة)</numerusform>
-            <numerusform> (مرتان)</numerusform>
-            <numerusform> (%n مرات)</numerusform>
-            <numerusform> (%n مرة)</numerusform>
-            <numerusform> (%n مرة)</numerusform>
+            <numerusform> (%n مرة على الأقل)</numerusform>
+            <numerusform> (مرة واحدة على الأقل)</numerusform>
+            <numerusform> (مرتان على الأقل)</numerusform>
+            <numerusform> (%n مرات على الأقل)</numerusform>
+            <numerusform> (%n مرة على الأقل)</numerusform>
+            <numerusform> (%n مرة على الأقل)</numerusform>
         </translation>
     </message>
     <message>

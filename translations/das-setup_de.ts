@@ -3791,10 +3791,10 @@
         <translation>der Commit-Knoten</translation>
     </message>
     <message numerus="yes">
-        <source> (%n times)</source>
+        <source> (at least %n times)</source>
         <translation>
-            <numerusform> (%n-mal)</numerusform>
-            <numerusform> (%n-mal)</numerusform>
+            <numerusform> (mindestens %n-mal)</numerusform>
+            <numerusform> (mindestens %n-mal)</numerusform>
         </translation>
     </message>
     <message>

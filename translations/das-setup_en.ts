@@ -11,10 +11,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source> (%n times)</source>
+        <source> (at least %n times)</source>
         <translation>
-            <numerusform> (%n time)</numerusform>
-            <numerusform> (%n times)</numerusform>
+            <numerusform> (at least %n time)</numerusform>
+            <numerusform> (at least %n times)</numerusform>
         </translation>
     </message>
     <message numerus="yes">

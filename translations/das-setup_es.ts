@@ -3791,10 +3791,10 @@
         <translation>el nodo de commit</translation>
     </message>
     <message numerus="yes">
-        <source> (%n times)</source>
+        <source> (at least %n times)</source>
         <translation>
-            <numerusform> (%n vez)</numerusform>
-            <numerusform> (%n veces)</numerusform>
+            <numerusform> (al menos %n vez)</numerusform>
+            <numerusform> (al menos %n veces)</numerusform>
         </translation>
     </message>
     <message>

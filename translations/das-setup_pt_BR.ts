@@ -3791,10 +3791,10 @@
         <translation>o nó de commit</translation>
     </message>
     <message numerus="yes">
-        <source> (%n times)</source>
+        <source> (at least %n times)</source>
         <translation>
-            <numerusform> (%n vez)</numerusform>
-            <numerusform> (%n vezes)</numerusform>
+            <numerusform> (pelo menos %n vez)</numerusform>
+            <numerusform> (pelo menos %n vezes)</numerusform>
         </translation>
     </message>
     <message>

@@ -3790,9 +3790,9 @@
         <translation>提交节点</translation>
     </message>
     <message numerus="yes">
-        <source> (%n times)</source>
+        <source> (at least %n times)</source>
         <translation>
-            <numerusform> （%n 次）</numerusform>
+            <numerusform> （至少 %n 次）</numerusform>
         </translation>
     </message>
     <message>

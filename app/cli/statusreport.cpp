@@ -106,7 +106,7 @@ QStringList formatCauses(const ClusterDiagnosis &diagnosis)
     for (const ClusterIssue &cause : diagnosis.causes()) {
         QString headline = u"%1 [%2]"_s.arg(cause.messageWithNode(), cause.id);
         if (cause.count > 1)
-            headline += Text::tr(" (%n times)", nullptr, cause.count);
+            headline += Text::tr(" (at least %n times)", nullptr, cause.count);
         lines.append(statusRow(severityName(cause.severity), headline));
         QStringList texts{cause.detail, cause.place.line > 0 ? cause.place.text() : QString(),
                           diagnosis.failuresCausedBy(cause).join(u' ')};

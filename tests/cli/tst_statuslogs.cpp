@@ -69,7 +69,7 @@ private slots:
         writeLogs();
         const CliRun run = runStatus();
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
-        QVERIFY2(run.out.contains("[store.failed] (3 times)"), run.out.constData());
+        QVERIFY2(run.out.contains("[store.failed] (at least 3 times)"), run.out.constData());
         QCOMPARE(reportedIssues(), QStringList{u"error store.failed indexer1"_s});
     }
 
