@@ -159,19 +159,22 @@ std::optional<DeploymentInput> loadSupportedPlan(const QString &file, CommandCon
     return work;
 }
 
-std::optional<DeploymentInput> loadValidPlan(CommandContext &context)
+bool requireValidPlan(const DeploymentInput &work, CommandContext &context)
 {
-    const std::optional<DeploymentInput> work = loadSupportedPlan(context.planFile(), context);
-    if (!work)
-        return work;
-    for (const Issue &issue : validate(work->plan, work->profile)) {
+    for (const Issue &issue : validate(work.plan, work.profile)) {
         if (issue.severity != Severity::Error)
             continue;
         const QString text =
             u"%1: %2 (%3: %4)"_s.arg(issue.where, issue.message, issue.id, issue.fix.label);
-        context.reportError(ExitUsage, {text, work->planFile});
+        context.reportError(ExitUsage, {text, work.planFile});
     }
-    return context.exitCode == ExitDone ? work : std::nullopt;
+    return context.exitCode == ExitDone;
+}
+
+std::optional<DeploymentInput> loadValidPlan(CommandContext &context)
+{
+    const std::optional<DeploymentInput> work = loadSupportedPlan(context.planFile(), context);
+    return work && requireValidPlan(*work, context) ? work : std::nullopt;
 }
 
 std::unique_ptr<PackSource> openProductPack(const DeploymentInput &work, const QString &path,

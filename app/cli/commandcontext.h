@@ -82,6 +82,10 @@ std::optional<DeploymentInput> loadPlan(const QString &file, CommandContext &con
 /// added to the loaded plan.
 std::optional<DeploymentInput> loadSupportedPlan(const QString &file, CommandContext &context);
 
+/// Returns true if the plan has no errors. Otherwise prints them, and sets the exit code to
+/// ExitUsage.
+bool requireValidPlan(const DeploymentInput &work, CommandContext &context);
+
 /// Loads and validates the plan file that is named on the command line. If the plan is unreadable
 /// or has errors, prints the errors, sets the exit code to ExitUsage and returns std::nullopt.
 std::optional<DeploymentInput> loadValidPlan(CommandContext &context);

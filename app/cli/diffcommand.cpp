@@ -134,10 +134,10 @@ bool shouldAskNodes(const ClusterPlan &plan, const CommandContext &context)
 }
 
 /// Prints the review that a deployment over SSH would show, with the diffs of all nodes.
-void printReviewOfNodes(const QString &selectedNodeId, CommandContext &context)
+void printReviewOfNodes(DeploymentInput &work, const QString &selectedNodeId,
+                        CommandContext &context)
 {
-    std::optional<DeploymentInput> work = loadValidPlan(context);
-    if (!work || !loadStoredSecrets(*work, context))
+    if (!requireValidPlan(work, context) || !loadStoredSecrets(work, context))
         return;
     const auto printReview = [&](Review review) {
         context.printMessage(Text::tr("Compared with the nodes."));
@@ -154,7 +154,7 @@ void printReviewOfNodes(const QString &selectedNodeId, CommandContext &context)
             printDiffResult(review.changedFileCount(), u"deploy"_s, context);
     };
     const std::optional<DeploymentResult> result =
-        askNodes(*work, {.kind = DeploymentKind::Compare, .reportReview = printReview}, context);
+        askNodes(work, {.kind = DeploymentKind::Compare, .reportReview = printReview}, context);
     if (result && reportFailedNodes(*result, context))
         context.printMessage(Text::tr("The nodes were not compared. To compare the plan with the "
                                       "files on this computer, use --offline."));
@@ -173,7 +173,7 @@ void runDiff(CommandContext &context)
     if (context.hasFlag(u"--sides"_s))
         return printDiffsOfDeployedFiles(selectedNodes(*work, selectedNodeId), context);
     if (shouldAskNodes(work->plan, context))
-        return printReviewOfNodes(selectedNodeId, context);
+        return printReviewOfNodes(*work, selectedNodeId, context);
     const auto createComparison = [&] {
         OfflineComparison comparisonOfSelectedNodes(*work);
         if (!selectedNodeId.isEmpty())
