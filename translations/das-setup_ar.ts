@@ -4626,10 +4626,6 @@
         <translation>مستخدم %1 مفقود</translation>
     </message>
     <message>
-        <source>The %1 driver is missing</source>
-        <translation>برنامج تشغيل %1 مفقود</translation>
-    </message>
-    <message>
         <source>Product packs do not include the %1 driver. Without it, no datasource connects.</source>
         <translation>لا تتضمن حزم المنتج برنامج تشغيل %1. ومن دونه لا يتصل أي مصدر بيانات.</translation>
     </message>
@@ -8895,10 +8891,6 @@
         <translation>أبقِه إن كان اسم موازن أحمال. وإلا فأدخل اسم العقدة نفسها</translation>
     </message>
     <message>
-        <source>Purging is off, so the event store grows without limit</source>
-        <translation>التطهير معطّل، لذا ينمو مخزن الأحداث بلا حدود</translation>
-    </message>
-    <message>
         <source>Turn it on early, because purging a very large table can hang.</source>
         <translation>فعّله مبكرًا، لأن تطهير جدول ضخم قد يعلق.</translation>
     </message>
@@ -11345,6 +11337,14 @@
     <message>
         <source>This is normal while that node restarts. If it continues, check that the node runs, and open the port between them</source>
         <translation>هذا طبيعي أثناء إعادة تشغيل تلك العقدة. إذا استمر، فتأكد من أن العقدة تعمل، وافتح المنفذ بينهما</translation>
+    </message>
+    <message>
+        <source>The plan does not include the %1 driver</source>
+        <translation>لا تتضمن الخطة برنامج التشغيل %1</translation>
+    </message>
+    <message>
+        <source>The plan does not turn on purging, without which the event store grows without limit</source>
+        <translation>الخطة لا تفعّل التطهير، ومن دونه ينمو مخزن الأحداث بلا حدود</translation>
     </message>
 </context>
 <context>

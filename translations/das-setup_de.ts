@@ -4618,10 +4618,6 @@
         <translation>Der %1-Benutzer fehlt</translation>
     </message>
     <message>
-        <source>The %1 driver is missing</source>
-        <translation>Der %1-Treiber fehlt</translation>
-    </message>
-    <message>
         <source>Product packs do not include the %1 driver. Without it, no datasource connects.</source>
         <translation>Produktpakete enthalten den %1-Treiber nicht. Ohne ihn kann sich keine Datenquelle verbinden.</translation>
     </message>
@@ -8819,10 +8815,6 @@
         <translation>Behalten Sie ihn, wenn es der Name eines Load Balancers ist. Geben Sie andernfalls den eigenen Namen des Knotens ein</translation>
     </message>
     <message>
-        <source>Purging is off, so the event store grows without limit</source>
-        <translation>Die Bereinigung ist deaktiviert, daher wächst der Ereignisspeicher unbegrenzt</translation>
-    </message>
-    <message>
         <source>Turn it on early, because purging a very large table can hang.</source>
         <translation>Aktivieren Sie sie frühzeitig, da die Bereinigung einer sehr großen Tabelle hängen bleiben kann.</translation>
     </message>
@@ -11193,6 +11185,14 @@
     <message>
         <source>This is normal while that node restarts. If it continues, check that the node runs, and open the port between them</source>
         <translation>Das ist beim Neustart dieses Knotens normal. Falls es anhält, prüfen Sie, ob der Knoten läuft, und öffnen Sie den Port zwischen beiden</translation>
+    </message>
+    <message>
+        <source>The plan does not include the %1 driver</source>
+        <translation>Der Plan enthält den Treiber %1 nicht</translation>
+    </message>
+    <message>
+        <source>The plan does not turn on purging, without which the event store grows without limit</source>
+        <translation>Der Plan aktiviert die Bereinigung nicht, ohne die der Ereignisspeicher unbegrenzt wächst</translation>
     </message>
 </context>
 <context>

@@ -4618,10 +4618,6 @@
         <translation>Falta el usuario de %1</translation>
     </message>
     <message>
-        <source>The %1 driver is missing</source>
-        <translation>Falta el controlador de %1</translation>
-    </message>
-    <message>
         <source>Product packs do not include the %1 driver. Without it, no datasource connects.</source>
         <translation>Las distribuciones del producto no incluyen el controlador de %1. Sin él, ninguna fuente de datos se conecta.</translation>
     </message>
@@ -8819,10 +8815,6 @@
         <translation>Consérvelo si es el nombre de un balanceador de carga. Si no, introduzca el nombre propio del nodo</translation>
     </message>
     <message>
-        <source>Purging is off, so the event store grows without limit</source>
-        <translation>La purga está desactivada, por lo que el almacén de eventos crece sin límite</translation>
-    </message>
-    <message>
         <source>Turn it on early, because purging a very large table can hang.</source>
         <translation>Actívela pronto, porque la purga de una tabla muy grande puede bloquearse.</translation>
     </message>
@@ -11193,6 +11185,14 @@
     <message>
         <source>This is normal while that node restarts. If it continues, check that the node runs, and open the port between them</source>
         <translation>Esto es normal mientras se reinicia ese nodo. Si continúa, compruebe que el nodo se ejecuta y abra el puerto entre ambos</translation>
+    </message>
+    <message>
+        <source>The plan does not include the %1 driver</source>
+        <translation>El plan no incluye el controlador %1</translation>
+    </message>
+    <message>
+        <source>The plan does not turn on purging, without which the event store grows without limit</source>
+        <translation>El plan no activa la purga, sin la cual el almacén de eventos crece sin límite</translation>
     </message>
 </context>
 <context>

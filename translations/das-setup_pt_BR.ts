@@ -4618,10 +4618,6 @@
         <translation>Falta o usuário do %1</translation>
     </message>
     <message>
-        <source>The %1 driver is missing</source>
-        <translation>Falta o driver do %1</translation>
-    </message>
-    <message>
         <source>Product packs do not include the %1 driver. Without it, no datasource connects.</source>
         <translation>Os pacotes do produto não incluem o driver do %1. Sem ele, nenhum datasource se conecta.</translation>
     </message>
@@ -8819,10 +8815,6 @@
         <translation>Mantenha-o se for o nome de um balanceador de carga. Caso contrário, informe o nome do próprio nó</translation>
     </message>
     <message>
-        <source>Purging is off, so the event store grows without limit</source>
-        <translation>O expurgo está desativado, por isso o armazenamento de eventos cresce sem limite</translation>
-    </message>
-    <message>
         <source>Turn it on early, because purging a very large table can hang.</source>
         <translation>Ative-o logo, porque o expurgo de uma tabela muito grande pode travar.</translation>
     </message>
@@ -11193,6 +11185,14 @@
     <message>
         <source>This is normal while that node restarts. If it continues, check that the node runs, and open the port between them</source>
         <translation>Isso é normal enquanto esse nó reinicia. Se continuar, verifique se o nó está em execução e abra a porta entre eles</translation>
+    </message>
+    <message>
+        <source>The plan does not include the %1 driver</source>
+        <translation>O plano não inclui o driver %1</translation>
+    </message>
+    <message>
+        <source>The plan does not turn on purging, without which the event store grows without limit</source>
+        <translation>O plano não ativa o expurgo, sem o qual o armazenamento de eventos cresce sem limite</translation>
     </message>
 </context>
 <context>

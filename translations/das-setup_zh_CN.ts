@@ -4616,10 +4616,6 @@
         <translation>缺少 %1 用户</translation>
     </message>
     <message>
-        <source>The %1 driver is missing</source>
-        <translation>缺少 %1 驱动</translation>
-    </message>
-    <message>
         <source>Product packs do not include the %1 driver. Without it, no datasource connects.</source>
         <translation>产品包不含 %1 驱动。没有它，所有数据源都无法连接。</translation>
     </message>
@@ -8800,10 +8796,6 @@
         <translation>如果这是负载均衡器的名称，可以保留。否则请输入节点自己的名称</translation>
     </message>
     <message>
-        <source>Purging is off, so the event store grows without limit</source>
-        <translation>未启用清除，因此事件存储会无限增长</translation>
-    </message>
-    <message>
         <source>Turn it on early, because purging a very large table can hang.</source>
         <translation>请尽早启用，因为清除非常大的表可能会挂起。</translation>
     </message>
@@ -11155,6 +11147,14 @@
     <message>
         <source>This is normal while that node restarts. If it continues, check that the node runs, and open the port between them</source>
         <translation>该节点重启期间出现这种情况是正常的。如果持续出现，请确认该节点正在运行，并在两者之间开放端口</translation>
+    </message>
+    <message>
+        <source>The plan does not include the %1 driver</source>
+        <translation>方案不包含 %1 驱动程序</translation>
+    </message>
+    <message>
+        <source>The plan does not turn on purging, without which the event store grows without limit</source>
+        <translation>方案未启用清除；如果不清除，事件存储会无限增长</translation>
     </message>
 </context>
 <context>

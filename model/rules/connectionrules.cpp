@@ -492,7 +492,8 @@ void checkMissingDriverJar(const ConnectionRuleContext &context)
         if (connection.name == context.connection.name)
             context.addIssue(
                 "driverJar"_L1,
-                Text::tr("The %1 driver is missing").arg(connection.type->driverDisplayName),
+                Text::tr("The plan does not include the %1 driver")
+                    .arg(connection.type->driverDisplayName),
                 Text::tr("Product packs do not include the %1 driver. Without it, no datasource "
                          "connects.")
                     .arg(connection.type->title),

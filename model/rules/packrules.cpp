@@ -333,7 +333,8 @@ void checkEventsAreNeverPurged(const RuleInput &input, Issues &issues)
     if (input.plan.eventStore.eventRetentionDays == 0 && !packs.empty() &&
         std::ranges::all_of(packs, isPurgingOff))
         issues.add(u"eventStore/keepDays"_s,
-                   Text::tr("Purging is off, so the event store grows without limit"),
+                   Text::tr("The plan does not turn on purging, without which the event store "
+                            "grows without limit"),
                    Text::tr("Turn it on early, because purging a very large table can hang."),
                    manualFix(Text::tr("Enter the number of days to keep events")));
 }
