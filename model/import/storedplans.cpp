@@ -64,20 +64,6 @@ bool doFilesMatch(const ImportState &state, const ClusterPlan &plan)
            });
 }
 
-/// Adds the optional values of `planOfFiles` that `stored` does not set. The files can have them
-/// from an earlier plan, or from an administrator. Both plans must have the same nodes.
-void addValuesThatOnlyFilesHave(ClusterPlan &stored, const ClusterPlan &planOfFiles)
-{
-    const auto fill = []<typename Value>(Value &value, const Value &valueOfFiles) {
-        if (value == Value())
-            value = valueOfFiles;
-    };
-    fill(stored.eventStore.eventRetentionDays, planOfFiles.eventStore.eventRetentionDays);
-    fill(stored.cluster.failoverSeconds, planOfFiles.cluster.failoverSeconds);
-    for (qsizetype i = 0; i < stored.nodes.size(); ++i)
-        fill(stored.nodes[i].heapSize, planOfFiles.nodes[i].heapSize);
-}
-
 Issue jumpHostIssue(const QString &jumpHost)
 {
     return {.id = u"import.jump-host"_s,
@@ -149,7 +135,9 @@ bool adoptStoredPlan(ImportState &state)
         plan.nodes[i].home = state.plan.nodes[i].home;
         plan.nodes[i].snapshot = state.plan.nodes[i].snapshot;
     }
-    addValuesThatOnlyFilesHave(plan, state.plan);
+    // A plan without purging matches any files, but it must not hide that the nodes delete events.
+    if (plan.eventStore.eventRetentionDays == 0)
+        plan.eventStore.eventRetentionDays = state.plan.eventStore.eventRetentionDays;
     if (plan.product == state.plan.product && doFilesMatch(state, plan)) {
         state.plan = plan;
         // The stored plan has the values that were masked in the files.

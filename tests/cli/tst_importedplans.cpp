@@ -88,21 +88,18 @@ private slots:
                  import.out.constData());
     }
 
-    void values_that_the_stored_plan_lacks_are_imported()
+    void purging_that_the_stored_plan_lacks_is_imported()
     {
         LocalPair pair;
         pair.plan.cluster.javaHome = u"/opt/jdk8"_s; // Only the stored plan has this value.
-        ClusterPlan stored = pair.plan;
-        stored.cluster.failoverSeconds = 0;
-        pair.plan.cluster.failoverSeconds = 25;
+        const ClusterPlan stored = pair.plan;
         pair.plan.eventStore.eventRetentionDays = 30;
         QCOMPARE(pair.deploy().exitCode, int(ExitDone));
-        for (const NodePlan &node : std::as_const(stored.nodes))
+        for (const NodePlan &node : stored.nodes)
             QVERIFY(writeFile(listBackups(node.home)->last().folder() + u'/' + kStoredPlanFileName,
                               planToJson(planToStore(stored)), kPrivateFileMode));
         pair.import();
         QCOMPARE(pair.plan.eventStore.eventRetentionDays, 30);
-        QCOMPARE(pair.plan.cluster.failoverSeconds, 25);
         QCOMPARE(pair.plan.cluster.javaHome, stored.cluster.javaHome);
     }
 
