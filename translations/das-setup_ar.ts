@@ -3499,10 +3499,6 @@
         <translation>أنشئ الرابط إلى مجلد التثبيت، بالمسار نفسه على كل عقدة</translation>
     </message>
     <message>
-        <source>No Spark master is running</source>
-        <translation>لا يعمل أي خادم Spark رئيسي</translation>
-    </message>
-    <message>
         <source>Restart the analyzers</source>
         <translation>أعد تشغيل المحللات</translation>
     </message>
@@ -11311,10 +11307,6 @@
         <translation>--only: لم يُختبر أي شيء</translation>
     </message>
     <message>
-        <source>Wait for the deployment that has locked the node (%1). If it was interrupted, run it again</source>
-        <translation>انتظر عملية النشر التي قفلت العقدة (%1). إذا قوطعت، فشغّلها مرة أخرى</translation>
-    </message>
-    <message>
         <source>The plan was stored, but no configuration file was changed.</source>
         <translation>حُفظت الخطة، لكن لم يتغير أي ملف إعدادات.</translation>
     </message>
@@ -11345,6 +11337,14 @@
     <message>
         <source>The plan does not turn on purging, without which the event store grows without limit</source>
         <translation>الخطة لا تفعّل التطهير، ومن دونه ينمو مخزن الأحداث بلا حدود</translation>
+    </message>
+    <message>
+        <source>Wait for the deployment that has locked the node (%1), or run it again if it was interrupted. If the issue remains: %2</source>
+        <translation>انتظر عملية النشر التي قفلت العقدة (%1)، أو شغّلها مرة أخرى إذا قوطعت. إذا استمرت المشكلة: %2</translation>
+    </message>
+    <message>
+        <source>No Spark master is active</source>
+        <translation>لا يوجد خادم Spark رئيسي نشط</translation>
     </message>
 </context>
 <context>

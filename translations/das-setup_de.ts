@@ -3495,10 +3495,6 @@
         <translation>Erstellen Sie den Link auf den Installationsordner, auf jedem Knoten mit demselben Pfad</translation>
     </message>
     <message>
-        <source>No Spark master is running</source>
-        <translation>Kein Spark-Master läuft</translation>
-    </message>
-    <message>
         <source>Restart the analyzers</source>
         <translation>Starten Sie die Analyzer neu</translation>
     </message>
@@ -11159,10 +11155,6 @@
         <translation>--only: Es wurde nichts getestet</translation>
     </message>
     <message>
-        <source>Wait for the deployment that has locked the node (%1). If it was interrupted, run it again</source>
-        <translation>Warten Sie auf die Bereitstellung, die den Knoten gesperrt hat (%1). Falls sie unterbrochen wurde, führen Sie sie erneut aus</translation>
-    </message>
-    <message>
         <source>The plan was stored, but no configuration file was changed.</source>
         <translation>Der Plan wurde gespeichert, aber keine Konfigurationsdatei wurde geändert.</translation>
     </message>
@@ -11193,6 +11185,14 @@
     <message>
         <source>The plan does not turn on purging, without which the event store grows without limit</source>
         <translation>Der Plan aktiviert die Bereinigung nicht, ohne die der Ereignisspeicher unbegrenzt wächst</translation>
+    </message>
+    <message>
+        <source>Wait for the deployment that has locked the node (%1), or run it again if it was interrupted. If the issue remains: %2</source>
+        <translation>Warten Sie auf die Bereitstellung, die den Knoten gesperrt hat (%1), oder führen Sie sie erneut aus, falls sie unterbrochen wurde. Falls das Problem bleibt: %2</translation>
+    </message>
+    <message>
+        <source>No Spark master is active</source>
+        <translation>Kein Spark-Master ist aktiv</translation>
     </message>
 </context>
 <context>

@@ -3495,10 +3495,6 @@
         <translation>Cree el enlace a la carpeta de instalación, con la misma ruta en todos los nodos</translation>
     </message>
     <message>
-        <source>No Spark master is running</source>
-        <translation>No hay ningún maestro de Spark en ejecución</translation>
-    </message>
-    <message>
         <source>Restart the analyzers</source>
         <translation>Reinicie los analizadores</translation>
     </message>
@@ -11159,10 +11155,6 @@
         <translation>--only: no se probó nada</translation>
     </message>
     <message>
-        <source>Wait for the deployment that has locked the node (%1). If it was interrupted, run it again</source>
-        <translation>Espere al despliegue que ha bloqueado el nodo (%1). Si se interrumpió, vuelva a ejecutarlo</translation>
-    </message>
-    <message>
         <source>The plan was stored, but no configuration file was changed.</source>
         <translation>Se guardó el plan, pero no se modificó ningún archivo de configuración.</translation>
     </message>
@@ -11193,6 +11185,14 @@
     <message>
         <source>The plan does not turn on purging, without which the event store grows without limit</source>
         <translation>El plan no activa la purga, sin la cual el almacén de eventos crece sin límite</translation>
+    </message>
+    <message>
+        <source>Wait for the deployment that has locked the node (%1), or run it again if it was interrupted. If the issue remains: %2</source>
+        <translation>Espere al despliegue que ha bloqueado el nodo (%1), o vuelva a ejecutarlo si se interrumpió. Si el problema persiste: %2</translation>
+    </message>
+    <message>
+        <source>No Spark master is active</source>
+        <translation>No hay ningún maestro de Spark activo</translation>
     </message>
 </context>
 <context>

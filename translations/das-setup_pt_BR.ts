@@ -3495,10 +3495,6 @@
         <translation>Crie o link para a pasta de instalação, com o mesmo caminho em todos os nós</translation>
     </message>
     <message>
-        <source>No Spark master is running</source>
-        <translation>Nenhum master do Spark está em execução</translation>
-    </message>
-    <message>
         <source>Restart the analyzers</source>
         <translation>Reinicie os analisadores</translation>
     </message>
@@ -11159,10 +11155,6 @@
         <translation>--only: nada foi testado</translation>
     </message>
     <message>
-        <source>Wait for the deployment that has locked the node (%1). If it was interrupted, run it again</source>
-        <translation>Aguarde a implantação que bloqueou o nó (%1). Se ela foi interrompida, execute-a novamente</translation>
-    </message>
-    <message>
         <source>The plan was stored, but no configuration file was changed.</source>
         <translation>O plano foi armazenado, mas nenhum arquivo de configuração foi alterado.</translation>
     </message>
@@ -11193,6 +11185,14 @@
     <message>
         <source>The plan does not turn on purging, without which the event store grows without limit</source>
         <translation>O plano não ativa o expurgo, sem o qual o armazenamento de eventos cresce sem limite</translation>
+    </message>
+    <message>
+        <source>Wait for the deployment that has locked the node (%1), or run it again if it was interrupted. If the issue remains: %2</source>
+        <translation>Aguarde a implantação que bloqueou o nó (%1) ou execute-a novamente se ela foi interrompida. Se o problema persistir: %2</translation>
+    </message>
+    <message>
+        <source>No Spark master is active</source>
+        <translation>Nenhum master do Spark está ativo</translation>
     </message>
 </context>
 <context>

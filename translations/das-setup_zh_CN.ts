@@ -3494,10 +3494,6 @@
         <translation>请创建指向安装目录的链接，每个节点上的路径须相同</translation>
     </message>
     <message>
-        <source>No Spark master is running</source>
-        <translation>没有 Spark Master 在运行</translation>
-    </message>
-    <message>
         <source>Restart the analyzers</source>
         <translation>请重启分析器</translation>
     </message>
@@ -11121,10 +11117,6 @@
         <translation>--only：未测试任何内容</translation>
     </message>
     <message>
-        <source>Wait for the deployment that has locked the node (%1). If it was interrupted, run it again</source>
-        <translation>请等待锁定该节点的部署（%1）结束。如果该部署已中断，请重新运行</translation>
-    </message>
-    <message>
         <source>The plan was stored, but no configuration file was changed.</source>
         <translation>已保存方案，但未更改任何配置文件。</translation>
     </message>
@@ -11155,6 +11147,14 @@
     <message>
         <source>The plan does not turn on purging, without which the event store grows without limit</source>
         <translation>方案未启用清除；如果不清除，事件存储会无限增长</translation>
+    </message>
+    <message>
+        <source>Wait for the deployment that has locked the node (%1), or run it again if it was interrupted. If the issue remains: %2</source>
+        <translation>请等待锁定该节点的部署（%1）结束；如果该部署已中断，请重新运行。如果问题仍然存在：%2</translation>
+    </message>
+    <message>
+        <source>No Spark master is active</source>
+        <translation>没有活动的 Spark Master</translation>
     </message>
 </context>
 <context>

@@ -80,8 +80,8 @@ QList<ClusterPlan> ClusterMonitor::storedPlans()
     return plans;
 }
 
-/// Diagnoses the observed state. A deployment stops servers on purpose, so the advice for a stopped
-/// server of a locked node is to wait. diagnose() cannot give that advice, because a deployment
+/// Diagnoses the observed state. A deployment stops and starts servers on purpose, so the first
+/// advice for a locked node is to wait. diagnose() cannot give that advice, because a deployment
 /// calls it while it holds the locks itself.
 ClusterDiagnosis ClusterMonitor::diagnoseState() const
 {
@@ -89,10 +89,11 @@ ClusterDiagnosis ClusterMonitor::diagnoseState() const
     for (NodeDiagnosis &node : diagnosis.nodes) {
         const std::optional<DeploymentLock> &lock = m_state.find(node.node)->lock;
         for (ClusterIssue &issue : node.issues) {
-            if (lock && issue.id == "start.stopped"_L1)
-                issue.fix.label = Text::tr("Wait for the deployment that has locked the node (%1). "
-                                           "If it was interrupted, run it again")
-                                      .arg(lock->holder);
+            if (lock && (issue.isError() || issue.id == "start.unfinished"_L1))
+                issue.fix.label =
+                    Text::tr("Wait for the deployment that has locked the node (%1), or run it "
+                             "again if it was interrupted. If the issue remains: %2")
+                        .arg(lock->holder, issue.fix.label);
         }
     }
     return diagnosis;

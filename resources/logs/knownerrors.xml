@@ -374,7 +374,7 @@
            means="Spark's symbolic link is missing"
            cure="Create the link to the installation folder, with the same path on every node"/>
     <error id="spark.no-master" kind="permanent" signs="No Spark master is available in the cluster to be elected as the leader"
-           means="No Spark master is running"
+           means="No Spark master is active"
            cure="Restart the analyzers"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/kubernetes-apim#53. -->
     <error id="spark.key-alias" signs="Cannot process Carbon datasources during Spark executor initialization: null"

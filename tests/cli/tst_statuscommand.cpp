@@ -250,11 +250,11 @@ private slots:
         const auto printStatus = [this] {
             return test::runCliCommand({u"status"_s, planFile()}).out;
         };
-        QVERIFY(printStatus().contains("start the server"));
+        QVERIFY(!printStatus().contains("Wait for"));
         appendToFile(pathInInstallation(u"das-setup-backup/deployment-lock/1"_s), "bob@laptop\n");
         const QByteArray output = printStatus();
         QVERIFY2(output.contains("Wait for the deployment that has locked the node (bob@laptop)") &&
-                     !output.contains("start the server"),
+                     output.contains("If the issue remains: Check whether"),
                  output.constData());
     }
 
