@@ -9756,10 +9756,6 @@
         </translation>
     </message>
     <message>
-        <source>Servers that ran before are running again.</source>
-        <translation>عادت الخوادم التي كانت تعمل من قبل إلى العمل.</translation>
-    </message>
-    <message>
         <source>The folders are up to date</source>
         <translation>المجلدات محدَّثة</translation>
     </message>
@@ -11345,6 +11341,10 @@
     <message>
         <source>No Spark master is active</source>
         <translation>لا يوجد خادم Spark رئيسي نشط</translation>
+    </message>
+    <message>
+        <source>The servers that ran before the undone deployment are running.</source>
+        <translation>الخوادم التي كانت تعمل قبل عملية النشر المتراجَع عنها تعمل الآن.</translation>
     </message>
 </context>
 <context>

@@ -9648,10 +9648,6 @@
         </translation>
     </message>
     <message>
-        <source>Servers that ran before are running again.</source>
-        <translation>Server, die zuvor liefen, laufen wieder.</translation>
-    </message>
-    <message>
         <source>The folders are up to date</source>
         <translation>Die Ordner sind aktuell</translation>
     </message>
@@ -11193,6 +11189,10 @@
     <message>
         <source>No Spark master is active</source>
         <translation>Kein Spark-Master ist aktiv</translation>
+    </message>
+    <message>
+        <source>The servers that ran before the undone deployment are running.</source>
+        <translation>Die Server, die vor der rückgängig gemachten Bereitstellung liefen, laufen.</translation>
     </message>
 </context>
 <context>

@@ -9648,10 +9648,6 @@
         </translation>
     </message>
     <message>
-        <source>Servers that ran before are running again.</source>
-        <translation>Los servidores que antes estaban en ejecución vuelven a estarlo.</translation>
-    </message>
-    <message>
         <source>The folders are up to date</source>
         <translation>Las carpetas están actualizadas</translation>
     </message>
@@ -11193,6 +11189,10 @@
     <message>
         <source>No Spark master is active</source>
         <translation>No hay ningún maestro de Spark activo</translation>
+    </message>
+    <message>
+        <source>The servers that ran before the undone deployment are running.</source>
+        <translation>Los servidores que se ejecutaban antes del despliegue deshecho están en ejecución.</translation>
     </message>
 </context>
 <context>

@@ -9648,10 +9648,6 @@
         </translation>
     </message>
     <message>
-        <source>Servers that ran before are running again.</source>
-        <translation>Os servidores que estavam em execução antes voltaram a funcionar.</translation>
-    </message>
-    <message>
         <source>The folders are up to date</source>
         <translation>As pastas estão atualizadas</translation>
     </message>
@@ -11193,6 +11189,10 @@
     <message>
         <source>No Spark master is active</source>
         <translation>Nenhum master do Spark está ativo</translation>
+    </message>
+    <message>
+        <source>The servers that ran before the undone deployment are running.</source>
+        <translation>Os servidores que estavam em execução antes da implantação desfeita estão em execução.</translation>
     </message>
 </context>
 <context>

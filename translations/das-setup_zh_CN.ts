@@ -9621,10 +9621,6 @@
         </translation>
     </message>
     <message>
-        <source>Servers that ran before are running again.</source>
-        <translation>之前在运行的服务器已恢复运行。</translation>
-    </message>
-    <message>
         <source>The folders are up to date</source>
         <translation>目录已是最新</translation>
     </message>
@@ -11155,6 +11151,10 @@
     <message>
         <source>No Spark master is active</source>
         <translation>没有活动的 Spark Master</translation>
+    </message>
+    <message>
+        <source>The servers that ran before the undone deployment are running.</source>
+        <translation>在被撤销的部署之前运行的服务器现在正在运行。</translation>
     </message>
 </context>
 <context>

@@ -58,7 +58,8 @@ Outcome outcomeOfUndo(const DeploymentResult &result)
         return {.headline = Text::tr("Nothing to restore")};
     Outcome outcome{.headline = Text::tr("%n nodes restored", nullptr, restoredCount)};
     if (!result.diagnosis.nodes.isEmpty())
-        outcome.details.append(Text::tr("Servers that ran before are running again."));
+        outcome.details.append(
+            Text::tr("The servers that ran before the undone deployment are running."));
     if (result.review && !result.review->settings.isEmpty())
         outcome.details.append(Text::tr("The plan was not changed. If it has the undone settings, "
                                         "deploying it brings them back."));
