@@ -14,7 +14,10 @@ style() {
 }
 
 # Checks on real servers that the connection tests and validation rules agree with the products' own clients.
-servers() { sh tests/realservers/run.sh build/release/app/das-setup; }
+servers() {
+    install_missing packaging/packages-servers
+    sh tests/realservers/run.sh build/release/app/das-setup
+}
 
 # Deploys a pair of real servers with the commands of the README, and checks that it stores an event.
 cluster() { sh packaging/testcluster.sh readme; }

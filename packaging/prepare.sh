@@ -53,7 +53,7 @@ install_packages() {
     $as_root env DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends $missing || { allow_services; exit 1; }
     allow_services
     # Disable the newly installed servers, so that they do not start at the next boot either.
-    for service in openssh-server:ssh postgresql:postgresql; do
+    for service in haproxy:haproxy openssh-server:ssh postgresql:postgresql; do
         case " $missing " in
         *" ${service%:*} "*) [ ! -d /run/systemd/system ] || $as_root systemctl disable --quiet "${service#*:}" ;;
         esac

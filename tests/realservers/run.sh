@@ -1,6 +1,6 @@
 #!/bin/sh
 # Compares the connection tests of das-setup with the results of real clients, on real servers. It needs Maven, micromamba,
-# a JDK and the packages that README.md lists. The file .whole marks a download as complete.
+# a JDK and the packages in packaging/packages-servers. The file .whole marks a download as complete.
 # Usage: sh tests/realservers/run.sh [--baseline OTHER] DAS-SETUP [SET...]. README.md lists the sets; by default all run.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
