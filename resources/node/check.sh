@@ -149,7 +149,8 @@ check_memory() {
 }
 
 check_limits() {
-    open_files=$(awk '/^Max open files/ { print $4 }' /proc/self/limits)
+    # Only the hard limit counts (facts: launcher, open files).
+    open_files=$(awk '/^Max open files/ { print $5 }' /proc/self/limits)
     if [ "$open_files" != unlimited ] && [ "$open_files" -lt 4096 ]; then
         warned "this user can open only %1 files: increase nofile to 4096 or more in /etc/security/limits.conf" "$open_files"
     fi
@@ -279,7 +280,8 @@ check_connection() { # service|peer HOST PORT PURPOSE
     answer=$(connect "$target" "$3")
     case $1-$answer in
     service-open) passed "$2:$3 responds ($4)" ;;
-    peer-open | peer-refused) passed "$2:$3 can be reached ($4)" ;;
+    peer-open) passed "$2:$3 can be reached ($4)" ;;
+    peer-refused) passed "$2:$3 is closed, but its host can be reached ($4)" ;;
     service-refused) failed "%1:%2 refuses connections (%3): start that service, or correct the plan" "$2" "$3" "$4" ;;
     *-silent) failed "%1:%2 does not respond (%3): check the firewall, and that the host is running" "$2" "$3" "$4" ;;
     *-unresolved) failed "%1:%2 cannot be reached (%3): its name does not resolve to an IPv4 address" "$2" "$3" "$4" ;;

@@ -11,6 +11,7 @@
 
 #include <sched.h>
 #include <sys/mount.h>
+#include <sys/resource.h>
 
 using namespace Qt::StringLiterals;
 
@@ -104,7 +105,8 @@ private slots:
         // A refused connection counts as "reachable", because the other node's server has not been
         // started yet.
         QVERIFY(run.output.contains(
-            u"ok       127.0.0.1:%1 can be reached (other: "_s.arg(m_fixture->plan.nodes[1].port)));
+            u"ok       127.0.0.1:%1 is closed, but its host can be reached (other: "_s.arg(
+                m_fixture->plan.nodes[1].port)));
     }
 
     void new_folder_that_would_belong_to_root_gets_a_warning_data() { test::addShellRows(); }
@@ -175,6 +177,26 @@ private slots:
                                        m_fixture->plan.connection().port)};
         for (const QString &text : expected)
             QVERIFY2(run.output.contains(text), qPrintable(text + u'\n' + run.output));
+    }
+
+    void only_the_hard_limit_of_open_files_counts_data() { test::addShellRows(); }
+    void only_the_hard_limit_of_open_files_counts()
+    {
+        QFETCH(const QStringList, shell);
+        QCOMPARE(runCheck().exitCode, 0);
+        // The owner runs the script, because root would replace the limits by switching to that
+        // user.
+        const uid_t owner = QFileInfo(m_fixture->home).ownerId();
+        QCOMPARE(QProcess::execute(u"chown"_s,
+                                   {u"-R"_s, QString::number(owner), m_fixture->folder.path()}),
+                 0);
+        const auto setLimits = [owner] {
+            const rlimit limits{512, 1000};
+            if (::setrlimit(RLIMIT_NOFILE, &limits) != 0 || ::setuid(owner) != 0)
+                ::_exit(1);
+        };
+        const ScriptRun run = m_fixture->run(shell, u"check"_s, {}, {}, setLimits);
+        QVERIFY2(run.output.contains("can open only 1000 files"_L1), qPrintable(run.output));
     }
 
     void suitable_java_in_a_usual_folder_is_proposed_data() { test::addShellRows(); }
