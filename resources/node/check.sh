@@ -337,7 +337,7 @@ check_server_user() {
         failed "%1 belongs to %2, but the server runs as %3. To change the owner, run: chown -R %3: '%1'" "$home" "$account" "$wanted_owner"
         return 1
     elif [ "$user" != 0 ]; then
-        account=$(id -un)
+        account=$(id -un 2>/dev/null) || account=$user # In a container, a user may have no name.
     elif [ -n "$wanted_owner" ]; then
         account=$wanted_owner
     elif [ ! -d "$home" ]; then
