@@ -11346,6 +11346,10 @@
         <source>The servers that ran before the undone deployment are running.</source>
         <translation>الخوادم التي كانت تعمل قبل عملية النشر المتراجَع عنها تعمل الآن.</translation>
     </message>
+    <message>
+        <source>That includes the results of your Spark scripts, unless analytics-config.xml has its own list of tables.</source>
+        <translation>يشمل ذلك نتائج برامج Spark النصية، ما لم تكن في analytics-config.xml قائمة جداول خاصة.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

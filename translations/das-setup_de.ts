@@ -11194,6 +11194,10 @@
         <source>The servers that ran before the undone deployment are running.</source>
         <translation>Die Server, die vor der rückgängig gemachten Bereitstellung liefen, laufen.</translation>
     </message>
+    <message>
+        <source>That includes the results of your Spark scripts, unless analytics-config.xml has its own list of tables.</source>
+        <translation>Das schließt die Ergebnisse Ihrer Spark-Skripte ein, sofern analytics-config.xml keine eigene Liste von Tabellen enthält.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

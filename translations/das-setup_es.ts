@@ -11194,6 +11194,10 @@
         <source>The servers that ran before the undone deployment are running.</source>
         <translation>Los servidores que se ejecutaban antes del despliegue deshecho están en ejecución.</translation>
     </message>
+    <message>
+        <source>That includes the results of your Spark scripts, unless analytics-config.xml has its own list of tables.</source>
+        <translation>Eso incluye los resultados de sus scripts de Spark, salvo que analytics-config.xml tenga su propia lista de tablas.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -11194,6 +11194,10 @@
         <source>The servers that ran before the undone deployment are running.</source>
         <translation>Os servidores que estavam em execução antes da implantação desfeita estão em execução.</translation>
     </message>
+    <message>
+        <source>That includes the results of your Spark scripts, unless analytics-config.xml has its own list of tables.</source>
+        <translation>Isso inclui os resultados dos seus scripts do Spark, a menos que analytics-config.xml tenha sua própria lista de tabelas.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

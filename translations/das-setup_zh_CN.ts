@@ -11156,6 +11156,10 @@
         <source>The servers that ran before the undone deployment are running.</source>
         <translation>在被撤销的部署之前运行的服务器现在正在运行。</translation>
     </message>
+    <message>
+        <source>That includes the results of your Spark scripts, unless analytics-config.xml has its own list of tables.</source>
+        <translation>其中也包括 Spark 脚本的结果，除非 analytics-config.xml 有自己的表列表。</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -4,6 +4,7 @@
 #include "deploy/deploymentrun.h"
 #include "plan/databases.h"
 #include "profile/poolsettings.h"
+#include "profile/purging.h"
 #include "support/text.h"
 
 #include <QLocale>
@@ -346,6 +347,10 @@ Review reviewOfRun(const DeploymentRun &run)
                 review.unmanagedServers.append(step.node);
         }
     }
+    if (review.newRetentionDays > 0 &&
+        plannedPurgedTables(*run.work.profile) == kPurgeAllTablesPatterns)
+        review.notes.prepend(Text::tr("That includes the results of your Spark scripts, unless "
+                                      "analytics-config.xml has its own list of tables."));
     review.risks = risksOfRun(run, review.filesByNode);
     return review;
 }
