@@ -11215,10 +11215,6 @@
         <translation>لاستعادة أصلها، تراجع عن عملية النشر التي عيّنتها، أو عدّل هذه الملفات على العقد.</translation>
     </message>
     <message>
-        <source>The values that the plan no longer sets stay in effect, in these files: %1.</source>
-        <translation>تبقى القيم التي لم تعد الخطة تعيّنها سارية في هذه الملفات: %1.</translation>
-    </message>
-    <message>
         <source>This plan lacks a change that a deployment has made. If that is not intended, get the current plan, or import it from the nodes.</source>
         <translation>ينقص هذه الخطة تغيير أجرته إحدى عمليات النشر. إن لم يكن ذلك مقصودًا، فاحصل على الخطة الحالية، أو استوردها من العقد.</translation>
     </message>
@@ -11349,6 +11345,10 @@
     <message>
         <source>That includes the results of your Spark scripts, unless analytics-config.xml has its own list of tables.</source>
         <translation>يشمل ذلك نتائج برامج Spark النصية، ما لم تكن في analytics-config.xml قائمة جداول خاصة.</translation>
+    </message>
+    <message>
+        <source>The values that the plan no longer sets stay in effect, at least in these files: %1.</source>
+        <translation>تبقى القيم التي لم تعد الخطة تعيّنها سارية في هذه الملفات على الأقل: %1.</translation>
     </message>
 </context>
 <context>

@@ -11063,10 +11063,6 @@
         <translation>Um sie zurückzusetzen, machen Sie die Bereitstellung rückgängig, die sie gesetzt hat, oder bearbeiten Sie diese Dateien auf den Knoten.</translation>
     </message>
     <message>
-        <source>The values that the plan no longer sets stay in effect, in these files: %1.</source>
-        <translation>Die Werte, die der Plan nicht mehr festlegt, bleiben in diesen Dateien wirksam: %1.</translation>
-    </message>
-    <message>
         <source>This plan lacks a change that a deployment has made. If that is not intended, get the current plan, or import it from the nodes.</source>
         <translation>Diesem Plan fehlt eine Änderung, die eine Bereitstellung vorgenommen hat. Falls das nicht beabsichtigt ist, besorgen Sie sich den aktuellen Plan oder importieren Sie ihn von den Knoten.</translation>
     </message>
@@ -11197,6 +11193,10 @@
     <message>
         <source>That includes the results of your Spark scripts, unless analytics-config.xml has its own list of tables.</source>
         <translation>Das schließt die Ergebnisse Ihrer Spark-Skripte ein, sofern analytics-config.xml keine eigene Liste von Tabellen enthält.</translation>
+    </message>
+    <message>
+        <source>The values that the plan no longer sets stay in effect, at least in these files: %1.</source>
+        <translation>Die Werte, die der Plan nicht mehr festlegt, bleiben mindestens in diesen Dateien wirksam: %1.</translation>
     </message>
 </context>
 <context>

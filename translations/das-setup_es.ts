@@ -11063,10 +11063,6 @@
         <translation>Para restaurarlos, deshaga el despliegue que los estableció o edite estos archivos en los nodos.</translation>
     </message>
     <message>
-        <source>The values that the plan no longer sets stay in effect, in these files: %1.</source>
-        <translation>Los valores que el plan ya no establece siguen vigentes en estos archivos: %1.</translation>
-    </message>
-    <message>
         <source>This plan lacks a change that a deployment has made. If that is not intended, get the current plan, or import it from the nodes.</source>
         <translation>A este plan le falta un cambio que hizo un despliegue. Si no es lo que desea, obtenga el plan actual o impórtelo desde los nodos.</translation>
     </message>
@@ -11197,6 +11193,10 @@
     <message>
         <source>That includes the results of your Spark scripts, unless analytics-config.xml has its own list of tables.</source>
         <translation>Eso incluye los resultados de sus scripts de Spark, salvo que analytics-config.xml tenga su propia lista de tablas.</translation>
+    </message>
+    <message>
+        <source>The values that the plan no longer sets stay in effect, at least in these files: %1.</source>
+        <translation>Los valores que el plan ya no establece siguen vigentes al menos en estos archivos: %1.</translation>
     </message>
 </context>
 <context>

@@ -11063,10 +11063,6 @@
         <translation>Para restaurá-los, desfaça a implantação que os definiu ou edite esses arquivos nos nós.</translation>
     </message>
     <message>
-        <source>The values that the plan no longer sets stay in effect, in these files: %1.</source>
-        <translation>Os valores que o plano não define mais continuam em vigor nestes arquivos: %1.</translation>
-    </message>
-    <message>
         <source>This plan lacks a change that a deployment has made. If that is not intended, get the current plan, or import it from the nodes.</source>
         <translation>Falta neste plano uma alteração feita por uma implantação. Se essa não for a intenção, obtenha o plano atual ou importe-o dos nós.</translation>
     </message>
@@ -11197,6 +11193,10 @@
     <message>
         <source>That includes the results of your Spark scripts, unless analytics-config.xml has its own list of tables.</source>
         <translation>Isso inclui os resultados dos seus scripts do Spark, a menos que analytics-config.xml tenha sua própria lista de tabelas.</translation>
+    </message>
+    <message>
+        <source>The values that the plan no longer sets stay in effect, at least in these files: %1.</source>
+        <translation>Os valores que o plano não define mais continuam em vigor pelo menos nestes arquivos: %1.</translation>
     </message>
 </context>
 <context>

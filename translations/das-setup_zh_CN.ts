@@ -11025,10 +11025,6 @@
         <translation>要将其还原，请撤销设置这些值的部署，或在节点上编辑这些文件。</translation>
     </message>
     <message>
-        <source>The values that the plan no longer sets stay in effect, in these files: %1.</source>
-        <translation>方案不再设置的值在以下文件中仍然有效：%1。</translation>
-    </message>
-    <message>
         <source>This plan lacks a change that a deployment has made. If that is not intended, get the current plan, or import it from the nodes.</source>
         <translation>此方案缺少某次部署所做的更改。如果这不是您的本意，请获取最新的方案，或从节点导入。</translation>
     </message>
@@ -11159,6 +11155,10 @@
     <message>
         <source>That includes the results of your Spark scripts, unless analytics-config.xml has its own list of tables.</source>
         <translation>其中也包括 Spark 脚本的结果，除非 analytics-config.xml 有自己的表列表。</translation>
+    </message>
+    <message>
+        <source>The values that the plan no longer sets stay in effect, at least in these files: %1.</source>
+        <translation>方案不再设置的值至少在以下文件中仍然有效：%1。</translation>
     </message>
 </context>
 <context>

@@ -321,10 +321,10 @@ void noteKeptFiles(DeploymentRun &run, const DeploymentInput &sources)
         name = name.section(u'/', -1);
     fileNames.removeDuplicates();
     if (!fileNames.isEmpty())
-        run.notes.append(
-            Text::tr("The values that the plan no longer sets stay in effect, in these files: %1.")
-                .arg(fileNames.join(u", "_s)) +
-            u' ' + adviceOnKeptValues(run.work.plan));
+        run.notes.append(Text::tr("The values that the plan no longer sets stay in effect, at "
+                                  "least in these files: %1.")
+                             .arg(fileNames.join(u", "_s)) +
+                         u' ' + adviceOnKeptValues(run.work.plan));
     if (lacksStoredPlan)
         run.notes.append(Text::tr("The previous deployment has not stored its plan. Values that "
                                   "only that plan has set stay in effect."));

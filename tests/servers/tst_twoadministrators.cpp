@@ -293,8 +293,9 @@ private:
     void removed_setting_returns_or_is_said_to_stay()
     {
         const test::CliRun diffRun = run({m_bob.planFile, m_alice.plan}, u"diff"_s);
-        VERIFY_PRINTS(diffRun, "stay in effect, in these files: analytics-config.xml. Only a "
-                               "deployment with the product pack");
+        VERIFY_PRINTS(diffRun,
+                      "stay in effect, at least in these files: analytics-config.xml. Only a "
+                      "deployment with the product pack");
         const test::CliRun deployRun = run(m_alice, u"deploy"_s, {kYes});
         VERIFY_EXIT(deployRun, ExitDone);
         QVERIFY2(!deployRun.err.contains("stay in effect"), deployRun.err.constData());
@@ -330,7 +331,7 @@ private:
         const test::CliRun listRun = run(bob, u"undo"_s, {u"--list"_s});
         VERIFY_PRINTS(listRun, "30 → none\n    The plan was stored, but no configuration file");
         const test::CliRun diffRun = run(bob, u"diff"_s);
-        VERIFY_PRINTS(diffRun, "stay in effect, in these files: analytics-config.xml");
+        VERIFY_PRINTS(diffRun, "stay in effect, at least in these files: analytics-config.xml");
         const test::CliRun withPack = run({m_alice.planFile, bob.plan, "db-Passw0rd"}, u"diff"_s);
         VERIFY_EXIT(withPack, ExitIssuesFound);
         VERIFY_PRINTS(withPack, "<data-retention-days>30<");
@@ -340,7 +341,7 @@ private:
         const test::CliRun otherChangeRun = run(bob, u"deploy"_s, {kYes});
         VERIFY_EXIT(otherChangeRun, ExitDone);
         const test::CliRun laterRun = run(bob, u"diff"_s);
-        VERIFY_PRINTS(laterRun, "stay in effect, in these files: analytics-config.xml");
+        VERIFY_PRINTS(laterRun, "stay in effect, at least in these files: analytics-config.xml");
         for (int i = 0; i < 2; ++i) {
             const test::CliRun undoRun = run(m_bob, u"undo"_s, {kYes});
             VERIFY_EXIT(undoRun, ExitDone);
