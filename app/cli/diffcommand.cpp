@@ -84,11 +84,12 @@ QList<NodePlan> selectedNodes(const DeploymentInput &work, const QString &select
     return nodes;
 }
 
+/// Prints the number of files to change, and suggests `deployCommand` unless it is empty.
 void printDiffResult(qsizetype changedFileCount, const QString &deployCommand,
                      const CommandContext &context)
 {
     context.printMessage(Text::tr("files to change: %1").arg(changedFileCount));
-    if (changedFileCount > 0)
+    if (changedFileCount > 0 && !deployCommand.isEmpty())
         context.suggestNextCommand(deployCommand, context.planFile());
 }
 
@@ -151,7 +152,8 @@ void printReviewOfNodes(DeploymentInput &work, const QString &selectedNodeId,
         if (review.hasChanges())
             context.exitCode = ExitIssuesFound;
         if (!context.wantsJson())
-            printDiffResult(review.changedFileCount(), u"deploy"_s, context);
+            printDiffResult(review.changedFileCount(),
+                            review.revertsSettings ? QString() : u"deploy"_s, context);
     };
     const std::optional<DeploymentResult> result =
         askNodes(work, {.kind = DeploymentKind::Compare, .reportReview = printReview}, context);

@@ -286,6 +286,7 @@ private:
             VERIFY_EXIT(olderRun, exitCode);
             VERIFY_PRINTS(olderRun, "This plan lacks a change that a deployment has made");
             VERIFY_PRINTS(olderRun, "Days to keep events: 30 → none");
+            QVERIFY(!olderRun.err.contains("Next: das-setup deploy"));
         }
         QCOMPARE(startAndStopCount(), countBefore);
     }
