@@ -11350,6 +11350,10 @@
         <source>The values that the plan no longer sets stay in effect, at least in these files: %1.</source>
         <translation>تبقى القيم التي لم تعد الخطة تعيّنها سارية في هذه الملفات على الأقل: %1.</translation>
     </message>
+    <message>
+        <source>Shows only the diffs of this node</source>
+        <translation>يعرض فروق هذه العقدة فقط</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -11198,6 +11198,10 @@
         <source>The values that the plan no longer sets stay in effect, at least in these files: %1.</source>
         <translation>Die Werte, die der Plan nicht mehr festlegt, bleiben mindestens in diesen Dateien wirksam: %1.</translation>
     </message>
+    <message>
+        <source>Shows only the diffs of this node</source>
+        <translation>Zeigt nur die Unterschiede dieses Knotens</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

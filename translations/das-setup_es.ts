@@ -11198,6 +11198,10 @@
         <source>The values that the plan no longer sets stay in effect, at least in these files: %1.</source>
         <translation>Los valores que el plan ya no establece siguen vigentes al menos en estos archivos: %1.</translation>
     </message>
+    <message>
+        <source>Shows only the diffs of this node</source>
+        <translation>Muestra solo las diferencias de este nodo</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -11198,6 +11198,10 @@
         <source>The values that the plan no longer sets stay in effect, at least in these files: %1.</source>
         <translation>Os valores que o plano não define mais continuam em vigor pelo menos nestes arquivos: %1.</translation>
     </message>
+    <message>
+        <source>Shows only the diffs of this node</source>
+        <translation>Mostra somente as diferenças deste nó</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

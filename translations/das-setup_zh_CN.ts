@@ -11160,6 +11160,10 @@
         <source>The values that the plan no longer sets stay in effect, at least in these files: %1.</source>
         <translation>方案不再设置的值至少在以下文件中仍然有效：%1。</translation>
     </message>
+    <message>
+        <source>Shows only the diffs of this node</source>
+        <translation>仅显示此节点的差异</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -214,27 +214,27 @@ void runDiff(CommandContext &context)
 
 Command diffCommand()
 {
-    return {
-        u"diff"_s,
-        Text::tr("Shows every line that will change, as a unified diff"),
-        Text::tr(
-            "It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, "
-            "it compares the plan with the installation folders on this computer, the "
-            "snapshots or the product pack. Its first line names the source. Exit code 1: "
-            "there are "
-            "differences."),
-        {u"das-setup diff orders.dasplan --node receiver1"_s,
-         u"das-setup diff orders.dasplan --sides"_s},
-        QList<CommandOption>{planOption(),
-                             {u"--node"_s, OptionKind::Text, Text::tr("Only this node"), u"ID"_s,
-                              Completion::node()},
-                             {u"--sides"_s, OptionKind::Flag,
-                              Text::tr("For folders on this computer: shows what the last "
-                                       "deployment changed, and what was edited since")},
-                             {u"--offline"_s, OptionKind::Flag, Text::tr("Does not ask the nodes")},
-                             jsonOption(u"node, path, added, removed, diff"_s)} +
-            signInOptions(),
-        runDiff};
+    return {u"diff"_s,
+            Text::tr("Shows every line that will change, as a unified diff"),
+            Text::tr(
+                "It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, "
+                "it compares the plan with the installation folders on this computer, the "
+                "snapshots or the product pack. Its first line names the source. Exit code 1: "
+                "there are "
+                "differences."),
+            {u"das-setup diff orders.dasplan --node receiver1"_s,
+             u"das-setup diff orders.dasplan --sides"_s},
+            QList<CommandOption>{
+                planOption(),
+                {u"--node"_s, OptionKind::Text, Text::tr("Shows only the diffs of this node"),
+                 u"ID"_s, Completion::node()},
+                {u"--sides"_s, OptionKind::Flag,
+                 Text::tr("For folders on this computer: shows what the last "
+                          "deployment changed, and what was edited since")},
+                {u"--offline"_s, OptionKind::Flag, Text::tr("Does not ask the nodes")},
+                jsonOption(u"node, path, added, removed, diff"_s)} +
+                signInOptions(),
+            runDiff};
 }
 
 } // namespace das
