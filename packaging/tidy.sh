@@ -14,7 +14,7 @@ fi
 # The sources include generated headers, so the programs must be built first.
 cmake --preset asan >/dev/null
 case $files in
-*app/* | *wizard/*) cmake --build --preset asan --target das-setup das-setup-wizard ;;
+*app/main.cpp* | *wizard*) cmake --build --preset asan --target das-setup das-setup-wizard ;;
 *) cmake --build --preset asan --target das-setup ;;
 esac
 
