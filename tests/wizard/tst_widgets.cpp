@@ -8,6 +8,7 @@
 #include "widgets/controls.h"
 #include "widgets/emptystate.h"
 #include "widgets/issuestrip.h"
+#include "widgets/issuesview.h"
 #include "widgets/popover.h"
 #include "widgets/secondarylabel.h"
 #include "widgets/stateicon.h"
@@ -71,6 +72,20 @@ class TestWidgets : public QObject {
     Q_OBJECT
 
 private slots:
+    void issue_is_not_cut_off_when_the_scroll_bar_appears()
+    {
+        IssuesView view(u"issues"_s, u"Issues"_s);
+        view.resize(300, 400);
+        view.show();
+        QVERIFY(QTest::qWaitForWindowActive(&view));
+        const int fullWidth = view.viewport()->width();
+        view.setRows({{.title = u"Remedy"_s, .detail = QString(5000, u'i')}, {.title = u"Next"_s}});
+        QTRY_VERIFY(view.viewport()->width() < fullWidth);
+        const QModelIndex row = view.model()->index(0, 0);
+        QTRY_COMPARE(view.visualRect(row.siblingAtRow(1)).top(),
+                     view.sizeHintForIndex(row).height());
+    }
+
     void fix_button_shortens_jar_paths_to_file_names()
     {
         QPushButton button;

@@ -192,7 +192,7 @@ IssuesView::IssuesView(const QString &objectName, const QString &accessibleName)
     setAccessibleName(accessibleName);
     setModel(m_model);
     setItemDelegate(new IssueRowDelegate(this));
-    setResizeMode(QListView::Adjust);
+    setWordWrap(true); // Only then does QListView recompute the heights when its width changes.
     setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setEditTriggers(QAbstractItemView::NoEditTriggers);
