@@ -275,6 +275,11 @@ void TestWalkthrough::reviewChanges()
 
 void TestWalkthrough::createBundles()
 {
+    // Background work can refresh the page just after the user has selected the proposed folder.
+    auto *folderEdit = m_user->driver().find<QLineEdit>(u"writeFolderEdit"_s);
+    folderEdit->selectAll();
+    m_user->driver().wizard().page(u"review"_s)->reload();
+    QVERIFY(folderEdit->hasSelectedText());
     m_user->fill(u"writeFolderEdit"_s, m_user->path(u"wizard"_s));
     QTRY_VERIFY2_WITH_TIMEOUT(m_user->driver().isNextEnabled(),
                               qPrintable(m_user->driver().reason()), kBackgroundWorkTimeoutMs);

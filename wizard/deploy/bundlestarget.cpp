@@ -266,7 +266,8 @@ void BundlesTarget::prefillOutputFolder()
     const QVariantMap folders = QSettings().value(kBundleFoldersSettingsKey).toMap();
     m_prefilledOutputFolder = folders.value(session().filePath(), defaultBundleFolder).toString();
     const QSignalBlocker blocker(m_folder);
-    m_folder->setText(m_prefilledOutputFolder);
+    if (m_folder->text() != m_prefilledOutputFolder) // Setting a text discards the selection.
+        m_folder->setText(m_prefilledOutputFolder);
 }
 
 /// Returns the names to create in the output folder: "NODE.zip" for each node, and "cluster/".
