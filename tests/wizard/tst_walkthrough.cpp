@@ -228,6 +228,15 @@ void TestWalkthrough::fillNodesPage()
         m_user->type(node.ip);
         m_user->press(Qt::Key_Return);
     }
+    // A change of the model, such as a new issue, must not discard the selection in an open editor.
+    const QModelIndex address = table->model()->index(0, int(NodeColumn::Address));
+    table->setCurrentIndex(address);
+    table->edit(address);
+    const auto *editor = qobject_cast<QLineEdit *>(table->indexWidget(address));
+    QVERIFY(editor != nullptr && editor->hasSelectedText());
+    emit table->model()->dataChanged(address, address);
+    QCOMPARE(editor->selectedText(), m_samplePlan.nodes[0].ip);
+    m_user->press(Qt::Key_Escape);
     m_user->click(u"nodeColumnsButton"_s);
     for (int row = 0; row < m_samplePlan.nodes.size(); ++row) {
         const NodePlan &node = m_samplePlan.nodes[row];

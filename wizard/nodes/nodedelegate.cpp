@@ -180,9 +180,11 @@ QWidget *NodeDelegate::createEditor(QWidget *parent, const QStyleOptionViewItem 
 void NodeDelegate::setEditorData(QWidget *editor, const QModelIndex &index) const
 {
     auto *lineEdit = qobject_cast<QLineEdit *>(editor);
-    // Qt calls this function again when the model changes. Keep the text that the user has typed.
-    if (lineEdit != nullptr && !lineEdit->isModified())
-        lineEdit->setText(index.data(Qt::EditRole).toString());
+    // Qt calls this function again when the model changes. Keep the text that the user has typed
+    // or selected.
+    const QString text = index.data(Qt::EditRole).toString();
+    if (lineEdit != nullptr && !lineEdit->isModified() && lineEdit->text() != text)
+        lineEdit->setText(text);
 }
 
 void NodeDelegate::setModelData(QWidget *editor, QAbstractItemModel * /*model*/,
