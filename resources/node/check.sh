@@ -379,7 +379,8 @@ print_checks() {
 
 # Prints the results of all host checks, and sets `failure_count`.
 check_host() {
-    results=$(print_checks; uses_planned_repository || print_result failed "$repository_problem")
+    results=$(print_checks; uses_planned_repository || print_result failed "$repository_problem") ||
+        { say "$results" && exit 2; } # A check has refused to continue.
     failure_count=$(say "$results" | grep -c '^failed[ =]')
     say "$results"
 }

@@ -35,6 +35,16 @@ call_as_owner() { # FUNCTION [ARGUMENT...]
     if [ -z "$become" ]; then ("$@"); else run_in_new_shell "$owner" "$become" "$@"; fi
 }
 
+# Calls FUNCTION like call_as_owner, sets `owner_output` to its output, and returns its status, which is 0 or 1. If FUNCTION refuses or
+# fails, this script ends too. Use this function instead of $(...), in which a refusal would end only the subshell.
+ask_owner() { # FUNCTION [ARGUMENT...]
+    owner_output=$(call_as_owner "$@") && return
+    owner_status=$?
+    [ "$owner_status" != 1 ] || return 1
+    [ -z "$owner_output" ] || say "$owner_output"
+    exit $((owner_status == 2 ? 2 : 3))
+}
+
 find_hash_command() {
     for hash_command in sha256sum 'shasum -a 256' 'openssl dgst -sha256 -r'; do
         ! command -v "${hash_command%% *}" >/dev/null 2>&1 || return 0

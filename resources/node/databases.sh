@@ -115,9 +115,9 @@ print_replaced_databases() (
 # Lets the administrator who installs a bundle confirm that data stays behind. DAS Setup asks for that in its own review.
 confirm_replaced_databases() {
     [ -z "$is_missing" ] && ! command -v read_deployment_option >/dev/null || return 0
-    replaced_databases=$(call_as_owner print_replaced_databases)
-    [ -n "$replaced_databases" ] || return 0
-    say "$replaced_databases" | while IFS='	' read -r purpose old_database new_database byte_count; do
+    ask_owner print_replaced_databases
+    [ -n "$owner_output" ] || return 0
+    say "$owner_output" | while IFS='	' read -r purpose old_database new_database byte_count; do
         [ -n "$byte_count" ] && content="has $byte_count bytes" || content='has unknown contents'
         note "The database \"$purpose\" changes to $new_database. The old one, $old_database, $content."
     done

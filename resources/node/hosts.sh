@@ -92,7 +92,7 @@ print_with_renamed_block() { # OLD NEW
 # the node must have been deployed before, and the block must have one of its lines. Call this function before the backups change.
 adopt_hosts_block_of_domain() {
     find_if_manages_hosts
-    [ -n "$manages_hosts" ] && has_hosts_block "$domain" && ! has_hosts_block "$home" && ! call_as_owner has_no_backup || return 0
+    [ -n "$manages_hosts" ] && has_hosts_block "$domain" && ! has_hosts_block "$home" && ! ask_owner has_no_backup || return 0
     node_lines=$(print_hosts_block)
     [ -n "$node_lines" ] && domain=$domain awk '
         $0 == "# END das-setup " ENVIRON["domain"] { exit }

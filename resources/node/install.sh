@@ -304,12 +304,12 @@ is_plan_stored() {
 # installed, for example because a file was edited by hand.
 find_pending() {
     is_refused=0 is_edited=0 pending_changes=''
+    find_backups
     [ "$(current_start_command)" = "$start_command" ] || pending_changes="  the start command$newline"
     if [ -n "$planned_home" ]; then
         [ -n "$bundle_files$is_files_only" ] || refuse "a bundle with the whole product cannot update $home: create bundles without it"
         pending_changes="$pending_changes  the installation folder: $planned_home gets the settings, node ID, index and applications of $home$newline"
     fi
-    find_backups
     [ -z "$stores_plan" ] || is_plan_stored || pending_changes="$pending_changes  the stored plan$newline"
     hash_replaced_files
     each_target verify_target

@@ -75,7 +75,8 @@ launch() { # COMMAND
 }
 
 start_server() {
-    current_command=${temporary_command:-$(call_as_owner current_start_command)}
+    ask_owner current_start_command
+    current_command=${temporary_command:-$owner_output}
     if [ -n "$(server_process)" ]; then
         # shellcheck disable=SC2016 # The text is for awk.
         log_offset=$(as_owner awk '/Starting WSO2 Carbon/ { at = sum + 0 } { sum += length($0) + 1 } END { print at }' "$log_file" 2>/dev/null)
@@ -226,7 +227,7 @@ remove_from_host() {
         fi
     fi
     find_if_manages_hosts
-    if call_as_owner has_no_backup; then
+    if ask_owner has_no_backup; then
         [ -z "$manages_hosts" ] || write_hosts_block '' || return 1
         [ -z "$run_by" ] || call_as_owner delete_restored_files || return 1
         [ -n "$keeps_folder" ] || remove_unpacked_home
@@ -278,7 +279,7 @@ PROCESS
             stop_server || exit 3
             ;;
         install)
-            backup_before=$(call_as_owner print_last_applied)
+            ask_owner print_last_applied && backup_before=$owner_output
             { move_node install && install_files && update_hosts_file; } || recover_from_failure
             ;;
         undo) { move_node undo && undo_files; } || recover_from_failure ;;
@@ -361,6 +362,7 @@ require_vault_password() {
 # changes anything. One obstacle is a server that last ran as another user, because the folder's owner cannot write the files that
 # it left.
 require_startable() {
+    ask_owner find_backups # A damaged backup has no start command.
     find_java
     [ "$user" = 0 ] || return 0
     id -u -- "$account" >/dev/null 2>&1 || refuse "create the user $account: it does not exist on this host"
@@ -384,7 +386,7 @@ prepare_file_action() {
         uses_planned_repository || refuse "$repository_problem"
         confirm_replaced_databases
         verify_links_of_root
-        install_preview=$(call_as_owner list_pending) || [ $? = 1 ] || { say "$install_preview" && exit 2; }
+        ask_owner list_pending || :
         [ -z "$planned_home" ] || prepare_move
         ;;
     undo) prepare_undo || : ;;

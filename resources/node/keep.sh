@@ -45,10 +45,10 @@ was_deployed() { # FILE-NAME
 # Sets `kept_secrets` to those secrets of `kept_values` of which the node has its own.
 find_kept_secrets() {
     [ -z "$is_missing" ] || return 0
-    if call_as_owner was_deployed user-mgt.xml && [ "$(print_setting user-mgt.xml Password AdminUser)" != admin ]; then
+    if ask_owner was_deployed user-mgt.xml && [ "$(print_setting user-mgt.xml Password AdminUser)" != admin ]; then
         kept_secrets=password
     fi
-    ! call_as_owner was_deployed wso2carbon.jks || kept_secrets="$kept_secrets key"
+    ! ask_owner was_deployed wso2carbon.jks || kept_secrets="$kept_secrets key"
 }
 
 # Succeeds if the file PATH contains a secret that the node keeps. Sets `kept_secret` and `kept_names` to the fields of its line.

@@ -200,7 +200,8 @@ print_home_before_undo() {
 }
 
 prepare_move_back() {
-    next_home=$(call_as_owner print_home_before_undo)
+    ask_owner print_home_before_undo
+    next_home=$owner_output
     [ -n "$next_home" ] || return 0
     if [ "$next_home" = "${next_home#/}" ] || ! has_same_owner "$next_home" || ! as_owner test -f "$next_home/bin/version.txt"; then
         refuse "$node cannot return to $next_home, because that folder no longer contains its server: unpack the earlier pack in a new folder, and deploy to it"
@@ -382,8 +383,8 @@ copy_backups() {
 # Records the move to a new installation folder, so that "undo" can reverse it. The record is a backup that contains no files,
 # only the path of the previous folder.
 add_backup_of_move() {
-    start_command=$(current_start_command)
     find_backups
+    start_command=$(current_start_command)
     backup=$next_backups/$(new_backup_name)
     mkdir -- "$backup" && touch -- "$backup/list" "$backup/folders" && { print_record && printf 'from=%s\n' "$home"; } >"$backup/deployment"
 }

@@ -18,7 +18,9 @@ as_owner_of() ( # FOLDER COMMAND...
 # product can be unpacked there. Root works as the owner of that folder, and may itself lack the permission on a network file system.
 can_create_home() {
     [ -d "$home" ] && parent_folder=$home || parent_folder=$(existing_parent "$home")
-    as_owner_of "$parent_folder" test -w "$parent_folder"
+    as_owner_of "$parent_folder" test -w "$parent_folder" && return
+    [ $? != 2 ] || exit 2 # as_owner_of has refused in its subshell.
+    return 1
 }
 
 # Creates the installation folder if necessary, and sets `created_folders` to the new folders, innermost first.

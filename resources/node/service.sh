@@ -65,13 +65,17 @@ read_start_command() { # COMMAND
     done
 }
 
-# Prints the systemd unit of the server. The reasons for its settings are:
+read_current_start_command() {
+    ask_owner current_start_command
+    read_start_command "$owner_output"
+}
+
+# Prints the systemd unit of the server. The caller must have called read_current_start_command. The reasons for the settings are:
 # Restart: the launcher exits successfully however Java has ended, so systemd cannot tell a crash (facts: launcher, exit code).
 # RestartSec: the other nodes must first notice that this node is gone, or it would form a separate cluster.
 # TimeoutStopSec: a stopping server may wait one minute each for requests, deployments and tasks.
 # LimitNOFILE and LimitNPROC: the values come from WSO2's performance guide.
 print_unit() { # NAME
-    read_start_command "$(call_as_owner current_start_command)"
     cat <<UNIT
 # Written by DAS Setup. Add your own settings with: systemctl edit $1
 [Unit]
@@ -113,7 +117,7 @@ print_unit_name() {
 
 # Succeeds if the own unit needs no change. It must be enabled only if the caller has asked for a service.
 is_unit_current() {
-    [ -n "$own_unit" ] && print_unit "$own_unit" | cmp -s - "$unit_folder/$own_unit" &&
+    [ -n "$own_unit" ] && read_current_start_command && print_unit "$own_unit" | cmp -s - "$unit_folder/$own_unit" &&
         { ! wants_port_guard || print_port_guard | cmp -s - "$(print_port_guard_path "$own_unit")"; } &&
         { [ -z "$wants_service" ] || systemctl -q is-enabled -- "$own_unit"; }
 }
@@ -131,6 +135,7 @@ replace_unit_file() {
 
 write_unit() {
     [ "$owner" != 0 ] || (require_root_owns "$home") || return
+    read_current_start_command
     own_unit=$(print_unit_name)
     ! wants_port_guard || print_port_guard | replace_root_file "$(print_port_guard_path "$own_unit")" || return 3
     print_unit "$own_unit" | replace_unit_file && { [ -z "$wants_service" ] || systemctl -q enable -- "$own_unit"; } || return 3
@@ -189,6 +194,7 @@ run_service() {
     own_unit=$(print_own_unit)
     if [ "$service_action" = print ]; then
         require_java_for_unit
+        read_current_start_command
         [ -z "$closes_event_ports" ] || has_port_guard ||
             { closes_event_ports='' && say "# This unit leaves the event ports open. Only \"node.sh service\" installs the script that closes them."; }
         print_unit "$(print_unit_name)"

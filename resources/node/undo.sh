@@ -132,7 +132,8 @@ remove_recorded_link() ( # PATH
 )
 
 undo_files() {
-    while recorded_paths=$(call_as_owner print_recorded_paths); do
+    while ask_owner print_recorded_paths; do
+        recorded_paths=$owner_output
         call_as_owner restore_last_backup || return
         [ -z "$become" ] || say "$recorded_paths" | grep '^/' | while IFS= read -r path; do
             remove_recorded_link "$path"
@@ -143,13 +144,11 @@ undo_files() {
 # Checks that the last deployment can be undone. Exits with an error if its files were edited since, and returns 1 if there is no
 # backup to restore.
 prepare_undo() {
-    [ -n "$undo_target" ] || undo_target=$(call_as_owner find_undo_target) || { say "$undo_target" && exit 2; }
-    undo_preview=$(call_as_owner list_restorable)
-    case $? in
-    0) return 1 ;;
-    1) [ -n "$keeps_folder" ] || prepare_move_back ;;
-    *) [ -z "$undo_preview" ] || say "$undo_preview" && exit 2 ;;
-    esac
+    [ -n "$undo_target" ] || { ask_owner find_undo_target && undo_target=$owner_output; }
+    ask_owner list_restorable
+    can_restore=$? undo_preview=$owner_output
+    [ "$can_restore" = 1 ] || return 1
+    [ -n "$keeps_folder" ] || prepare_move_back
 }
 
 run_undo() {

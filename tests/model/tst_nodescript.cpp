@@ -203,6 +203,33 @@ private slots:
         QVERIFY(readFile(record)->contains("\nserver=12:34\n"));
     }
 
+    void damaged_backup_ends_each_command_before_it_does_anything()
+    {
+        m_fixture->addFakeStartScript();
+        m_fixture->chownInstallationFolder(kDaemonUid);
+        VERIFY_EXIT(0, u"install"_s);
+        VERIFY_EXIT(0, u"start"_s);
+        const QString processFile = m_fixture->home + u"/wso2carbon.pid"_s;
+        const QString process = u"/proc/"_s + QString::fromLatin1(readFile(processFile)->trimmed());
+        const QDir backups(m_fixture->home + u"/das-setup-backup"_s);
+        QVERIFY(QFile::resize(backups.filePath(backups.entryList({u"*Z-*"_s}).first() + u"/list"_s),
+                              0));
+        const QString hostsOption = createHostsFile("127.0.0.1 localhost\n");
+        for (const QString &command :
+             {u"service --print"_s, u"start"_s, u"restart"_s, u"restart --install"_s,
+              u"restart --undo --to -"_s, u"stop --undo"_s, u"install"_s, u"install --check"_s,
+              u"undo"_s, u"undo --to -"_s}) {
+            VERIFY_EXIT(2, command.section(u' ', 0, 0),
+                        command.section(u' ', 1) + u' ' + hostsOption);
+            const QStringList lines = m_lastRun.output.trimmed().split(u'\n');
+            QVERIFY2(lines.size() == 1 && lines.first().endsWith("its list is empty"_L1),
+                     qPrintable(command + u": "_s + m_lastRun.output));
+            QVERIFY2(!readFile(process + u"/cmdline"_s).value_or(QByteArray()).isEmpty(),
+                     qPrintable(command));
+        }
+        VERIFY_EXIT(0, u"stop"_s);
+    }
+
     void pack_that_is_cut_off_between_two_files_is_refused()
     {
         QVERIFY(QFile::remove(m_fixture->home + u"/bin/version.txt"_s));
