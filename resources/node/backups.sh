@@ -34,7 +34,8 @@ make_link() { # LINK TARGET
         print_error "$1 exists, but is not a symbolic link to $2: remove it first"
         return 1
     fi
-    (umask 022 && mkdir -p -- "$(dirname -- "$1")" && ln -s -- "$2" "$1")
+    link_parent=$(existing_parent "$1")
+    (umask 022 && as_owner_of "$link_parent" mkdir -p -- "$(dirname -- "$1")" && as_owner_of "$link_parent" ln -s -n -- "$2" "$1")
 }
 
 # Creates or removes the symbolic links that are listed in the file $backup/link. The function runs as the owner of the installation

@@ -89,6 +89,8 @@ check_space() { # FOLDER
 check_missing_home() {
     if [ -z "$is_for_deployment" ]; then
         failed "%1 does not contain the product: unpack the product pack there" "$home"
+    elif ! can_give_home_away; then
+        print_result failed "$owner_problem"
     elif can_create_home; then
         check_space "$parent_folder"
     elif [ "$user" = 0 ]; then

@@ -35,6 +35,20 @@ call_as_owner() { # FUNCTION [ARGUMENT...]
     if [ -z "$become" ]; then ("$@"); else run_in_new_shell "$owner" "$become" "$@"; fi
 }
 
+# Runs a command as the owner of FOLDER.
+as_owner_of() ( # FOLDER COMMAND...
+    home=$1
+    shift
+    [ "$user" != 0 ] || find_owner
+    as_owner "$@"
+)
+
+# Runs a command that changes the entries of FOLDER, which is outside the installation folder. The owner of the installation folder
+# runs it if that user may write there, and could therefore plant a link. Otherwise, the owner of FOLDER runs it.
+as_writer_of() { # FOLDER COMMAND...
+    if as_owner test -w "$1"; then shift && as_owner "$@"; else as_owner_of "$@"; fi
+}
+
 # Calls FUNCTION like call_as_owner, sets `owner_output` to its output, and returns its status, which is 0 or 1. If FUNCTION refuses or
 # fails, this script ends too. Use this function instead of $(...), in which a refusal would end only the subshell.
 ask_owner() { # FUNCTION [ARGUMENT...]
@@ -43,6 +57,11 @@ ask_owner() { # FUNCTION [ARGUMENT...]
     [ "$owner_status" != 1 ] || return 1
     [ -z "$owner_output" ] || say "$owner_output"
     exit $((owner_status == 2 ? 2 : 3))
+}
+
+# Succeeds if TEXT has only digits. Root calculates with the output of a process of the owner only after this test.
+is_number() { # TEXT
+    [ -n "$1" ] && [ "$1" = "${1#*[!0-9]}" ]
 }
 
 find_hash_command() {
@@ -129,7 +148,7 @@ is_home_incomplete() {
 }
 
 refuse_closed_folder() {
-    [ "$user" = 0 ] || refuse "$folder_argument cannot be opened: run this as its owner or as root"
+    [ "$user" = 0 ] || refuse "$folder_argument cannot be opened: run this as its owner"
     refuse "root may not open $folder_argument, which is usual on NFS: sign in as the owner of that folder, and run the servers as that user"
 }
 
@@ -145,6 +164,8 @@ locate_folder() {
     resolved=$(CDPATH='' cd -- "$folder_argument" && pwd -P) || refuse_closed_folder
     set_home "$resolved"
     find_owner
+    [ "$user:$owner" != 0:0 ] || [ "$home" = "$folder_argument" ] || is_folder_of_root "$folder_argument" ||
+        refuse_redirected_path "$folder_argument"
     find_product
 }
 

@@ -15,7 +15,9 @@ leader_log_pattern='Checking for leader of the Group : __ANALYTICS|My Analytics 
 task_log_pattern='Waiting for [0-9]+ .* task executor nodes|All task servers activated'
 
 print_log_size() {
-    as_owner stat -L -c %s -- "$log_file" 2>/dev/null || say 0
+    log_size=$(as_owner stat -L -c %s -- "$log_file" 2>/dev/null)
+    is_number "$log_size" || log_size=0
+    say "$log_size"
 }
 
 # Prints what the server has logged since the byte offset `log_offset`.
@@ -32,14 +34,19 @@ show_log_end() {
     print_new_log | grep -a -v '^[[:space:]]*at ' | tail -n 60 | cut -c 1-500 | sed "s/^/${porcelain:+log=}/"
 }
 
+# Ends a server that an earlier version has started as root, unless its unit has ended it already. The owner could make another
+# installation's server look like this one with a symbolic link, so the server's folder must be a real one.
+kill_server_of_other_user() { # PROCESS
+    [ ! -d "/proc/$1" ] || [ "$(cd -- "$server_home" && pwd -P)" != "$server_home" ] || kill "$1"
+}
+
 # Stops the server's units, and every server that runs outside them. Waits until all have ended.
 stop_server() {
     servers=$(print_servers)
     [ -n "$servers" ] || is_any_unit_busy || return 0
     stop_units || return 1
     for server in $servers; do
-        # A server of an earlier version may run as root. The unit may have ended the server already.
-        is_stopped_by_unit "$server" || as_owner kill "$server" 2>/dev/null || [ ! -d "/proc/$server" ] || kill "$server"
+        is_stopped_by_unit "$server" || as_owner kill "$server" 2>/dev/null || kill_server_of_other_user "$server"
     done
     report changed yes
     deadline=$(($(date +%s) + timeout))
@@ -80,7 +87,7 @@ start_server() {
     if [ -n "$(server_process)" ]; then
         # shellcheck disable=SC2016 # The text is for awk.
         log_offset=$(as_owner awk '/Starting WSO2 Carbon/ { at = sum + 0 } { sum += length($0) + 1 } END { print at }' "$log_file" 2>/dev/null)
-        [ -n "$log_offset" ] || return 0 # The server has been running since before the log was rotated.
+        is_number "$log_offset" || { log_offset='' && return 0; } # The server has been running since before the log was rotated.
     else
         mark_log_end
         as_owner rm -f -- "$server_home/wso2carbon.pid" # The launcher starts nothing while any process has the number in this file.

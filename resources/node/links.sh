@@ -28,6 +28,8 @@ inspect_link() { # LINK KIND
             link_advice=$(format_message "%1 exists, but Spark needs a symbolic link to %2 there: move it to another place, or give all analyzers the same installation folder" "$1" "$link_target")
     elif [ ! -d "$link_parent" ] || [ ! -x "$link_parent" ]; then
         link_advice=$(format_message "Spark needs the symbolic link %1, but %2 cannot open %3 as a folder: correct that first" "$1" "$(id -un)" "$link_parent")
+    elif [ "$user" = 0 ] && [ "$(stat -L -c %u -- "$link_parent")" = 0 ] && ! is_folder_of_root "$link_parent"; then
+        link_advice=$(format_message "Spark needs the symbolic link %1, but another user can change where %2 leads: create the link yourself" "$1" "$link_parent")
     elif [ ! -w "$link_parent" ] && [ "$user" = 0 ]; then
         link_advice=$(format_message "Spark needs the symbolic link %1, but root cannot write in %2: make that folder writable" "$1" "$link_parent")
     else

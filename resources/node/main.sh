@@ -17,6 +17,8 @@ Commands:
   undo       Restores the files as they were before the last deployment.
   service    Makes the server a systemd service. Only root can do this.
 
+Root must run only a copy of this script that root has unzipped, because the server's user can change the one in DAS_HOME.
+
 Options:
   --check          With install, undo or service: only reports whether there is something to do.
   --yes            Does not ask for confirmation.

@@ -168,6 +168,7 @@ verify_move() {
     each_link verify_link_is_writable
     verify_units_follow_move || exit
     needed=$(call_as_owner print_data_megabytes) free=$(print_free_megabytes "$next_parent")
+    is_number "$needed" || needed=0
     [ "$free" -gt "$needed" ] || refuse "$(format_message "%1 has %2 MB free, but the copy of the index needs %3 MB: free some disk space" "$next_parent" "$free" "$needed")"
 }
 
@@ -182,7 +183,7 @@ check_move() {
 prepare_move() {
     next_home=$planned_home
     verify_move
-    [ -z "$is_planned_missing" ] || (folder_argument=$next_home wanted_owner=$account run_id='' && locate_folder && unpack_home) || exit
+    [ -z "$is_planned_missing" ] || (wanted_owner=$account run_id='' && locate_folder && unpack_home) || exit
     next_home=$(CDPATH='' cd -- "$next_home" && pwd -P) || exit 2
 }
 
@@ -435,7 +436,7 @@ retarget_link() { # LINK KIND
     is_link_into_home "$1" || return 0
     link_target=$next_home
     [ "$2" = home ] || link_target=$next_home${server_home#"$home"}
-    if as_owner test -w "$(existing_parent "$1")"; then as_owner ln -s -f -n -- "$link_target" "$1"; else ln -s -f -n -- "$link_target" "$1"; fi
+    as_writer_of "$(existing_parent "$1")" ln -s -f -n -- "$link_target" "$1"
 }
 
 # Makes the own unit start the server from the new installation folder. Only its paths change, so it keeps its Java and its options.

@@ -6,14 +6,6 @@
 # das-setup-backup/unpacked-by identifies the last attempt to unpack the pack.
 # das-setup-backup/deleting exists while the folder is being deleted again.
 
-# Runs a command as the owner of FOLDER.
-as_owner_of() ( # FOLDER COMMAND...
-    home=$1
-    shift
-    [ "$user" != 0 ] || find_owner
-    as_owner "$@"
-)
-
 # Sets `parent_folder` to the missing installation folder if it exists, or else to the nearest folder above it. Succeeds if the
 # product can be unpacked there. Root works as the owner of that folder, and may itself lack the permission on a network file system.
 can_create_home() {
@@ -22,6 +14,38 @@ can_create_home() {
     [ $? != 2 ] || exit 2 # as_owner_of has refused in its subshell.
     return 1
 }
+
+# Succeeds if root must change the owner of the installation folder to the user that --owner names. `owner` must be the folder's
+# present owner, or the user who creates it.
+needs_other_owner() {
+    [ "$user" = 0 ] && [ -n "$wanted_owner" ] && [ "$(id -u -- "$wanted_owner")" != "$owner" ]
+}
+
+# Fails and sets `owner_problem` if root would have to give away an existing folder that another user could have put there.
+can_give_home_away() {
+    [ -d "$home" ] && needs_other_owner && ! is_path_fixed_by_root "$folder_argument" || return 0
+    owner_problem=$(format_message "root does not give %1 to %2, because another user can change that path: remove the empty folder, or change its owner yourself" "$folder_argument" "$wanted_owner")
+    return 1
+}
+
+give_away() { # FOLDER
+    chown -h -- "$wanted_owner:$(id -g -- "$wanted_owner")" "$1"
+}
+
+# Creates the missing installation folder as the owner of `parent_folder`. Root gives the new folder away only from inside it, and
+# only if it was not replaced with a link in the meantime.
+make_home_folder() (
+    umask 022
+    new_home=$home home=$parent_folder
+    [ "$user" != 0 ] || find_owner
+    if needs_other_owner; then
+        find_parent "$new_home"
+        as_owner mkdir -p -- "$parent" && CDPATH='' cd -P -- "$parent" && new_home=${PWD%/}/${new_home##*/} &&
+            as_owner mkdir -- "./${new_home##*/}" && cd -P "./${new_home##*/}" && [ "$PWD" = "$new_home" ] && give_away .
+    else
+        as_owner mkdir -p -- "$new_home"
+    fi
+)
 
 # Creates the installation folder if necessary, and sets `created_folders` to the new folders, innermost first.
 create_home() {
@@ -32,9 +56,11 @@ create_home() {
         created_folders=$created_folders$folder$newline
         find_parent "$folder" && folder=$parent
     done
-    (umask 022 && as_owner_of "$parent_folder" mkdir -p -- "$home") || refuse "$home cannot be created: check the permissions of $parent_folder"
-    if [ "$user" = 0 ] && [ -n "$wanted_owner" ]; then
-        chown -h -- "$wanted_owner:$(id -g -- "$wanted_owner")" "$home" || exit 2
+    if [ -n "$created_folders" ]; then
+        make_home_folder || { [ $? != 2 ] || exit 2; refuse "$home cannot be created: check the permissions of $parent_folder"; }
+    elif needs_other_owner; then
+        can_give_home_away || refuse "$owner_problem"
+        give_away "$folder_argument/." || exit 2
     fi
     locate_folder
 }
@@ -122,7 +148,7 @@ remove_unpacked_home() {
     created_folders=$(as_owner sed 1d "$backups/unpacked")
     call_as_owner delete_unchanged_pack && kept_folder='' || kept_folder=$home.$removal_time
     if [ -n "$kept_folder" ]; then
-        if [ -z "$created_folders" ] || ! as_owner_of "${home%/*}/" mv -- "$home" "$kept_folder"; then
+        if [ -z "$created_folders" ] || ! as_writer_of "${home%/*}/" mv -- "$home" "$kept_folder"; then
             kept_folder=$home/das-setup-removed.$removal_time
             call_as_owner move_contents_to "$kept_folder" || return 1
         fi

@@ -1,9 +1,10 @@
 # The command "service": makes the server a systemd service, so that it starts at boot and after a crash. A running server is left
 # alone. These functions write only the unit that units.sh finds as `own_unit`.
 
-# Escapes TEXT for a unit file, in which % starts a specifier.
+# Escapes TEXT for a unit file, in which % starts a specifier. Control characters become spaces, because the server's user can
+# choose some of the values.
 unit_text() { # TEXT
-    printf '%s' "$1" | tr '\n' ' ' | sed 's/%/%%/g'
+    printf '%s' "$1" | tr '\001-\037' ' ' | sed 's/%/%%/g'
 }
 
 unit_word() { # TEXT
@@ -165,11 +166,20 @@ require_java_for_unit() {
     [ -x "$java_home/bin/java" ] || refuse "Java is missing in JAVA_HOME ($java_home): run the command again with JAVA_HOME=FOLDER before \"sh\", where FOLDER is the server's JDK"
 }
 
+# Prints how root runs the command "service" from a copy of this script that the server's user cannot change.
+explain_root_script() {
+    [ "$service_action" = remove ] && service_option=' --remove' || service_option=
+    printf '%s' "Root must run its own copy of this script, from the node's bundle: " \
+        "sudo unzip -qoj '$node.zip' '*das-setup/node.sh' -d /root/$service && sudo sh /root/$service/node.sh service$service_option '$home'"
+}
+
 require_root_for_unit() {
     [ -z "$is_check_only" ] || exit 1
-    [ "$user" = 0 ] || refuse "only root may do this: run it with sudo"
-    if [ -n "$become" ] && [ -f "$0" ] && as_owner test -w "$0"; then
-        refuse "$account can change $0, so root must not run it: unzip the bundle as root, and run the script from there"
+    [ "$user" = 0 ] || refuse "only root may do this. $(explain_root_script)"
+    find_parent "$0"
+    # shellcheck disable=SC2166 # A single call of test saves a change of the user.
+    if [ -n "$become" ] && [ -f "$0" ] && as_owner test -w "$0" -o -w "$parent"; then
+        refuse "$account can change $0. $(explain_root_script)"
     fi
 }
 

@@ -122,11 +122,14 @@ print_recorded_paths() {
 
 # Runs as root, and removes PATH if it is a symbolic link into this installation folder. Also removes the empty parent folders
 # that the deployment created for it. The function enters each folder and uses relative names, so that an unprivileged user cannot
-# redirect the removal by swapping a folder in the path.
+# redirect the removal by swapping a folder in the path. The owner of the installation folder can edit the list of paths, so a
+# folder in which that user could have planted the link stays.
 remove_recorded_link() ( # PATH
     folder=$(dirname -- "$1")
     CDPATH='' cd -P -- "$folder" 2>/dev/null && is_link_into_home "./${1##*/}" && rm -f -- "./${1##*/}" || exit 0
-    while say "$recorded_paths" | grep -q -x -F -e "$folder" && cd -P .. && rmdir -- "./${folder##*/}" 2>/dev/null; do
+    # shellcheck disable=SC3013 # Every current shell has -ef.
+    while say "$recorded_paths" | grep -q -x -F -e "$folder" && [ "../${folder##*/}" -ef . ] && ! as_owner test -w . &&
+        cd -P .. && rmdir -- "./${folder##*/}" 2>/dev/null; do
         folder=$(dirname -- "$folder")
     done
 )

@@ -192,7 +192,7 @@ explain_logout() {
 require_server_outlasts_session() {
     would_end_at_logout || return 0
     [ -z "$is_for_deployment" ] || refuse "$(explain_logout)"
-    note "The server will end when you log out, because $(print_logout_problem). Root can create one with \"node.sh service\"."
+    note "The server will end when you log out, because $(print_logout_problem). To learn how root creates one, run \"node.sh service\"."
 }
 
 # Warns of the options of the node's start command that the server's unit lacks.

@@ -291,6 +291,10 @@ private:
 
     void user_who_may_not_use_the_unit_is_told_the_command()
     {
+        const QString advice = shell(kAsOwner + u"$node service --remove \"$0\""_s, 2);
+        QVERIFY2(advice.contains(u"sudo unzip -qoj '%1.zip'"_s.arg(m_node.id)) &&
+                     advice.contains(u"sudo sh /root/%1/node.sh"_s.arg(serviceName(m_node))),
+                 qPrintable(advice));
         const QString server = serverProcessId();
         for (const QString &command : {u"restart"_s, u"stop"_s}) {
             const QString output = shell(kAsOwner + u"$node %1 \"$0\""_s.arg(command), 2);
