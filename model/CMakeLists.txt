@@ -221,6 +221,7 @@ set(sources
     deploy/outcome.cpp
     deploy/pendingchanges.cpp
     deploy/progressmarks.cpp
+    deploy/resumption.cpp
     deploy/review.cpp
     deploy/reviewphases.cpp
     deploy/reviewtexts.cpp

@@ -133,7 +133,10 @@ void printHistory(const DeploymentInput &work, CommandContext &context)
             context.print(u"    "_s + line);
     }
     context.printJsonItems();
-    if (!reportFailedNodes(*result, context) && result->history.isEmpty())
+    if (result->hasInterruptedUndo)
+        context.printMessage(result->warning);
+    if (!reportFailedNodes(*result, context) && result->history.isEmpty() &&
+        !result->hasInterruptedUndo)
         context.printMessage(Text::tr("No deployment to undo"));
 }
 
@@ -216,8 +219,8 @@ Command undoCommand()
     return {u"undo"_s,
             Text::tr("Undoes the last deployment"),
             Text::tr("It shows what will change. Over SSH, it asks first. Run it again to undo the "
-                     "deployment "
-                     "before. If files were edited since, it changes nothing. The options --force "
+                     "deployment before. After an interruption, it only finishes the interrupted "
+                     "undo. If files were edited since, it changes nothing. The options --force "
                      "and --remove-restored are for folders on this computer. Exit code 1: a node "
                      "failed or is not working afterwards, or files were edited."),
             {u"das-setup undo orders.dasplan"_s, u"das-setup undo orders.dasplan --local"_s,

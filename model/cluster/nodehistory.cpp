@@ -14,6 +14,9 @@ namespace {
 
 using Record = QList<KeyValueLine>;
 
+/// The words for the values of OperationRecord::ServerGoal in the history.
+const QStringList kServerGoalWords{u"unchanged"_s, u"running"_s, u"stopped"_s};
+
 KeyValueLine splitKeyValue(const QString &line)
 {
     return {line.section(u'=', 0, 0), line.section(u'=', 1)};
@@ -106,6 +109,19 @@ void addHistoryEntry(const Record &entry, NodeHistory &history)
     }
 }
 
+void addOperationLine(const KeyValueLine &line, NodeHistory &history)
+{
+    const QStringList fields = line.value.split(u'\t');
+    const qsizetype goal = kServerGoalWords.indexOf(fields.value(5));
+    if (line.key == "begun"_L1 && goal >= 0)
+        history.operations[fields[0]] = {fields[1], fields[2], fields[3], fields[4],
+                                         OperationRecord::ServerGoal(goal)};
+    else if (line.key == "ended"_L1 && history.operations.contains(fields[0]))
+        history.operations[fields[0]].endingRun = fields.value(1);
+    else if (line.key == "finished"_L1)
+        history.operations.clear();
+}
+
 /// A backup as listed in the output of `node.sh inspect`.
 struct BackupFromStatusOutput {
     AppliedBackup backup;
@@ -192,6 +208,12 @@ QString KnownNode::toHistoryRecord() const
     return id + u'\t' + address + u'\t' + home;
 }
 
+QString OperationRecord::toHistoryRecord() const
+{
+    return QStringList{id, lastBackup, server, restoreTo, kServerGoalWords[qsizetype(serverGoal)]}
+        .join(u'\t');
+}
+
 bool hasDeployedKeystore(const QList<AppliedBackup> &backups)
 {
     const auto isKeystore = [](const BackupFileRecord &file) {
@@ -254,15 +276,16 @@ QStringList valuesForKey(const QList<KeyValueLine> &lines, QLatin1StringView key
 
 NodeHistory readNodeHistory(const QList<KeyValueLine> &lines, const NodeIdentity &identity)
 {
+    NodeHistory history;
     QList<Record> entries;
     for (const QString &text : valuesForKey(lines, "history"_L1)) {
         const KeyValueLine line = splitKeyValue(text);
+        addOperationLine(line, history);
         if (line.key == "own"_L1)
             entries.append(Record{line});
         else if (!entries.isEmpty())
             entries.last().append(line);
     }
-    NodeHistory history;
     for (const Record &entry : historyEntriesOfNode(entries, identity))
         addHistoryEntry(entry, history);
     for (const BackupFromStatusOutput &reported : parseBackupsFromStatusOutput(lines))

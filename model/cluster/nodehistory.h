@@ -86,6 +86,25 @@ struct AppliedBackup {
 /// Returns true if one of the deployments that made `backups` has installed a keystore.
 bool hasDeployedKeystore(const QList<AppliedBackup> &backups);
 
+/// What an undo or a restart has recorded on a node before its first change. Neither operation can
+/// see from the files alone how far it has come, so its repetition reads these records.
+struct OperationRecord {
+    /// The state in which the operation leaves the node's server.
+    enum class ServerGoal : quint8 { Unchanged, Running, Stopped };
+
+    QString id;              ///< The ID of the run that has begun the operation on all nodes.
+    QString lastBackup = {}; ///< NodeHistory::lastBackupName() at that time.
+    QString server = {};     ///< The ID of the server process at that time, or an empty string.
+    /// The newest backup that stays in effect, or "-" for none. Empty if the files do not change.
+    QString restoreTo = {};
+    ServerGoal serverGoal = ServerGoal::Unchanged;
+    QString endingRun = {}; ///< The ID of the run that has ended the operation, or an empty string.
+
+    /// Returns the fields except `endingRun`, separated by tabs, as the history stores them.
+    QString toHistoryRecord() const;
+    bool operator==(const OperationRecord &) const = default;
+};
+
 /// The history of earlier deployments, as stored on one node. The file format is documented in
 /// resources/node/history.sh.
 struct NodeHistory {
@@ -107,6 +126,8 @@ struct NodeHistory {
     bool lastDeploymentChangedPassword = false;
     /// True if part of the deployment history on the node cannot be parsed.
     bool isDamaged = false;
+    /// The last "undo" and the last "restart", by these names. A finished deployment discards both.
+    QHash<QString, OperationRecord> operations = {};
 
     /// Returns the name of the last applied backup, or "-" if there is none.
     QString lastBackupName() const;

@@ -134,6 +134,25 @@ QStringList lockArguments(DeploymentRun &run, const QString &node)
     return arguments;
 }
 
+/// Returns the option with which `node` records the beginning of an undo or a restart. A run that
+/// finishes an interrupted one keeps its records.
+QStringList beginOperationArguments(const DeploymentRun &run, const QString &node)
+{
+    const QString operation = operationName(run.options.kind);
+    if (operation.isEmpty() || run.schedule.resumesOperation)
+        return {};
+    const NodeState &state = *run.clusterStateWhenScheduled.find(node);
+    OperationRecord record{run.identity.id(), state.history.lastBackupName(), state.server};
+    record.serverGoal = serverGoalOf(run.schedule, node);
+    for (const StepBatch &batch : run.schedule.batches) {
+        for (const NodeStep &step : batch) {
+            if (step.node == node && record.restoreTo.isEmpty())
+                record.restoreTo = backupNameToRestoreTo(step.action);
+        }
+    }
+    return {u"--operation"_s, u"begun=%1\t%2"_s.arg(operation, record.toHistoryRecord())};
+}
+
 NodeCommandLine commandForStep(DeploymentRun &run, const QString &node,
                                const NodeActionDetails &details)
 {
@@ -203,8 +222,11 @@ QList<NodeOutput> runStepsInParallel(DeploymentRun &run, const StepBatch &batch)
 {
     run.showActivity(nodesOfBatch(batch), actionDetails(batch.first()).activity);
     QList<NodeCommandLine> steps;
-    for (const NodeStep &step : batch)
+    for (const NodeStep &step : batch) {
         steps.append(commandForStep(run, step.node, actionDetails(step)));
+        if (std::holds_alternative<LockNode>(step.action))
+            steps.last().arguments += beginOperationArguments(run, step.node);
+    }
     QStringList partners;
     for (const QString &node : failoverNodesOf(batch.first()))
         partners.append(run.inspector.node(node).endpoint());
@@ -537,6 +559,18 @@ QStringList deploymentHistoryArguments(const DeploymentRun &run)
     return arguments;
 }
 
+/// Returns the options with which a node records that the run has ended. An undo in folders may
+/// have no plan, so it cannot add an entry that names the cluster.
+QStringList finishingArguments(const DeploymentRun &run)
+{
+    QStringList arguments;
+    if (run.options.kind == DeploymentKind::Deploy || (run.isUndo() && !run.isFilesOnly()))
+        arguments = deploymentHistoryArguments(run);
+    if (const QString operation = operationName(run.options.kind); !operation.isEmpty())
+        arguments += {u"--operation"_s, u"ended=%1\t%2"_s.arg(operation, run.identity.id())};
+    return arguments;
+}
+
 } // namespace
 
 NodeFailure notInClusterFailure(const QString &member)
@@ -550,7 +584,7 @@ void rejoinDroppedIndexers(DeploymentRun &run, const QStringList &observerNodes)
 {
     constexpr int kMaxIndexerRestarts = 2;
     QHash<QString, int> restartCounts;
-    while (run.canContinue()) {
+    while (run.result.status == DeploymentResult::Status::Done) {
         const QString indexer = findIndexerMissingFromCluster(run, observerNodes);
         if (indexer.isEmpty())
             break;
@@ -558,6 +592,10 @@ void rejoinDroppedIndexers(DeploymentRun &run, const QStringList &observerNodes)
         if (run.options.kind == DeploymentKind::Start &&
             run.clusterStateWhenScheduled.find(indexer)->isRunning())
             break;
+        if (run.stopRequest() != StopRequest::None) {
+            run.result.status = DeploymentResult::Status::Stopped;
+            break;
+        }
         if (++restartCounts[indexer] > kMaxIndexerRestarts) {
             run.fail(indexer, {Text::tr("It is still not in the group of indexers after two "
                                         "restarts, so searches may miss events"),
@@ -582,29 +620,29 @@ void runBatches(DeploymentRun &run)
         if (std::holds_alternative<RestartServer>(batch.first().action))
             rejoinDroppedIndexers(run, nodesOfBatch(batch));
     }
+    if (run.schedule.resumesOperation && !run.isFilesOnly())
+        rejoinDroppedIndexers(run, run.nodeIds());
 }
 
-void unlockNodes(DeploymentRun &run, bool isFinished)
+QMap<QString, NodeFailure> unlockNodes(DeploymentRun &run, bool isFinished)
 {
-    QStringList nodes = run.lockedNodes;
-    nodes.removeIf([&run](const QString &node) { return run.unreachableNodes.contains(node); });
-    if (nodes.isEmpty() || run.stopRequest() == StopRequest::Now)
-        return;
     const NodeActionDetails unlockAction{
-        QStringList{u"unlock"_s} + (isFinished ? deploymentHistoryArguments(run) : QStringList()),
-        {}};
+        QStringList{u"unlock"_s} + (isFinished ? finishingArguments(run) : QStringList()), {}};
+    QMap<QString, NodeFailure> failures;
     QList<NodeCommandLine> steps;
-    for (const QString &node : std::as_const(nodes))
-        steps.append(commandForStep(run, node, unlockAction));
-    const QList<NodeOutput> outputs = runCommands(run, steps);
-    bool areNodesStillLocked = nodes.size() != run.lockedNodes.size();
-    for (qsizetype i = 0; i < nodes.size(); ++i) {
-        const std::optional<NodeFailure> &failure = outputs[i].failure;
-        areNodesStillLocked = areNodesStillLocked || failure.has_value();
-        if (failure && isFinished)
-            run.fail(nodes[i], *failure);
+    for (const QString &node : QStringList(run.lockedNodes)) {
+        if (run.unreachableNodes.contains(node) || run.stopRequest() == StopRequest::Now)
+            failures.insert(node, {Text::tr("It is still locked")});
+        else
+            steps.append(commandForStep(run, node, unlockAction));
     }
-    run.identity.setHoldsLocks(areNodesStillLocked);
+    const QList<NodeOutput> outputs = runCommands(run, steps);
+    for (qsizetype i = 0; i < steps.size(); ++i) {
+        if (const std::optional<NodeFailure> &failure = outputs[i].failure)
+            failures.insert(steps[i].node, *failure);
+    }
+    run.identity.setHoldsLocks(!failures.isEmpty());
+    return failures;
 }
 
 } // namespace das

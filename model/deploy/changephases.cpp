@@ -15,15 +15,10 @@ namespace {
 /// Returns true if the server of `node` should be running after an undo.
 bool shouldRunAfterUndo(const DeploymentRun &run, const QString &node)
 {
+    using enum OperationRecord::ServerGoal;
     const NodeState *before = run.clusterStateWhenScheduled.find(node);
-    bool shouldRun = before != nullptr && before->isRunning();
-    for (const StepBatch &batch : run.schedule.batches) {
-        for (const NodeStep &step : batch) {
-            if (step.node == node && !std::holds_alternative<LockNode>(step.action))
-                shouldRun = !std::holds_alternative<RemoveNode>(step.action);
-        }
-    }
-    return shouldRun;
+    const OperationRecord::ServerGoal goal = serverGoalOf(run.schedule, node);
+    return goal == Unchanged ? before != nullptr && before->isRunning() : goal == Running;
 }
 
 /// Returns true if `pending` writes another database password into files that have one already.
@@ -89,6 +84,8 @@ Result<> changeNodes(DeploymentRun &run)
         run.pack = *pack;
     }
     runBatches(run);
+    run.hasMadeAllChanges =
+        !run.schedule.batches.isEmpty() && run.result.status == DeploymentResult::Status::Done;
     return {};
 }
 
@@ -144,8 +141,22 @@ Result<> checkClusterAfterDeployment(DeploymentRun &run)
 Result<> recordDeploymentAndUnlockNodes(DeploymentRun &run)
 {
     run.hasReleasedLocks = true;
-    unlockNodes(run, true);
+    const QMap<QString, NodeFailure> failures = unlockNodes(run, true);
+    for (const auto &[node, failure] : failures.asKeyValueRange())
+        run.fail(node, failure);
     return {};
+}
+
+Result<> finishUndo(DeploymentRun &run)
+{
+    run.hasReleasedLocks = true;
+    if (const QStringList nodes = unlockNodes(run, true).keys(); !nodes.isEmpty())
+        run.result.warning = QString(run.result.warning + u' ' +
+                                     Text::tr("The end of the undo could not be recorded on %1, so "
+                                              "the next undo only finishes this one.")
+                                         .arg(nodes.join(u", "_s)))
+                                 .trimmed();
+    return judgeDiagnosis(run);
 }
 
 Result<> updateSnapshotFiles(DeploymentRun &run)

@@ -55,10 +55,9 @@ QList<Phase> undoPhases()
             {kCheckingHosts, checkFirewalls},
             {kReviewing, reviewChanges},
             {kConfiguring, changeNodes},
-            {kRecording, recordDeploymentAndUnlockNodes},
             {kUpdatingSnapshots, updateSnapshotFiles},
             {kCheckingCluster, diagnoseRestoredServers},
-            {kCheckingCluster, judgeDiagnosis}};
+            {kRecording, finishUndo}};
 }
 
 QList<Phase> folderDryRunPhases()
@@ -80,7 +79,7 @@ QList<Phase> folderUndoPhases()
     return {{kInspecting, inspectFolders},    {kInspecting, requireIntactHistory},
             {kComparing, scheduleFolderUndo}, {kComparing, checkHosts},
             {kComparing, readFilesToRestore}, {kReviewing, reviewChanges},
-            {kConfiguring, changeNodes}};
+            {kConfiguring, changeNodes},      {kRecording, finishUndo}};
 }
 
 QList<Phase> serverPhases()
@@ -115,6 +114,14 @@ QList<Phase> phasesOf(const DeploymentOptions &options)
         break;
     }
     return options.isLocal ? folderDeploymentPhases() : deploymentPhases();
+}
+
+/// Returns true for a restart that was not interrupted. After a failure, the user corrects
+/// something, and the next restart must include all servers again.
+bool hasRestartEnded(const DeploymentRun &run)
+{
+    return run.options.kind == DeploymentKind::Restart && run.unreachableNodes.isEmpty() &&
+           run.result.status != DeploymentResult::Status::Stopped;
 }
 
 Result<> runPhases(DeploymentRun &run)
@@ -156,7 +163,7 @@ Result<DeploymentResult> deploy(const DeploymentInput &work, const DeploymentOpt
     // A failure to release the locks can be ignored, because the next run from this computer takes
     // over any lock that remains.
     if (!run.hasReleasedLocks)
-        unlockNodes(run, false);
+        unlockNodes(run, hasRestartEnded(run));
     if (!options.selectedNode.isEmpty()) // The other nodes were only locked and observed.
         run.result.nodes.removeIf([&options](const NodeProgress &node) {
             return node.node != options.selectedNode && !node.hasFailed && node.message.isEmpty();

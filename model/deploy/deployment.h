@@ -115,6 +115,9 @@ struct DeploymentResult {
     std::optional<Review> review = {}; ///< Set if the run has come as far as its review.
     /// The deployments that are in effect, oldest first. Only DeploymentKind::History sets them.
     QList<PastDeployment> history = {};
+    /// True if the next undo only finishes an interrupted one. Only DeploymentKind::History sets
+    /// it.
+    bool hasInterruptedUndo = false;
     Outcome outcome = {}; ///< The result in words. It is set when the run has ended.
 
     /// Returns the name of the first node that has failed, the cause and the advice, or an empty
@@ -124,7 +127,7 @@ struct DeploymentResult {
 
 /// Deploys the plan to the nodes. Depending on `options.kind`, it can instead check the nodes,
 /// perform a dry run, undo the last deployment, or start and stop servers. To resume a failed or
-/// stopped deployment, call it again.
+/// stopped run, call it again. The repetition of an undo or a restart only finishes it.
 ///
 /// Problems with a node are reported in the result. The function itself fails for problems on this
 /// computer, such as an unreadable product pack.

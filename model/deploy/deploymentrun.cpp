@@ -27,7 +27,8 @@ QStringList DeploymentRun::nodeIds() const
 
 bool DeploymentRun::canContinue()
 {
-    if (result.status == DeploymentResult::Status::Done && stopRequest() != StopRequest::None)
+    if (result.status == DeploymentResult::Status::Done &&
+        stopRequest() >= (hasMadeAllChanges ? StopRequest::Now : StopRequest::AfterStep))
         result.status = DeploymentResult::Status::Stopped;
     return result.status == DeploymentResult::Status::Done;
 }

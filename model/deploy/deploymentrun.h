@@ -20,9 +20,9 @@ struct DeploymentRun {
 
     DeploymentInput work;
     const DeploymentOptions &options;
-    RunFolder folder; ///< The place for the snapshots that are taken during the run.
+    RunFolder folder;     ///< The place for the snapshots that are taken during the run.
+    RunIdentity identity; ///< It outlives the connections, so that it covers the whole run.
     ClusterInspector inspector;
-    RunIdentity identity;
     QStringList skippedNodes = options.skippedNodes; ///< The nodes that take no part in the run.
 
     /// The state of the nodes at the time when the deployment's steps were planned.
@@ -42,6 +42,7 @@ struct DeploymentRun {
     std::optional<InputStream> pack; ///< The product pack, if a node needs it.
     QStringList lockedNodes;         ///< The nodes on which this run has tried to take the lock.
     QStringList unreachableNodes;
+    bool hasMadeAllChanges = false; ///< True once the last step of the schedule has succeeded.
     bool hasReleasedLocks = false;
     /// The receivers whose hosts can close the event ports. Empty without the consent of the user.
     QStringList guardedReceivers;
@@ -74,6 +75,7 @@ struct DeploymentRun {
     /// Returns the IDs of the plan's nodes that are not skipped.
     QStringList nodeIds() const;
     /// Returns true if no node has failed, and the user has neither declined nor stopped the run.
+    /// A request to stop after the current step has no effect once the last step is done.
     bool canContinue();
     StopRequest stopRequest() const;
     /// Returns the option with which node.sh also restores edited files, if the user wants that.
@@ -119,7 +121,8 @@ void rejoinDroppedIndexers(DeploymentRun &run, const QStringList &observerNodes)
 void runBatches(DeploymentRun &run);
 
 /// Releases the lock on all nodes that can be reached. If `isFinished` is true, their history
-/// records that the deployment is complete.
-void unlockNodes(DeploymentRun &run, bool isFinished);
+/// records that the deployment, the undo or the restart has ended. Returns the failure of each node
+/// that may still be locked, by node ID.
+QMap<QString, NodeFailure> unlockNodes(DeploymentRun &run, bool isFinished);
 
 } // namespace das

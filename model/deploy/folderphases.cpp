@@ -194,15 +194,18 @@ Result<> installInFolders(DeploymentRun &run)
 
 Result<> scheduleFolderUndo(DeploymentRun &run)
 {
+    const OperationRecords interrupted = findInterruptedOperation(run.state, DeploymentKind::Undo);
     for (const NodeState &node : std::as_const(run.state.nodes)) {
-        // Nothing may change in a folder that the user has not named.
-        if (!node.currentHome.isEmpty())
+        // A new undo may change nothing in a folder that the user has not named.
+        if (!node.currentHome.isEmpty() && !interrupted.contains(node.node))
             run.fail(node.node, {Text::tr("The node has moved to %1").arg(node.currentHome),
                                  Text::tr("To undo a deployment there, name that folder")});
     }
-    run.schedule = scheduleFileUndo(run.state);
-    for (const NodeStep &step : run.schedule.batches.value(0)) {
+    run.schedule = scheduleFileUndo(run.state, interrupted);
+    for (const NodeStep &step : run.schedule.batches.value(run.schedule.batches.size() - 1)) {
         const QString restoreTo = backupNameToRestoreTo(step.action);
+        if (restoreTo.isEmpty())
+            continue;
         QStringList &paths = run.progressForNode(step.node).details;
         for (const AppliedBackup &backup : run.state.find(step.node)->history.backups) {
             for (const BackupFileRecord &file :

@@ -54,9 +54,11 @@ Outcome outcomeOfBrokenCluster(const ClusterDiagnosis &diagnosis, DeploymentKind
 Outcome outcomeOfUndo(const DeploymentResult &result)
 {
     const int restoredCount = countNodesAt(result, DeploymentStep::Restored);
-    if (restoredCount == 0)
+    const bool wasResumed = result.review && result.review->resumesOperation;
+    if (restoredCount == 0 && !wasResumed)
         return {.headline = Text::tr("Nothing to restore")};
-    Outcome outcome{.headline = Text::tr("%n nodes restored", nullptr, restoredCount)};
+    Outcome outcome{.headline = wasResumed ? Text::tr("The interrupted undo is finished")
+                                           : Text::tr("%n nodes restored", nullptr, restoredCount)};
     if (!result.diagnosis.nodes.isEmpty())
         outcome.details.append(
             Text::tr("The servers that ran before the undone deployment are running."));

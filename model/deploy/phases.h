@@ -58,6 +58,10 @@ Result<> diagnoseCluster(DeploymentRun &run);
 Result<> checkClusterAfterDeployment(DeploymentRun &run);
 /// Appends the end of the deployment to the history of each node, and releases its lock.
 Result<> recordDeploymentAndUnlockNodes(DeploymentRun &run);
+/// Records the end of an undo, releases the locks, and judges the diagnosis. Nothing may follow
+/// this phase, because the next undo now goes back another deployment. A node that cannot record
+/// the end causes only a warning.
+Result<> finishUndo(DeploymentRun &run);
 /// Updates the plan's snapshot files (local copies of the nodes' configuration), which are out of
 /// date after a deployment. A failure is only a warning.
 Result<> updateSnapshotFiles(DeploymentRun &run);

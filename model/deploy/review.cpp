@@ -294,6 +294,9 @@ void addRestoredNode(Review &review, const DeploymentRun &run, const NodeStep &s
                      const QList<PastDeployment> &history)
 {
     const NodeState &state = *run.state.find(step.node);
+    if (review.resumesOperation &&
+        state.history.lastBackupName() == backupNameToRestoreTo(step.action))
+        return;
     NodeReview &node = review.filesByNode[step.node];
     node.files = run.restoredFiles.value(step.node);
     node.editedPaths = findEditedPaths(state);
@@ -316,6 +319,7 @@ Review reviewOfRun(const DeploymentRun &run)
 {
     Review review{.kind = run.options.kind,
                   .isFilesOnly = run.isFilesOnly(),
+                  .resumesOperation = run.schedule.resumesOperation,
                   .observedAt = run.state.nodes.value(0, {}).observedAt,
                   .nodes = run.result.nodes,
                   .notes = run.notes + describeReplacedDatabases(run),

@@ -33,7 +33,8 @@ struct NodeReview {
 /// The state of the nodes as it was observed, and what a run will do with them.
 struct Review {
     DeploymentKind kind = DeploymentKind::Deploy;
-    bool isFilesOnly = false; ///< True if the run only changes folders on this computer.
+    bool isFilesOnly = false;      ///< True if the run only changes folders on this computer.
+    bool resumesOperation = false; ///< True if it only finishes an interrupted undo or restart.
     QDateTime observedAt = {};
     /// The deployment that is in effect. For an undo, this is the one that is undone.
     std::optional<PastDeployment> lastDeployment = {};

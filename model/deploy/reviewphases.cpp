@@ -236,7 +236,8 @@ Result<> scheduleUndoOfLastDeployment(DeploymentRun &run)
         return fail(Text::tr("Nothing was undone, because these nodes of the cluster are not in "
                              "the plan: %1. Get the current plan, or import it from the nodes")
                         .arg(missing.join(u", "_s)));
-    run.schedule = scheduleUndo(run.work.plan, run.state, bool(run.options.prepareDatabases));
+    run.schedule = scheduleUndo(run.work.plan, run.state, bool(run.options.prepareDatabases),
+                                findInterruptedOperation(run.state, DeploymentKind::Undo));
     return {};
 }
 
@@ -258,7 +259,14 @@ Result<> readFilesToRestore(DeploymentRun &run)
 Result<> readHistory(DeploymentRun &run)
 {
     // This is one phase, so that the other nodes are listed even if one cannot be reached.
-    return inspectNodes(run).map([&run] { run.result.history = deploymentHistory(run.state); });
+    return inspectNodes(run).map([&run] {
+        run.result.history = deploymentHistory(run.state);
+        run.result.hasInterruptedUndo =
+            !findInterruptedOperation(run.state, DeploymentKind::Undo).isEmpty();
+        if (run.result.hasInterruptedUndo)
+            run.result.warning =
+                Text::tr("An undo was interrupted. The next undo only finishes it.");
+    });
 }
 
 Result<> checkHosts(DeploymentRun &run)

@@ -106,6 +106,10 @@ int Review::changedFileCount() const
 QStringList Review::summary() const
 {
     QStringList lines = describeLastDeployment(*this);
+    if (resumesOperation)
+        lines.prepend(kind == DeploymentKind::Undo
+                          ? Text::tr("An undo was interrupted. This run only finishes it.")
+                          : Text::tr("A restart was interrupted. This run only finishes it."));
     if (revertsSettings)
         lines.append(Text::tr("This plan lacks a change that a deployment has made. If that is not "
                               "intended, get the current plan, or import it from the nodes."));
@@ -129,7 +133,8 @@ QString Review::question() const
                    ? QString()
                    : Text::tr("Deploy anyway?");
     if (kind == DeploymentKind::Undo)
-        return Text::tr("Undo this deployment?");
+        return resumesOperation ? Text::tr("Finish the interrupted undo?")
+                                : Text::tr("Undo this deployment?");
     // The command "start" needs no confirmation, because it stops only servers that failed to
     // start.
     if (kind == DeploymentKind::Start)

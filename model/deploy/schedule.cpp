@@ -314,6 +314,24 @@ QString backupNameToRestoreTo(const NodeAction &action)
         action);
 }
 
+OperationRecord::ServerGoal serverGoalOf(const Schedule &schedule, const QString &node)
+{
+    using enum OperationRecord::ServerGoal;
+    OperationRecord::ServerGoal goal = Unchanged;
+    for (const StepBatch &batch : schedule.batches) {
+        const auto step = std::ranges::find(batch, node, &NodeStep::node);
+        if (step == batch.end())
+            continue;
+        if (std::holds_alternative<StartServer>(step->action) ||
+            std::holds_alternative<RestartServer>(step->action))
+            goal = Running;
+        else if (std::holds_alternative<StopServer>(step->action) ||
+                 std::holds_alternative<RemoveNode>(step->action))
+            goal = Stopped;
+    }
+    return goal;
+}
+
 Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
                           const ScheduleInput &input)
 {

@@ -5,6 +5,7 @@
 /// contact no host. resources/node/README.md shows the command of node.sh for each action.
 
 #include "deploy/pendingchanges.h"
+#include "deploy/resumption.h"
 
 #include <variant>
 
@@ -95,6 +96,7 @@ struct Schedule {
     QList<KnownNode> removedNodes = {}; ///< The nodes that this deployment removes.
     QString deployment = {};            ///< The ID of the deployment. Empty for an undo.
     bool resumesDeployment = false; ///< True if the schedule continues an unfinished deployment.
+    bool resumesOperation = false;  ///< True if it only finishes an interrupted undo or restart.
     bool stopsServers = false;      ///< True if a running server stops, even for a restart.
     bool stopsAllServers = false;   ///< True if the whole cluster is down for a while.
 };
@@ -132,16 +134,18 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
                           const ScheduleInput &input);
 
 /// Returns the steps that undo the last deployment. A server that ran before that deployment runs
-/// again with its previous files, and a server that it added stops.
-Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool mayRestartTogether);
+/// again with its previous files, and a server that it added stops. If `interrupted` has the
+/// records of an earlier undo, the steps only finish that one.
+Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool mayRestartTogether,
+                      const OperationRecords &interrupted = {});
 
 /// Returns the steps that install the files of `nodes`, and start or stop no server. They also
 /// finish an interrupted deployment in the other folders.
 Schedule scheduleFileInstallation(const ClusterState &state, const QStringList &nodes);
 
-/// Returns one batch that restores the files from before the last deployment, and starts or stops
-/// no server.
-Schedule scheduleFileUndo(const ClusterState &state);
+/// Returns the steps that restore the files from before the last deployment, or that finish the
+/// undo of `interrupted`. They start or stop no server.
+Schedule scheduleFileUndo(const ClusterState &state, const OperationRecords &interrupted);
 
 /// Returns the steps that start those of `nodes` that are stopped, in the start order. If a single
 /// server of a stopped cluster starts, the step ends as soon as others can join it.
@@ -153,8 +157,12 @@ Schedule scheduleStop(const ClusterPlan &plan, const ClusterState &state, const 
 
 /// Returns the steps that start those of `nodes` that are stopped, and then restart the others one
 /// at a time. Fails if the plan has other nodes for a role of a restarting node, but none of them
-/// runs.
+/// runs. If `interrupted` is a restart of the same nodes, the servers that it has restarted are
+/// left alone.
 Result<Schedule> scheduleRestart(const ClusterPlan &plan, const ClusterState &state,
-                                 const QStringList &nodes);
+                                 const QStringList &nodes, const OperationRecords &interrupted);
+
+/// Returns the state in which the steps of `schedule` leave the server of `node`.
+OperationRecord::ServerGoal serverGoalOf(const Schedule &schedule, const QString &node);
 
 } // namespace das

@@ -75,7 +75,8 @@ Result<> scheduleServers(DeploymentRun &run)
                                         Text::tr("Deploy the plan first")});
     }
     if (run.options.kind == DeploymentKind::Restart)
-        return scheduleRestart(run.work.plan, run.state, nodes)
+        return scheduleRestart(run.work.plan, run.state, nodes,
+                               findInterruptedOperation(run.state, DeploymentKind::Restart))
             .map([&run](const Schedule &scheduled) { run.schedule = scheduled; });
     run.schedule = run.options.kind == DeploymentKind::Start
                        ? scheduleStart(run.work.plan, run.state, nodes)

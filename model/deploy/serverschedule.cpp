@@ -43,6 +43,16 @@ QString stoppedPartnerOf(const NodePlan &node, const ClusterPlan &plan,
     return {};
 }
 
+/// Returns true if `records` belong to a restart of exactly `nodes`.
+bool isRestartOf(const OperationRecords &records, const QStringList &nodes)
+{
+    QStringList restarted = records.keys();
+    restarted.removeIf([&records](const QString &node) {
+        return records[node].serverGoal != OperationRecord::ServerGoal::Running;
+    });
+    return !restarted.isEmpty() && std::ranges::is_permutation(restarted, nodes);
+}
+
 } // namespace
 
 Schedule scheduleStart(const ClusterPlan &plan, const ClusterState &state, const QStringList &nodes)
@@ -82,13 +92,18 @@ Schedule scheduleStop(const ClusterPlan &plan, const ClusterState &state, const 
 }
 
 Result<Schedule> scheduleRestart(const ClusterPlan &plan, const ClusterState &state,
-                                 const QStringList &nodes)
+                                 const QStringList &nodes, const OperationRecords &interrupted)
 {
     ScheduleBuilder builder(plan, state);
     builder.stopFailedServers(nodes);
+    const bool isResumed = isRestartOf(interrupted, nodes);
     const QStringList running = nodesInState(builder, nodes, true);
     startStoppedServers(builder, nodes);
     for (const QString &node : builder.restartOrder(running)) {
+        if (isResumed && interrupted[node].server != builder.nodeStateByName(node).server) {
+            builder.describeUntouchedServer(node, Text::tr("has already been restarted"));
+            continue;
+        }
         if (const QString partner = stoppedPartnerOf(*plan.node(node), plan, builder);
             !partner.isEmpty())
             return fail(Text::tr("%1 was not restarted, because %2 has to take over in the "
@@ -97,7 +112,9 @@ Result<Schedule> scheduleRestart(const ClusterPlan &plan, const ClusterState &st
                             .arg(node, partner));
         builder.restart(node, Text::tr("restarts"), {.keepsFiles = true});
     }
-    return builder.takeSchedule();
+    Schedule result = builder.takeSchedule(isResumed);
+    result.resumesOperation = isResumed;
+    return result;
 }
 
 } // namespace das

@@ -1,3 +1,4 @@
+#include "cluster/diagnosis.h"
 #include "deploy/schedulebuilder.h"
 #include "support/text.h"
 
@@ -7,10 +8,10 @@ namespace das {
 
 namespace {
 
-/// Returns, for each node, the backups that the next undo restores, oldest first. These are
+/// Returns, for each node, the backups that a new undo restores, oldest first. These are
 /// normally the backups made by the last deployment. If an administrator has installed a bundle by
 /// hand since then, the result has only the newest backup of each such node.
-QHash<QString, QList<AppliedBackup>> backupsToRestore(const ClusterState &state)
+QHash<QString, QList<AppliedBackup>> newestBackups(const ClusterState &state)
 {
     const QString deployment = lastAppliedDeployment(state);
     QHash<QString, QList<AppliedBackup>> deploymentBackups;
@@ -36,6 +37,23 @@ QHash<QString, QList<AppliedBackup>> backupsToRestore(const ClusterState &state)
         return entry->last().startCommand.isEmpty() && entry->last().name != newestName;
     });
     return manualBackupsByNode.isEmpty() ? deploymentBackups : manualBackupsByNode;
+}
+
+/// Returns, for each node, the backups that the undo of `interrupted` has yet to restore, or else
+/// those of a new undo.
+QHash<QString, QList<AppliedBackup>> backupsToRestore(const ClusterState &state,
+                                                      const OperationRecords &interrupted)
+{
+    if (interrupted.isEmpty())
+        return newestBackups(state);
+    QHash<QString, QList<AppliedBackup>> backupsByNode;
+    for (const auto &[node, record] : interrupted.asKeyValueRange()) {
+        for (const AppliedBackup &backup : state.find(node)->history.backups) {
+            if (!record.restoreTo.isEmpty() && backup.name > record.restoreTo)
+                backupsByNode[node].append(backup);
+        }
+    }
+    return backupsByNode;
 }
 
 /// Returns the name of the backup before `backups`, which are the newest of the node, or "-".
@@ -85,6 +103,8 @@ struct NodesByUndoAction {
     /// must hand their part of the search index back to the other indexers.
     QStringList indexersToStop = {};
     QStringList nodesToRestart = {};
+    /// The nodes whose files an interrupted undo has restored, and whose start is not complete.
+    QStringList nodesToStart = {};
     QStringList nodesToRestoreWithoutRestart =
         {}; ///< These nodes get their previous files, and keep running.
     bool restoresDatabasePassword = false;
@@ -92,18 +112,41 @@ struct NodesByUndoAction {
     QMap<QString, QString> previousHomes = {}; ///< The folders to which moved nodes return.
 };
 
-NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState &state)
+/// Adds what is left to do for a node whose files an interrupted undo has restored. The removal of
+/// a node is repeated, because it continues after the files.
+void addRemainingWork(ScheduleBuilder &builder, const NodeState &node,
+                      const OperationRecord &record, NodesByUndoAction &nodes)
 {
-    const QHash<QString, QList<AppliedBackup>> backupsToRestoreByNode = backupsToRestore(state);
-    // An undo that was killed while it deleted a folder is finished first, and nothing else is
-    // undone.
-    const bool finishesDeletion = std::ranges::any_of(state.nodes, &NodeState::isHalfDeleted);
+    using enum OperationRecord::ServerGoal;
+    if (record.serverGoal == Stopped) {
+        nodes.restoreTo[node.node] = node.history.lastBackupName();
+        nodes.nodesToStop.append(node.node);
+    } else if (record.serverGoal == Running && serverStateOf(node) != ServerState::Running) {
+        nodes.nodesToStart.append(node.node);
+    } else {
+        builder.describeUntouchedServer(node.node, Text::tr("already has its previous files"));
+    }
+}
+
+NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState &state,
+                                    const OperationRecords &interrupted)
+{
+    const QHash<QString, QList<AppliedBackup>> backupsToRestoreByNode =
+        backupsToRestore(state, interrupted);
+    // An undo that was killed while it deleted a folder is finished first, even if its records were
+    // in that folder. Nothing else is undone.
+    const bool finishesDeletion =
+        interrupted.isEmpty() && std::ranges::any_of(state.nodes, &NodeState::isHalfDeleted);
     NodesByUndoAction nodes;
     for (const QString &node : builder.nodesInStartOrder()) {
         const QList<AppliedBackup> backups = backupsToRestoreByNode.value(node);
         if (builder.nodeStateByName(node).isHalfDeleted) {
             nodes.restoreTo[node] = u"-"_s;
             nodes.nodesToStop.append(node);
+            continue;
+        }
+        if (backups.isEmpty() && !interrupted[node].restoreTo.isEmpty()) {
+            addRemainingWork(builder, builder.nodeStateByName(node), interrupted[node], nodes);
             continue;
         }
         if (backups.isEmpty() || finishesDeletion) {
@@ -131,7 +174,7 @@ NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState
                                             Text::tr("keeps running with its previous files"));
         }
     }
-    if (nodes.nodesToStop.size() == builder.nodesInStartOrder().size())
+    if (nodes.nodesToStop.size() >= std::ranges::count_if(state.nodes, &NodeState::isInstalled))
         nodes.indexersToStop.clear();
     return nodes;
 }
@@ -144,11 +187,13 @@ void restartWithPreviousFiles(ScheduleBuilder &builder, const NodesByUndoAction 
     const auto isStopped = [&builder](const QString &node) { return !builder.isRunning(node); };
     const auto firstRunning = std::stable_partition(remaining.begin(), remaining.end(), isStopped);
     const QStringList stopped(remaining.begin(), firstRunning);
-    if (stopped.size() > 1 || (stopped.size() == 1 && !builder.isAnyServerRunning())) {
-        builder.describeNextStep(stopped, Text::tr("starts with its previous files"));
+    if (stopped.size() > 1 || (stopped.size() == 1 && !builder.isAnyServerRunning()) ||
+        !nodes.nodesToStart.isEmpty()) {
+        builder.describeNextStep(stopped + nodes.nodesToStart,
+                                 Text::tr("starts with its previous files"));
         builder.addBatch(
             stopped, [&nodes](const QString &node) { return RestoreFiles{nodes.restoreTo[node]}; });
-        builder.startOnly(stopped);
+        builder.startOnly(stopped + nodes.nodesToStart);
         remaining.remove(0, stopped.size());
     }
     for (const QString &node : std::as_const(remaining))
@@ -158,11 +203,14 @@ void restartWithPreviousFiles(ScheduleBuilder &builder, const NodesByUndoAction 
 
 } // namespace
 
-Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool mayRestartTogether)
+Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool mayRestartTogether,
+                      const OperationRecords &interrupted)
 {
     ScheduleBuilder builder(plan, state);
-    const NodesByUndoAction nodes = groupNodesForUndo(builder, state);
-    describeRemovedNodes(builder, state);
+    const NodesByUndoAction nodes = groupNodesForUndo(builder, state, interrupted);
+    if (interrupted.isEmpty())
+        describeRemovedNodes(builder, state);
+    builder.stopFailedServers(nodes.nodesToStart);
     const auto restoreFiles = [&nodes](const QString &node) {
         return RestoreFiles{nodes.restoreTo[node]};
     };
@@ -189,8 +237,10 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
                           .handsOverIndexShards =
                               !restartsAllServersAtOnce && nodes.indexersToStop.contains(node)};
     });
-    if (restartsAllServersAtOnce)
-        builder.start(nodes.nodesToRestart);
+    if (restartsAllServersAtOnce) {
+        builder.describeNextStep(nodes.nodesToStart, Text::tr("starts with its previous files"));
+        builder.start(nodes.nodesToRestart + nodes.nodesToStart);
+    }
     for (const auto &[node, home] : nodes.previousHomes.asKeyValueRange())
         builder.replaceActionDescription(node, describeReturnToFolder(home));
     QList<KnownNode> removedNodes;
@@ -202,18 +252,28 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
             id, Text::tr("stops and leaves the cluster; the passwords and the key that DAS Setup "
                          "wrote are deleted"));
     }
-    Schedule result = builder.takeSchedule();
+    for (const NodePlan &node : interrupted.isEmpty() ? QList<NodePlan>() : plan.nodes) {
+        // The interrupted undo has removed such a node together with its record.
+        if (const NodeState *nodeState = state.find(node.id);
+            nodeState != nullptr && !nodeState->isInstalled && !nodeState->isHalfDeleted)
+            removedNodes.append({node.id, node.ip, node.home});
+    }
+    Schedule result = builder.takeSchedule(!interrupted.isEmpty());
+    result.resumesOperation = !interrupted.isEmpty();
     result.stopsAllServers = restartsAllServersAtOnce;
     result.removedNodes = removedNodes;
     return result;
 }
 
-Schedule scheduleFileUndo(const ClusterState &state)
+Schedule scheduleFileUndo(const ClusterState &state, const OperationRecords &interrupted)
 {
-    const QHash<QString, QList<AppliedBackup>> backupsByNode = backupsToRestore(state);
-    Schedule result;
+    const QHash<QString, QList<AppliedBackup>> backupsByNode = backupsToRestore(state, interrupted);
+    Schedule result{.resumesOperation = !interrupted.isEmpty()};
+    StepBatch locks;
     StepBatch steps;
     for (const NodeState &node : state.nodes) {
+        if (node.history.isDeployed() || interrupted.contains(node.node))
+            locks.append({node.node, LockNode{}});
         const QList<AppliedBackup> backups = backupsByNode.value(node.node);
         QString description = Text::tr("does not change");
         if (!backups.isEmpty()) {
@@ -227,8 +287,9 @@ Schedule scheduleFileUndo(const ClusterState &state)
         }
         result.plannedActionMessages.append({node.node, 0, description});
     }
-    if (!steps.isEmpty())
-        result.batches.append(steps);
+    if (!steps.isEmpty() || result.resumesOperation)
+        result.batches = {locks, steps};
+    result.batches.removeIf([](const StepBatch &batch) { return batch.isEmpty(); });
     return result;
 }
 

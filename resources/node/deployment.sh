@@ -7,6 +7,9 @@
 #     removed=ID ADDRESS HOME     a node that has left the cluster
 #     index=ID INDEX-ID           the index node ID of a node
 #     finished=DEPLOYMENT         a deployment that has reached its end on all nodes
+# An undo or a restart adds these lines without "own=". model/cluster/nodehistory.h explains the fields, under OperationRecord:
+#     begun=OPERATION ID BACKUP SERVER RESTORE-TO GOAL
+#     ended=OPERATION RUN
 
 # Parses one of the options that resources/node/README.md describes. Sets `word_count` to the number of arguments that it has
 # consumed. Fails for an unknown option.
@@ -52,13 +55,24 @@ read_deployment_value() { # OPTION VALUE
     --loss-texts) loss_texts=$2 ;;
     --trace-texts) trace_texts=$2 ;;
     --working-copy) known_working_copy=$2 ;;
+    --operation) operation=$2 ;;
     --record) records=$records$2$newline ;;
     *) return 1 ;;
     esac
 }
 
-append_history() { # LINES
-    printf '\nown=%s\n%s\n' "$identity" "$1" >>"$backups/history" || refuse "$backups/history cannot be written: free some disk space"
+append_to_history() { # LINES
+    printf '\n%s\n' "$1" >>"$backups/history" || refuse "$backups/history cannot be written: check disk space and permissions"
+}
+
+append_history_entry() { # LINES
+    append_to_history "own=$identity$newline$1"
+}
+
+record_operation() {
+    umask 077
+    append_to_history "$operation"
+    flush_to_disk
 }
 
 # Exits with an error unless this deployment holds the node's deployment lock. Also exits with an error if somebody else has
@@ -80,7 +94,7 @@ verify_deployment_lock() {
         rm -f -- "$run_lock/$run_id"
         refuse "another deployment has not finished ($(cat -- "$run_lock"/* 2>/dev/null)): wait until it ends, or take it over"
     fi
-    [ -z "$deployment" ] || append_history "$cluster_nodes"
+    [ -z "$deployment" ] || append_history_entry "$cluster_nodes"
 }
 
 # Takes the lock that allows only one deployment at a time to change this node. It uses mkdir or mv, which are atomic, so only one
@@ -100,16 +114,19 @@ release_lock() {
     run_lock=$backups/deployment-lock
     if [ "$1" = 1 ]; then
         verify_deployment_lock
-        append_history "$records${deployment:+finished=$deployment}"
+        append_history_entry "$records${deployment:+finished=$deployment}"
         flush_to_disk
     fi
+    [ -z "$operation" ] || [ ! -e "$run_lock/$run_id" ] || record_operation
     rm -f -- "$run_lock/$run_id"
     rmdir -- "$run_lock" 2>/dev/null || :
 }
 
 run_lock() {
     locate_home
-    [ -n "$is_missing" ] || require_deployment_lock
+    [ -z "$is_missing" ] || return 0
+    require_deployment_lock
+    [ -z "$operation" ] || call_as_owner record_operation
 }
 
 run_unlock() {

@@ -23,13 +23,14 @@ namespace das::tst_localfaults {
 
 namespace {
 
-/// A wrapper for mv, which is the program that makes each change visible. It counts its calls, and
-/// kills every process of the namespace at the call whose number is in the file "limit".
-const QByteArray kKillingMv = R"sh(#!/bin/sh
-folder=${0%/mv}
+/// A wrapper for mv, which makes each change visible, or for rmdir, which releases each lock. It
+/// counts its calls, and kills every process of the namespace at the call whose number is in the
+/// file "limit".
+const QByteArray kKillingWrapper = R"sh(#!/bin/sh
+folder=${0%/*}
 echo >>"$folder/calls"
 [ "$(wc -l <"$folder/calls")" -lt "$(cat "$folder/limit")" ] || kill -KILL -1
-exec /bin/mv "$@"
+exec "/bin/${0##*/}" "$@"
 )sh";
 
 } // namespace
@@ -66,15 +67,16 @@ class TestLocalFaults : public QObject {
         QCOMPARE(QProcess::execute(u"cp"_s, {u"-a"_s, path(u"contents/."_s), folder}), 0);
     }
 
-    /// Runs `command`, and kills it with all its processes at the call `limit` of mv. Returns false
-    /// if the command has ended before that call.
-    bool runUntilKilled(const QString &command, int limit) const
+    /// Runs `command`, and kills it with all its processes at the call `limit` of `program`.
+    /// Returns false if the command has ended before that call.
+    bool runUntilKilled(const QString &command, int limit, const QString &program = u"mv"_s) const
     {
         QDir().mkpath(path(u"bin"_s));
         QFile::remove(path(u"bin/calls"_s));
-        if (!writeFile(path(u"bin/mv"_s), kKillingMv, kPrivateFileMode | QFile::ExeOwner) ||
+        if (!writeFile(path(u"bin/"_s + program), kKillingWrapper,
+                       kPrivateFileMode | QFile::ExeOwner) ||
             !writeFile(path(u"bin/limit"_s), QByteArray::number(limit), kPrivateFileMode))
-            qFatal("cannot write the wrapper for mv");
+            qFatal("cannot write the wrapper");
         QProcess process;
         process.start(u"unshare"_s, QStringList{u"--pid"_s, u"--fork"_s, u"--mount-proc"_s, u"sh"_s,
                                                 u"-c"_s, uR"(PATH=$0:$PATH; "$@"; exit)"_s,
@@ -146,6 +148,26 @@ private slots:
             QCOMPARE(
                 test::firstDifference(configuration(), next == "deploy"_L1 ? newFiles : oldFiles),
                 QString());
+        }
+        QVERIFY(killCount > 3);
+    }
+
+    void repeated_undo_goes_back_only_one_deployment()
+    {
+        const QString file = m_plan.nodes.last().home + u"/repository/conf/axis2/axis2.xml"_s;
+        QCOMPARE(run(u"deploy"_s).exitCode, int(ExitDone));
+        const QByteArray previous = readFile(file).value();
+        m_plan.cluster.domain = u"changed"_s;
+        QVERIFY_OK(
+            writeFile(test::samplePlanPath(m_folder->path()), planToJson(m_plan), kPublicFileMode));
+        int killCount = 0;
+        for (int limit = 1;; ++limit, ++killCount) {
+            QCOMPARE(run(u"deploy"_s).exitCode, int(ExitDone));
+            if (!runUntilKilled(u"undo"_s, limit, u"rmdir"_s))
+                break;
+            const test::CliRun nextRun = run(u"undo"_s);
+            QVERIFY2(nextRun.exitCode == ExitDone, (nextRun.out + nextRun.err).constData());
+            QCOMPARE(readFile(file).value(), previous);
         }
         QVERIFY(killCount > 3);
     }

@@ -162,7 +162,8 @@ void HistoryPage::readHistory(const std::optional<DeployMessage> &resultOfUndo)
         DeployMessage message = resultOfUndo.value_or(messageForHistory(result));
         message.fixButtonText = tr("Re&fresh");
         showHistory(result.history, message);
-        m_undoButton->setEnabled(result.outcome.isComplete() && !result.history.isEmpty());
+        m_undoButton->setEnabled(result.outcome.isComplete() &&
+                                 (!result.history.isEmpty() || result.hasInterruptedUndo));
         m_restoreEditedCheckBox->setVisible(isLocal && m_undoButton->isEnabled());
     };
     m_tasks.cancelAll();
@@ -181,6 +182,8 @@ DeployMessage HistoryPage::messageForHistory(const DeploymentResult &result) con
 {
     if (!result.outcome.isComplete())
         return messageForOutcome(result.outcome);
+    if (result.hasInterruptedUndo)
+        return {u"warning"_s, tr("The last undo is not finished"), result.warning};
     return {{},
             result.history.isEmpty()
                 ? tr("No deployment to undo")

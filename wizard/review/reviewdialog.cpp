@@ -30,10 +30,10 @@ constexpr int kSummaryLinesAboveDiffs = 4;
 
 QString questionOfReview(const Review &review)
 {
-    if (review.kind == DeploymentKind::Undo)
-        return ReviewDialog::tr("Undo this deployment?");
-    return review.question().isEmpty() ? ReviewDialog::tr("Deploy these changes?")
-                                       : review.question();
+    if (!review.question().isEmpty())
+        return review.question();
+    return review.kind == DeploymentKind::Undo ? ReviewDialog::tr("Undo this deployment?")
+                                               : ReviewDialog::tr("Deploy these changes?");
 }
 
 } // namespace

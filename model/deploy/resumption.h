@@ -1,0 +1,27 @@
+#pragma once
+
+/// \file
+/// Lets the repetition of an interrupted undo or restart finish that operation, and do nothing
+/// more. Each node records the operation when it is locked, and its end when it is unlocked. A
+/// deployment needs no such record, because it compares the nodes with the plan.
+
+#include "cluster/clusterstate.h"
+#include "deploy/deploymentkind.h"
+
+namespace das {
+
+/// The records of one operation, by node ID.
+using OperationRecords = QHash<QString, OperationRecord>;
+
+/// Returns the name under which the nodes record a run of `kind`, or an empty string if they do
+/// not.
+QString operationName(DeploymentKind kind);
+
+/// Returns the records of the operation of `kind` that was interrupted, or none.
+///
+/// An operation is interrupted if a node lacks its end, or if this computer's run has died before
+/// it could report that end. It does not count if a deployed node lacks its beginning, because
+/// nothing was changed then. Neither does it count if a node has received newer files since.
+OperationRecords findInterruptedOperation(const ClusterState &state, DeploymentKind kind);
+
+} // namespace das
