@@ -101,6 +101,23 @@ QStringList describeReplacedDatabases(const DeploymentRun &run)
     return sentences;
 }
 
+/// Returns true if the run removes a node, and no node has a deployment afterwards.
+bool removesCluster(const DeploymentRun &run)
+{
+    QStringList deployedNodes;
+    for (const NodeState &node : run.state.nodes) {
+        if (node.history.isDeployed())
+            deployedNodes.append(node.node);
+    }
+    for (const StepBatch &batch : run.schedule.batches) {
+        for (const auto &[node, action] : batch) {
+            if (backupNameToRestoreTo(action) == "-"_L1)
+                deployedNodes.removeOne(node);
+        }
+    }
+    return deployedNodes.isEmpty() && !run.schedule.removedNodes.isEmpty();
+}
+
 /// Returns the risks of the scheduled actions, which change `filesByNode`.
 QList<Risk> risksOfRun(const DeploymentRun &run, const QMap<QString, NodeReview> &filesByNode)
 {
@@ -125,6 +142,8 @@ QList<Risk> risksOfRun(const DeploymentRun &run, const QMap<QString, NodeReview>
         risks.append(Risk::DataLeftBehind);
     if (replacesKey)
         risks.append(Risk::KeyChange);
+    if (run.isUndo() && removesCluster(run))
+        risks.append(Risk::RemoveCluster);
     return risks;
 }
 

@@ -36,6 +36,13 @@ RiskTexts riskTexts(Risk risk)
                          "page \"From one server to a cluster\" of the guide."),
                 Text::tr("Leave the data in the old databases?"),
                 Text::tr("Leave the data in the old databases")};
+    case Risk::RemoveCluster:
+        return {
+            u"remove-cluster"_s,
+            Text::tr("This undoes the first deployment. The servers that it has added stop, and "
+                     "lose the passwords and the key that DAS Setup wrote. To save the key "
+                     "first, run `das-setup keys --from-nodes`."),
+            Text::tr("Remove the cluster?"), Text::tr("Remove the cluster")};
     case Risk::RootServer:
         break;
     }

@@ -17,10 +17,12 @@ enum class Risk : quint8 {
     OtherCluster,   ///< A node of the plan has the ID of another cluster.
     KeyChange,      ///< Nodes that have their own key get another one.
     DataLeftBehind, ///< A server that has run gets other databases.
+    RemoveCluster,  ///< An undo removes nodes, and leaves no deployment in effect.
 };
 
-inline constexpr std::array kAllRisks{Risk::RegistryLoss, Risk::RootServer, Risk::OtherCluster,
-                                      Risk::KeyChange, Risk::DataLeftBehind};
+inline constexpr std::array kAllRisks{Risk::RegistryLoss,   Risk::RootServer,
+                                      Risk::OtherCluster,   Risk::KeyChange,
+                                      Risk::DataLeftBehind, Risk::RemoveCluster};
 
 /// The texts with which the command line and the window ask the user to accept a risk.
 struct RiskTexts {

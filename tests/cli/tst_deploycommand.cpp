@@ -513,7 +513,12 @@ private:
             QVERIFY2(undoRun.exitCode == ExitDone, (undoRun.out + undoRun.err).constData());
             QVERIFY(hasDatabaseUser(0, user) && hasDatabaseUser(1, user));
         }
-        QCOMPARE(run(u"undo"_s).exitCode, int(ExitDone));
+        const test::CliRun refusedRun = run(u"undo"_s);
+        QVERIFY2(refusedRun.exitCode == ExitUsage &&
+                     refusedRun.err.contains("use --accept remove-cluster"),
+                 refusedRun.err.constData());
+        QCOMPARE(m_fakeJava->runningServerCount(), 2);
+        QCOMPARE(run(u"undo"_s, {u"--accept"_s, u"remove-cluster"_s}).exitCode, int(ExitDone));
         QCOMPARE(m_fakeJava->runningServerCount(), 0);
         m_fakeJava->injectServerFailure(u"refused"_s, {});
     }

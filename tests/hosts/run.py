@@ -34,7 +34,7 @@ def deploy(computer, host, database_user, password=None):
 
 def undo_first_deployment(computer, host, plan, password=None):
     """Undoes the deployment that installed the node, and verifies that nothing of it remains."""
-    result = computer.run_setup('undo', plan, '--yes', typed_password=password)
+    result = computer.run_setup('undo', plan, '--yes', '--accept', 'remove-cluster', typed_password=password)
     expect(result.returncode == 0, 'the undo succeeds', result)
     expect(not host.server_pid(), 'the server has stopped', result)
     expect(not host.installation.exists(), 'the installation folder is gone', result)

@@ -264,7 +264,7 @@ class DeployedPair(SmallCluster):
         # The servers also stop when a later deployment is undone that has started them.
         for _ in range(12):
             if any(host.home.exists() for host in self.pair):
-                self.deploy(command='undo')
+                self.deploy('--accept', 'remove-cluster', command='undo')
         expect('no server runs', not self.servers(), self.servers())
         for host in self.pair:
             remaining_paths = [path for path in (host.root / 'opt').iterdir() if path.name != 'java']

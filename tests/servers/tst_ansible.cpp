@@ -269,8 +269,9 @@ private:
     void das_setup_undoes_the_playbook()
     {
         m_cluster.useSshConfiguration();
-        const test::CliRun undoRun = test::runCliCommand(
-            {u"undo"_s, path(u"cluster.dasplan"_s), u"--yes"_s, u"--no-databases"_s});
+        const test::CliRun undoRun =
+            test::runCliCommand({u"undo"_s, path(u"cluster.dasplan"_s), u"--yes"_s,
+                                 u"--no-databases"_s, u"--accept"_s, u"remove-cluster"_s});
         QVERIFY2(undoRun.exitCode == 0, (undoRun.out + undoRun.err).constData());
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
         QCOMPARE(m_cluster.java.runningServerCount(), 0);

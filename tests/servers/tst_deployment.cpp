@@ -246,7 +246,8 @@ private:
         const test::CliRun unconfirmedRun = runCommand({}, u"undo"_s);
         QCOMPARE(unconfirmedRun.exitCode, int(ExitUsage));
         QCOMPARE(m_cluster.java.runningServerCount(), m_cluster.plan.nodes.size());
-        const test::CliRun undoRun = runCommand({u"--yes"_s}, u"undo"_s);
+        const test::CliRun undoRun =
+            runCommand({u"--yes"_s, u"--accept"_s, u"remove-cluster"_s}, u"undo"_s);
         QVERIFY2(undoRun.exitCode == ExitDone, (undoRun.out + undoRun.err).constData());
         QCOMPARE(undoRun.out.count("restored  "), m_cluster.plan.nodes.size());
         // Undo renames an installation folder instead of deleting it, because it contains files,

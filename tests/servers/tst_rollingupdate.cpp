@@ -169,7 +169,9 @@ private:
     void last_undo_succeeds_although_the_new_folders_remain()
     {
         for (int i = 0; i < 3; ++i)
-            QVERIFY2(runCommand(u"undo"_s, {u"--yes"_s}) == ExitDone, m_lastOutput.constData());
+            QVERIFY2(runCommand(u"undo"_s, {u"--yes"_s, u"--accept"_s, u"remove-cluster"_s}) ==
+                         ExitDone,
+                     m_lastOutput.constData());
         QCOMPARE(m_cluster.java.runningServerCount(), 0);
         QVERIFY(!QFileInfo::exists(m_plan.nodes[0].home));
     }
