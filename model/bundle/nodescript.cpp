@@ -257,13 +257,13 @@ QString clusterShellVariables(const ClusterPlan &plan)
            shellFlagAssignment("mounts_registry"_L1, plan.databases.registry.isPlanned());
 }
 
-/// Returns the variables of deployment.sh: the list of the nodes that it writes into the history.
-QString deploymentShellVariables(const ClusterPlan &plan)
+/// Returns the variable that lists the nodes of the plan, in the form of the history.
+QString nodeListShellVariable(const ClusterPlan &plan)
 {
     QStringList nodes;
     for (const NodePlan &node : plan.nodes)
         nodes.append(u"node=%1\t%2\t%3"_s.arg(node.id, node.ip, node.home));
-    return u'\n' + shellAssignment("cluster_nodes"_L1, nodes.join(u'\n'));
+    return shellAssignment("cluster_nodes"_L1, nodes.join(u'\n'));
 }
 
 /// Returns the secret that `edit` writes, if `changes` lets a node keep it: "password", "key", or
@@ -328,8 +328,7 @@ NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan,
       m_serviceEndpoints(externalServiceEndpoints(profile, plan)),
       m_clusterShellVariables(productShellVariables(profile) +
                               folderMoveShellVariables(profile, plan) +
-                              clusterShellVariables(plan)),
-      m_deploymentVariables(deploymentShellVariables(plan)),
+                              clusterShellVariables(plan) + nodeListShellVariable(plan)),
       m_storedPlan(QString::fromUtf8(planToJson(planToStore(plan))))
 {
     for (const QList<NodePlan> &group : startOrder(plan))
@@ -346,8 +345,7 @@ QByteArray NodeScripts::bundleScript(const NodePlan &node, const NodeChanges &ch
 QByteArray NodeScripts::installationScript(const NodePlan &node, const NodeChanges &changes) const
 {
     return script(node, changes,
-                  installationParts(changes) + m_deploymentVariables +
-                      concatenateShellFiles(u"deployment"_s));
+                  installationParts(changes) + concatenateShellFiles(u"deployment"_s));
 }
 
 QByteArray NodeScripts::controlScript(const NodePlan &node, const NodeChanges &changes) const
@@ -388,7 +386,7 @@ QString NodeScripts::preamble(const NodePlan &node, const NodeChanges &changes) 
 
 QString NodeScripts::controlVariables() const
 {
-    return m_deploymentVariables + inspectionShellVariables(m_profile, m_plan);
+    return u'\n' + inspectionShellVariables(m_profile, m_plan);
 }
 
 /// Returns the list of the files to install, and the code that installs them.

@@ -62,7 +62,6 @@ private:
     QList<NetworkEndpoint> m_serviceEndpoints;
     QList<NodePlan> m_firstNodesInStartOrder; ///< The first few nodes in the start order.
     QString m_clusterShellVariables;
-    QString m_deploymentVariables;
     QString m_storedPlan; ///< The JSON of planToStore().
 };
 

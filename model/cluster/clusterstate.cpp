@@ -122,6 +122,7 @@ NodeState readNodeState(const QString &node, const QList<KeyValueLine> &lines,
         state.replacedDatabases.append({oneLine(fields.value(0)), oneLine(fields.value(1)),
                                         oneLine(fields.value(2)), fields.value(3).toLongLong()});
     }
+    state.otherNode = oneLine(value("other_node"_L1));
     state.isHostPrepared = value("prepared"_L1) == "yes"_L1;
     state.hasSynchronizedArtifacts = value("artifacts"_L1) == "synchronized"_L1;
     state.awaitsFirstCommit = value("artifacts"_L1) == "local"_L1;

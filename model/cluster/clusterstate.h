@@ -75,6 +75,9 @@ struct NodeState {
     /// True if the hosts file, the symbolic links and the service are as the plan needs them.
     bool isHostPrepared = false;
     QList<ReplacedDatabase> replacedDatabases = {};
+    /// The node that the installation folder was last deployed as, such as "node2 (192.0.2.12)", if
+    /// that is another node than the planned one. Otherwise empty.
+    QString otherNode = {};
     /// True if the node's working copy has artifacts that are in the Subversion repository.
     bool hasSynchronizedArtifacts = false;
     /// True if the plan uses Subversion, and none of the node's artifacts is in the repository yet.

@@ -101,6 +101,20 @@ QStringList describeReplacedDatabases(const DeploymentRun &run)
     return sentences;
 }
 
+/// Returns a sentence for each installation folder of the cluster that the run turns into another
+/// node.
+QStringList describeReplacedNodes(const DeploymentRun &run)
+{
+    QStringList sentences;
+    for (const QString &node : run.nodeIds()) {
+        const NodeState &state = *run.state.find(node);
+        if (run.pending.contains(node) && state.history.isDeployed() && !state.otherNode.isEmpty())
+            sentences.append(
+                Text::tr("The folder of %1 was deployed as %2.").arg(node, state.otherNode));
+    }
+    return sentences;
+}
+
 /// Returns true if the run removes a node, and no node has a deployment afterwards.
 bool removesCluster(const DeploymentRun &run)
 {
@@ -138,6 +152,8 @@ QList<Risk> risksOfRun(const DeploymentRun &run, const QMap<QString, NodeReview>
         risks = risksOfPlan(run.work.plan) + run.result.hostRisks;
     if (!run.isUndo() && !run.foreignNodes.isEmpty())
         risks.append(Risk::OtherCluster);
+    if (!describeReplacedNodes(run).isEmpty())
+        risks.append(Risk::OtherNode);
     if (!describeReplacedDatabases(run).isEmpty())
         risks.append(Risk::DataLeftBehind);
     if (replacesKey)
@@ -341,7 +357,7 @@ Review reviewOfRun(const DeploymentRun &run)
                   .resumesOperation = run.schedule.resumesOperation,
                   .observedAt = run.state.nodes.value(0, {}).observedAt,
                   .nodes = run.result.nodes,
-                  .notes = run.notes + describeReplacedDatabases(run),
+                  .notes = run.notes + describeReplacedNodes(run) + describeReplacedDatabases(run),
                   .stopsServers = run.schedule.stopsServers,
                   .stopsAllServers = run.schedule.stopsAllServers,
                   .startsReceiver = !startingReceivers(run).isEmpty(),

@@ -22,6 +22,13 @@ RiskTexts riskTexts(Risk risk)
                      "the cluster domain, deploy that change without adding or removing nodes."),
             Text::tr("Take the node away from the other cluster?"),
             Text::tr("Take nodes away from another cluster")};
+    case Risk::OtherNode:
+        return {u"other-node"_s,
+                Text::tr("An installation folder was deployed as another node, and would lose that "
+                         "node's roles and settings. Check the addresses and the folders in the "
+                         "plan."),
+                Text::tr("Turn the folder into another node?"),
+                Text::tr("Turn folders into other nodes")};
     case Risk::KeyChange:
         return {u"key-change"_s,
                 Text::tr("The nodes would lose their key, and get another one. Publishers that "

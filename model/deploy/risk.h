@@ -15,14 +15,15 @@ enum class Risk : quint8 {
     RegistryLoss,   ///< The mounts delete what the nodes have in their local registries.
     RootServer,     ///< A server runs as root.
     OtherCluster,   ///< A node of the plan has the ID of another cluster.
+    OtherNode,      ///< An installation folder was deployed as another node.
     KeyChange,      ///< Nodes that have their own key get another one.
     DataLeftBehind, ///< A server that has run gets other databases.
     RemoveCluster,  ///< An undo removes nodes, and leaves no deployment in effect.
 };
 
-inline constexpr std::array kAllRisks{Risk::RegistryLoss,   Risk::RootServer,
-                                      Risk::OtherCluster,   Risk::KeyChange,
-                                      Risk::DataLeftBehind, Risk::RemoveCluster};
+inline constexpr std::array kAllRisks{Risk::RegistryLoss, Risk::RootServer, Risk::OtherCluster,
+                                      Risk::OtherNode,    Risk::KeyChange,  Risk::DataLeftBehind,
+                                      Risk::RemoveCluster};
 
 /// The texts with which the command line and the window ask the user to accept a risk.
 struct RiskTexts {

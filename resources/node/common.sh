@@ -2,6 +2,7 @@
 
 newline='
 '
+tab='	'
 # The names of the variables that are exported when this script runs one of its functions in a new shell, for example as another
 # user.
 shared_variables='porcelain is_check_only skips_host_check is_forced file_action wants_service keeps_folder acquires_lock needs_restart
@@ -198,6 +199,13 @@ check_version() {
 find_home() {
     locate_home
     [ -z "$is_missing" ] || refuse "$folder_argument: bin/version.txt is missing: unpack the product pack there"
+}
+
+is_accepted() { # RISK
+    case " $accepted_risks " in
+    *" $1 "*) ;;
+    *) return 1 ;;
+    esac
 }
 
 # Asks a question if there is a terminal. Without a terminal, it succeeds only if DEFAULT is "yes".

@@ -122,6 +122,6 @@ confirm_replaced_databases() {
         note "The database \"$purpose\" changes to $new_database. The old one, $old_database, $content."
     done
     note "$node has run before. Its old databases stay untouched, and DAS Setup copies no data."
-    [ "$accepted_risk" = data-left-behind ] || [ "$is_check_only:$is_for_deployment" = 1: ] || confirm "Leave the data in the old databases?" no ||
+    is_accepted data-left-behind || [ "$is_check_only:$is_for_deployment" = 1: ] || confirm "Leave the data in the old databases?" no ||
         refuse "nothing was changed: to leave the data in the old databases, use --accept data-left-behind"
 }

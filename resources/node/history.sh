@@ -2,6 +2,7 @@
 #
 # The file "deployment" of a backup has these lines:
 #     own=DOMAIN ADDRESS HOME    the node that wrote it, which tells a copied folder from the original
+#     node=NODE        the ID of that node in the plan. Version 3.0 did not record it.
 #     id=DEPLOYMENT    the same on all nodes, and empty if an administrator ran "install"
 #     run=RUN          the run that created the backup
 #     by=USER@COMPUTER who has deployed
@@ -26,7 +27,7 @@ print_record() {
     # A restart that was killed has left its server stopped, but an undo must still start it again.
     [ -n "$previous_server" ] || [ ! -f "$backups/job/server" ] || read -r previous_server <"$backups/job/server"
     author=${run_by:-${SUDO_USER:-$(id -un)}@$(uname -n)}
-    printf '%s\n' "own=$identity" "id=$deployment" "run=$run_id" "start=$start_command" "server=$previous_server" "restart=$needs_restart" \
+    printf '%s\n' "own=$identity" "node=$node" "id=$deployment" "run=$run_id" "start=$start_command" "server=$previous_server" "restart=$needs_restart" \
         "roles=$roles" "by=${author%%, *}" "cluster=${cluster_id:-}"
 }
 
@@ -36,6 +37,42 @@ current_start_command() {
     find_backups
     read_record "$backup" start
     say "${record_value:-$start_command}"
+}
+
+# Prints the ID of the node of this plan that has the address and the folder of the identity "DOMAIN ADDRESS HOME", if there is one.
+print_node_at() { # IDENTITY
+    say "$cluster_nodes" | place=${1#*"$tab"} awk -F '\t' '$2 "\t" $3 == ENVIRON["place"] { print substr($1, 6); exit }'
+}
+
+# Prints "NODE (ADDRESS)" if the installation folder was last deployed as another node than this one. A node that has kept its ID is
+# the same, unless both its domain and its address or folder have changed. A node with another ID is the same only if it was
+# renamed: it has kept its address and its folder, and the plan no longer has the old ID.
+print_other_node() {
+    find_backups
+    read_record "$backup" own
+    old_identity=$record_value
+    read_record "$backup" node
+    old_node=$record_value
+    [ -n "$old_identity" ] || return 0
+    if [ "${old_identity#*"$tab"}" = "${identity#*"$tab"}" ]; then
+        case $newline$cluster_nodes in
+        *"${newline}node=$old_node$tab"*) [ "$old_node" != "$node" ] || return 0 ;;
+        *) return 0 ;;
+        esac
+    else
+        old_node=${old_node:-$(print_node_at "$old_identity")}
+        [ "${old_node:-$node}" != "$node" ] || [ "${old_identity%%"$tab"*}" != "$domain" ] || return 0
+    fi
+    old_address=${old_identity#*"$tab"}
+    say "${old_node:-a node} (${old_address%%"$tab"*})"
+}
+
+# Refuses the bundle of another node, unless the administrator has accepted that. DAS Setup asks for that in its own review.
+refuse_other_node() {
+    [ -z "$is_missing" ] && ! command -v read_deployment_option >/dev/null && ! is_accepted other-node || return 0
+    ask_owner print_other_node
+    [ -z "$owner_output" ] ||
+        refuse "nothing was changed: $home was deployed as $owner_output, but this bundle is for $node ($address). Use the bundle of that node. To make this folder $node instead, use --accept other-node"
 }
 
 # If DAS Setup runs this script, refuses to continue unless its run holds the node's lock. deployment.sh has that lock.

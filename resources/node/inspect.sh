@@ -115,6 +115,7 @@ print_folder_state() {
     [ -z "$applied_backups" ] || ! changes_only_passwords || report backup_changes_password yes
     print_lines_of history "$backups/history"
     [ -z "$shows_members" ] || print_stored_plans
+    [ -z "$shows_members" ] || report other_node "$(print_other_node)"
     [ -z "$shows_members" ] || print_replaced_databases | sed 's/^/replaced_database=/'
     print_file_hashes
     while IFS= read -r path; do

@@ -417,6 +417,7 @@ review_with_administrator() {
 run_install() {
     locate_home
     was_missing=$is_missing
+    refuse_other_node
     open_bundle
     uses_planned_repository || refuse "$repository_problem"
     confirm_replaced_databases

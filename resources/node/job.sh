@@ -389,6 +389,7 @@ prepare_file_action() {
     require_deployment_lock
     case $file_action in
     install)
+        refuse_other_node
         open_bundle
         uses_planned_repository || refuse "$repository_problem"
         confirm_replaced_databases

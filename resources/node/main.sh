@@ -24,6 +24,8 @@ Options:
   --yes            Does not ask for confirmation.
   --accept data-left-behind
                    With install: confirms that a server which has run gets other databases. --yes does not include this.
+  --accept other-node
+                   With install: confirms that a folder which was deployed as another node becomes this one.
   --no-host-check  With check or install: checks only Java and the installation folder.
   --close-event-ports
                    With start, restart or service: a firewall rule keeps clients away until the receiver stores events.
@@ -62,7 +64,7 @@ read_program_option() {
 
 read_program_value() { # OPTION VALUE
     case $1 in
-    --accept) accepted_risk=$2 ;;
+    --accept) accepted_risks="$accepted_risks $2" ;;
     --owner) wanted_owner=$2 ;;
     --java-home) java_home=$2 ;;
     --hosts-file) hosts_file=$2 ;;
@@ -85,7 +87,7 @@ read_options() {
         eval "$variable="
     done
     timeout=$plan_timeout needs_restart=yes service_action=install is_confirmed='' is_finished='' only_folder='' folder_argument=''
-    releases_shards='' accepted_risk=''
+    releases_shards='' accepted_risks=''
     [ "$plan_closes_event_ports" = 0 ] || closes_event_ports=${event_ports:+1}
     while [ $# -gt 0 ]; do
         word_count=1

@@ -245,8 +245,9 @@ void TestHelp::unknown_risk_is_refused()
 {
     const CliRun run = runCliCommand(u"bundle a.dasplan --out b --accept keychange"_s.split(u' '));
     QCOMPARE(run.exitCode, int(ExitUsage));
-    QCOMPARE(run.out + run.err, "--accept: unknown risk keychange; use registry-loss, root, "
-                                "other-cluster, key-change, data-left-behind, remove-cluster\n");
+    QCOMPARE(run.out + run.err,
+             "--accept: unknown risk keychange; use registry-loss, root, "
+             "other-cluster, other-node, key-change, data-left-behind, remove-cluster\n");
 }
 
 void TestHelp::man_page_lists_every_command()

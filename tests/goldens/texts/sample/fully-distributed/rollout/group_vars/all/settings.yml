@@ -16,3 +16,4 @@ das_pack_zip: ""
 das_check_hosts: true
 
 # To give other databases to servers that have run, run the playbook once with "-e das_accept=data-left-behind". No data is copied.
+# To install a node in a folder that was deployed as another node, use "-e das_accept=other-node".

@@ -1,0 +1,139 @@
+#include "cli/cli.h"
+#include "support/localpair.h"
+#include "support/resultmacros.h"
+#include "support/testmain.h"
+#include "support/treesnapshot.h"
+
+#include <QTest>
+
+namespace das::tst_foreignfolders {
+
+using test::CliRun;
+using PlanEdit = std::function<void(ClusterPlan &plan)>;
+
+/// Tests that bundles and `deploy --local` ask before they take a folder that belongs to another
+/// node or cluster. Each test starts with the deployed folders of a pair.
+class TestForeignFolders : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<test::LocalPair> m_pair;
+
+    /// Creates the bundles, and installs that of the plan's node `index` in the folder of node1.
+    CliRun installBundle(qsizetype index, const QStringList &options = {}) const
+    {
+        const CliRun creation = m_pair->run(u"bundle"_s, {u"--out"_s, m_pair->path(u"zips"_s)});
+        if (creation.exitCode != ExitDone)
+            return creation;
+        QProcess process;
+        process.setWorkingDirectory(m_pair->path(u"zips"_s));
+        process.start(u"sh"_s, QStringList{u"-c"_s,
+                                           u"unzip -qo \"$0.zip\" -d \"$0\" && "
+                                           "sh \"$0/das-setup/node.sh\" install \"$@\""_s,
+                                           m_pair->plan.nodes[index].id, u"--no-host-check"_s,
+                                           u"--yes"_s, m_pair->path(u"node1"_s)} +
+                                   options);
+        process.waitForFinished(-1);
+        return {process.exitCode(), process.readAllStandardOutput(),
+                process.readAllStandardError()};
+    }
+
+    /// Replaces `pattern` in the records of the first deployment.
+    void editRecords(const QString &pattern, const QString &replacement) const
+    {
+        for (const QString &node : {u"node1"_s, u"node2"_s}) {
+            const QDir backups(m_pair->path(node + u"/das-setup-backup"_s));
+            const QString file =
+                backups.filePath(backups.entryList({u"*Z-*"_s}).first() + u"/deployment"_s);
+            QString record = QString::fromUtf8(readFile(file).value());
+            record.replace(QRegularExpression(pattern), replacement);
+            QVERIFY_OK(writeFile(file, record.toUtf8(), kPrivateFileMode));
+        }
+    }
+
+    test::FolderSnapshot configuration() const
+    {
+        return test::snapshotTree(m_pair->path(u"node1/"_s + m_pair->configuration));
+    }
+
+private slots:
+    void init()
+    {
+        qputenv("DAS_SETUP_MYSQL_PASSWORD", "db-secret");
+        m_pair = std::make_unique<test::LocalPair>();
+        m_pair->plan.spark.symbolicLink = m_pair->path(u"link"_s);
+        const CliRun deployment = m_pair->deploy();
+        QVERIFY2(deployment.exitCode == ExitDone, deployment.err.constData());
+    }
+
+    void bundle_of_another_node_needs_its_own_confirmation_data()
+    {
+        QTest::addColumn<bool>("isFromVersion3");
+        QTest::addColumn<PlanEdit>("edit");
+        QTest::addColumn<qsizetype>("node");
+        QTest::addColumn<bool>("isOtherNode");
+        const auto addRow = [](const char *name, qsizetype node, bool isOtherNode,
+                               const PlanEdit &edit, bool isFromVersion3 = false) {
+            QTest::newRow(name) << isFromVersion3 << edit << node << isOtherNode;
+        };
+        const PlanEdit keep = [](ClusterPlan &) {};
+        const PlanEdit renumber = [](ClusterPlan &plan) { plan.nodes[0].ip = u"192.0.2.99"_s; };
+        const PlanEdit rename = [](ClusterPlan &plan) { plan.nodes[0].id = u"first"_s; };
+        addRow("the partner", 1, true, keep);
+        addRow("the partner, after version 3.0", 1, true, keep, true);
+        addRow("renamed", 0, false, rename);
+        addRow("a new address", 0, false, renumber);
+        addRow("a new address, after version 3.0", 0, false, renumber, true);
+        addRow("renamed, with a new address", 0, true, [=](ClusterPlan &plan) {
+            rename(plan);
+            renumber(plan);
+        });
+        addRow("the same name in another cluster", 0, true, [=](ClusterPlan &plan) {
+            renumber(plan);
+            plan.cluster.domain = u"other.domain"_s;
+        });
+    }
+    void bundle_of_another_node_needs_its_own_confirmation()
+    {
+        QFETCH(const bool, isFromVersion3);
+        QFETCH(const PlanEdit, edit);
+        QFETCH(const qsizetype, node);
+        QFETCH(const bool, isOtherNode);
+        if (isFromVersion3)
+            editRecords(u"\nnode=.*"_s, {});
+        const QByteArray address = m_pair->plan.nodes[0].ip.toUtf8();
+        edit(m_pair->plan);
+        const test::FolderSnapshot before = configuration();
+        CliRun run = installBundle(node);
+        if (isOtherNode) {
+            QVERIFY2(run.exitCode == 2 && run.err.contains("deployed as node1 (" + address),
+                     (run.out + run.err).constData());
+            QCOMPARE(test::firstDifference(configuration(), before), QString());
+            run = installBundle(node, {u"--accept"_s, u"other-node"_s, u"--accept"_s, u"root"_s});
+        }
+        QVERIFY2(run.exitCode == 0, (run.out + run.err).constData());
+        QVERIFY(m_pair->file(u"axis2/axis2.xml"_s)
+                    .contains("\"localMemberHost\">" + m_pair->plan.nodes[node].ip.toUtf8()));
+    }
+
+    void exchanged_folders_need_their_own_confirmation()
+    {
+        std::swap(m_pair->plan.nodes[0].home, m_pair->plan.nodes[1].home);
+        const test::FolderSnapshot before = configuration();
+        const CliRun refusedRun = m_pair->run(u"deploy"_s, {u"--local"_s, u"--yes"_s});
+        QVERIFY2(refusedRun.exitCode == ExitUsage &&
+                     refusedRun.err.contains("The folder of node2 was deployed as node1") &&
+                     refusedRun.err.contains("use --accept other-node"),
+                 refusedRun.err.constData());
+        QCOMPARE(test::firstDifference(configuration(), before), QString());
+        QCOMPARE(m_pair->run(u"deploy"_s, {u"--local"_s, u"--accept"_s, u"other-node"_s}).exitCode,
+                 int(ExitDone));
+        m_pair->plan.connection().user = u"changed"_s;
+        QCOMPARE(m_pair->deploy().exitCode, int(ExitDone));
+    }
+};
+
+const test::Registration<TestForeignFolders> registration;
+
+} // namespace das::tst_foreignfolders
+
+#include "tst_foreignfolders.moc"
