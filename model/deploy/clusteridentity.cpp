@@ -39,6 +39,20 @@ bool listsHostsOfPlan(const NodeState &node, const ClusterPlan &plan)
     return listed == planned;
 }
 
+bool wasDeployedWithOtherPlan(const NodeHistory &history, const ClusterPlan &plan)
+{
+    if (history.backups.isEmpty())
+        return false;
+    const std::optional<ClusterPlan> stored = readStoredPlan(history.backups.last().plan);
+    if (!stored) // Version 2.0 recorded only the node's own domain, address and folder.
+        return history.backups.last().belongsToOtherCluster;
+    const auto isSameNode = [](const NodePlan &a, const NodePlan &b) {
+        return a.id == b.id && a.ip == b.ip;
+    };
+    return stored->cluster.domain != plan.cluster.domain &&
+           !std::ranges::is_permutation(stored->nodes, plan.nodes, isSameNode);
+}
+
 } // namespace
 
 QString findClusterId(const ClusterPlan &plan, const ClusterState &state)
@@ -77,6 +91,20 @@ QStringList separateOtherClusters(ClusterState &state, const QString &clusterId)
                 isOfOtherCluster = backup.clusterId != clusterId;
             backup.belongsToOtherCluster |= isOfOtherCluster;
         }
+    }
+    return foreignNodes;
+}
+
+QStringList separateOtherClustersWithoutId(ClusterState &state, const ClusterPlan &plan)
+{
+    QStringList foreignNodes;
+    for (NodeState &node : state.nodes) {
+        if (!node.history.clusterId().isEmpty() || !wasDeployedWithOtherPlan(node.history, plan))
+            continue;
+        foreignNodes.append(node.node);
+        node.history = {.backups = node.history.backups};
+        for (AppliedBackup &backup : node.history.backups)
+            backup.belongsToOtherCluster = true;
     }
     return foreignNodes;
 }

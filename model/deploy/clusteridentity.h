@@ -18,6 +18,10 @@ QString findClusterId(const ClusterPlan &plan, const ClusterState &state);
 /// the nodes that now have such an ID. Returns the names of these nodes.
 QStringList separateOtherClusters(ClusterState &state, const QString &clusterId);
 
+/// Does the same for the folders on this computer that have no cluster ID. Such a folder belongs to
+/// another cluster if its stored plan has another domain and other nodes than `plan`.
+QStringList separateOtherClustersWithoutId(ClusterState &state, const ClusterPlan &plan);
+
 /// Tells how well it is established that a node which the plan lacks was part of the cluster.
 enum class FormerNodeEvidence : quint8 {
     Contradicted, ///< One host lists the node in its history, but in none of its stored plans.

@@ -1,7 +1,7 @@
 #include "deploy/deploymentrun.h"
 
 #include "deploy/clusteridentity.h"
-#include "support/literals.h"
+#include "support/text.h"
 
 #include <algorithm>
 
@@ -110,12 +110,24 @@ void DeploymentRun::inspect(const QStringList &nodes)
 
 void DeploymentRun::identifyCluster()
 {
+    if (isFilesOnly() && work.plan.cluster.domain.isEmpty())
+        return; // The user has named folders instead of a plan.
     if (clusterId.isEmpty())
         clusterId = findClusterId(work.plan, state);
-    if (clusterId.isEmpty())
+    if (isFilesOnly())
+        foreignNodes += separateOtherClustersWithoutId(state, work.plan);
+    else if (clusterId.isEmpty())
         clusterId = QUuid::createUuid().toString(QUuid::WithoutBraces);
     foreignNodes += separateOtherClusters(state, clusterId);
     foreignNodes.removeDuplicates();
+}
+
+void DeploymentRun::reportForeignNodes()
+{
+    for (const QString &node : std::as_const(foreignNodes))
+        progressForNode(node).warnings.append(Text::tr("It belongs to another cluster"));
+    if (isUndo())
+        skipForeignNodes();
 }
 
 void DeploymentRun::skipForeignNodes()

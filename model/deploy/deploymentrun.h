@@ -29,8 +29,8 @@ struct DeploymentRun {
     ClusterState clusterStateWhenScheduled;
     ClusterState state; ///< The latest state of each node.
     QList<KnownNode> formerNodes;
-    QString clusterId; ///< The ID that the nodes have or get. Empty for a run in local folders.
-    QStringList foreignNodes; ///< The nodes of the plan that have the ID of another cluster.
+    QString clusterId;        ///< The ID that the nodes have or get. Local folders may have none.
+    QStringList foreignNodes; ///< The nodes of the plan that belong to another cluster.
     QHash<QString, PendingChanges> pending; ///< The pending changes, by node ID.
     /// The files that an undo restores, for display, by node ID.
     QHash<QString, QList<FileChange>> restoredFiles;
@@ -94,8 +94,11 @@ struct DeploymentRun {
     void fail(const QString &node, const NodeFailure &failure);
     /// Inspects `nodes` and updates `state`. A node that cannot be inspected is marked as failed.
     void inspect(const QStringList &nodes);
-    /// Sets `clusterId` and `foreignNodes` from `state`. A cluster without an ID gets a new one.
+    /// Sets `clusterId` and `foreignNodes` from `state`. A cluster without an ID gets a new one,
+    /// except in local folders.
     void identifyCluster();
+    /// Warns of each of `foreignNodes`. An undo also skips them.
+    void reportForeignNodes();
     /// Leaves `foreignNodes` out of the run, so that they are not even locked.
     void skipForeignNodes();
 

@@ -101,19 +101,29 @@ Result<> inspectFolders(DeploymentRun &run)
                 run.inspector.setPreviousInstallationFolder(source.node.id, move->from);
         }
     }
-    return checkFoldersDiffer(run).map([&run] { run.inspect(run.nodeIds()); });
+    return checkFoldersDiffer(run).map([&run] {
+        run.inspect(run.nodeIds());
+        run.identifyCluster();
+        run.reportForeignNodes();
+    });
 }
 
 Result<> recoverInterruptedFolders(DeploymentRun &run)
 {
     const StepBatch steps = stepsAfterInterruption(run.state);
+    // Nothing may change in another cluster's folder before the user has accepted that.
+    for (const NodeStep &step : steps) {
+        if (run.foreignNodes.contains(step.node))
+            run.fail(step.node, {Text::tr("An earlier deployment was interrupted"),
+                                 Text::tr("Undo that deployment first")});
+    }
     if (run.options.kind == DeploymentKind::DryRun) {
         for (const NodeStep &step : steps)
             run.fail(step.node, {Text::tr("An earlier deployment was interrupted"),
                                  Text::tr("Deploy again, or undo that deployment")});
         return {};
     }
-    if (steps.isEmpty() || !run.confirmTakeOver())
+    if (steps.isEmpty() || !run.canContinue() || !run.confirmTakeOver())
         return {};
     run.clusterStateWhenScheduled = run.state;
     run.schedule = {.batches = {steps}};
@@ -130,6 +140,7 @@ Result<> recoverInterruptedFolders(DeploymentRun &run)
             Text::tr("Its files were restored after an interrupted deployment"));
     }
     run.inspect(run.nodeIds());
+    run.identifyCluster();
     return {};
 }
 

@@ -82,7 +82,8 @@ Result<> judgeServers(DeploymentRun &run);
 
 // The phases of folderphases.cpp, which only install files into folders on this computer.
 
-/// Reads the state of the folders. Fails if two nodes have the same one.
+/// Reads the state of the folders, and finds those of other clusters. Fails if two nodes have the
+/// same one.
 Result<> inspectFolders(DeploymentRun &run);
 /// Restores the folders in which an installation was interrupted, so that half-written changes are
 /// not mistaken for the node's own files. A dry run only reports them.

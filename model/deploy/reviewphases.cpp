@@ -186,10 +186,7 @@ Result<> inspectNodes(DeploymentRun &run)
 {
     run.showActivity(run.nodeIds(), Text::tr("Checking..."));
     inspectCurrentAndPreviousFolders(run);
-    for (const QString &node : std::as_const(run.foreignNodes))
-        run.progressForNode(node).warnings.append(Text::tr("It belongs to another cluster"));
-    if (run.isUndo())
-        run.skipForeignNodes();
+    run.reportForeignNodes();
     return {};
 }
 

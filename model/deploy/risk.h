@@ -14,7 +14,7 @@ namespace das {
 enum class Risk : quint8 {
     RegistryLoss,   ///< The mounts delete what the nodes have in their local registries.
     RootServer,     ///< A server runs as root.
-    OtherCluster,   ///< A node of the plan has the ID of another cluster.
+    OtherCluster,   ///< A node of the plan belongs to another cluster.
     OtherNode,      ///< An installation folder was deployed as another node.
     KeyChange,      ///< Nodes that have their own key get another one.
     DataLeftBehind, ///< A server that has run gets other databases.

@@ -115,6 +115,48 @@ private slots:
                     .contains("\"localMemberHost\">" + m_pair->plan.nodes[node].ip.toUtf8()));
     }
 
+    void folders_of_another_cluster_need_their_own_confirmation_data()
+    {
+        QTest::addColumn<bool>("hasClusterId");
+        QTest::addColumn<bool>("hasOtherDomain");
+        QTest::addColumn<int>("otherAddressCount");
+        for (const bool hasId : {false, true}) {
+            const char *id = hasId ? "with an ID" : "without an ID";
+            QTest::addRow("another domain, %s", id) << hasId << true << 0;
+            QTest::addRow("another domain and one other node, %s", id) << hasId << true << 1;
+            QTest::addRow("another domain and other nodes, %s", id) << hasId << true << 2;
+            QTest::addRow("other addresses, %s", id) << hasId << false << 2;
+        }
+    }
+    void folders_of_another_cluster_need_their_own_confirmation()
+    {
+        QFETCH(const bool, hasClusterId);
+        QFETCH(const bool, hasOtherDomain);
+        QFETCH(const int, otherAddressCount);
+        if (hasClusterId)
+            editRecords(u"cluster="_s, u"cluster=1234"_s);
+        if (hasOtherDomain)
+            m_pair->plan.cluster.domain = u"other.domain"_s;
+        for (int i = 0; i < otherAddressCount; ++i)
+            m_pair->plan.nodes[i].ip = u"192.0.2.9%1"_s.arg(i);
+        QStringList options{u"--local"_s};
+        if (hasOtherDomain && otherAddressCount > 0) {
+            const test::FolderSnapshot before = configuration();
+            const CliRun refusedRun = m_pair->run(u"deploy"_s, {u"--local"_s, u"--yes"_s});
+            QVERIFY2(refusedRun.exitCode == ExitUsage &&
+                         refusedRun.err.contains("use --accept other-cluster to"),
+                     refusedRun.err.constData());
+            QVERIFY(m_pair->run(u"undo"_s, options).out.contains("Nothing to restore"));
+            QCOMPARE(test::firstDifference(configuration(), before), QString());
+            options += {u"--accept"_s, u"other-cluster"_s};
+        }
+        const CliRun run = m_pair->run(u"deploy"_s, options);
+        QVERIFY2(run.exitCode == ExitDone, run.err.constData());
+        m_pair->plan.connection().user = u"changed"_s;
+        const CliRun nextRun = m_pair->deploy();
+        QVERIFY2(nextRun.exitCode == ExitDone, nextRun.err.constData());
+    }
+
     void exchanged_folders_need_their_own_confirmation()
     {
         std::swap(m_pair->plan.nodes[0].home, m_pair->plan.nodes[1].home);
