@@ -127,7 +127,8 @@ Command deployCommand()
          Text::tr("Shows what would be done on each node, and changes nothing")},
         {u"--yes"_s, OptionKind::Flag,
          Text::tr("Confirms the review without a question: servers may restart, and nodes may be "
-                  "removed. With --local: deploys even if a server runs")},
+                  "removed. With --local: deploys even if a server runs, or if edited values are "
+                  "overwritten")},
         {u"--skip-host-checks"_s, OptionKind::Flag,
          Text::tr("Checks only Java and the installation folder of each host")},
         acceptOption(),

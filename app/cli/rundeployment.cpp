@@ -164,16 +164,18 @@ void printEventPortsHint(const Review &review, const ClusterPlan &plan,
 }
 
 /// Prints the review that precedes a change. A new node gets no diffs, because they would show its
-/// whole configuration. Local folders get none either, because the result lists their files.
+/// whole configuration. Local folders get them only for overwritten edits, because the result lists
+/// their files.
 void printReview(const Review &review, const CommandContext &context)
 {
     for (const QString &line : review.summary())
         context.printMessage(line);
     for (const auto &[node, changes] : review.filesByNode.asKeyValueRange()) {
-        for (const FileChange &file :
-             changes.isNew || review.isFilesOnly ? QList<FileChange>() : changes.files)
-            context.printMultilineMessage(
-                unifiedDiff(node, file, PasswordVisibility::Masked).unified);
+        for (const FileChange &file : changes.files) {
+            if (review.isFilesOnly ? changes.overwrittenPaths.contains(file.path) : !changes.isNew)
+                context.printMultilineMessage(
+                    unifiedDiff(node, file, PasswordVisibility::Masked).unified);
+        }
     }
 }
 

@@ -3,6 +3,7 @@
 #include "document/secretvalues.h"
 
 #include <QRegularExpression>
+#include <QSet>
 #include <QStringDecoder>
 
 #include <dtl/dtl.hpp>
@@ -303,7 +304,35 @@ FileDiff computeDiffHunks(const FileChange &file, PasswordVisibility passwordVis
     return diff;
 }
 
+/// The lines that differ between a file and another version of it.
+struct ChangedLines {
+    QSet<int> removedNumbers; ///< The 1-based numbers of the file's lines that the version lacks.
+    QSet<QString> addedTexts; ///< The lines that only the version has, without their indentation.
+};
+
+ChangedLines changedLines(const DecodedFile &file, const DecodedFile &version)
+{
+    ChangedLines changed;
+    for (const ComparedLine &line : comparedLines(file, version)) {
+        if (line.kind == LineKind::Removed)
+            changed.removedNumbers.insert(line.before);
+        else if (line.kind == LineKind::Added)
+            changed.addedTexts.insert(version.lines[size_t(line.after) - 1].trimmed().toString());
+    }
+    changed.addedTexts.remove(QString());
+    return changed;
+}
+
 } // namespace
+
+bool overwritesEdit(const FileChange &file, const QByteArray &deployed)
+{
+    const DecodedFile current(file.before);
+    const ChangedLines reverseOfEdit = changedLines(current, DecodedFile(deployed));
+    const ChangedLines change = changedLines(current, DecodedFile(file.after));
+    return change.removedNumbers.intersects(reverseOfEdit.removedNumbers) ||
+           change.addedTexts.intersects(reverseOfEdit.addedTexts);
+}
 
 FileDiff unifiedDiff(const QString &nodeId, const FileChange &file,
                      PasswordVisibility passwordVisibility, const DiffPathPrefixes &pathPrefixes)

@@ -30,4 +30,9 @@ FileDiff unifiedDiff(const QString &nodeId, const FileChange &file,
                      PasswordVisibility passwordVisibility,
                      const DiffPathPrefixes &pathPrefixes = {});
 
+/// Returns true if `file` overwrites an edit that was made since its content was `deployed`. That
+/// is the case if it changes a line that the edit has written, or brings back one that it has
+/// removed.
+bool overwritesEdit(const FileChange &file, const QByteArray &deployed);
+
 } // namespace das

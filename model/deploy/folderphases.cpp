@@ -1,6 +1,8 @@
 #include "deploy/phases.h"
 
+#include "change/linediff.h"
 #include "deploy/localfolders.h"
+#include "pack/deployedfiles.h"
 #include "profile/startline.h"
 #include "support/text.h"
 
@@ -49,6 +51,19 @@ StepBatch stepsAfterInterruption(const ClusterState &state)
     return steps;
 }
 
+/// Returns the paths of the `files` that overwrite a value which was edited in the folder `home`.
+QStringList findOverwrittenEdits(const QString &home, const QList<FileChange> &files)
+{
+    QStringList paths;
+    for (const DeployedFile &deployed : readDeployedFiles(home).value_or(QList<DeployedFile>())) {
+        const auto file = std::ranges::find(files, deployed.path, &FileChange::path);
+        if (deployed.isEdited && file != files.end() &&
+            overwritesEdit(*file, deployed.lastDeployedContent))
+            paths.append(deployed.path);
+    }
+    return paths;
+}
+
 PendingChanges pendingChangesInFolder(const DeploymentRun &run, const NodeChanges &changes)
 {
     const NodePlan &node = *run.work.plan.node(changes.nodeId);
@@ -63,6 +78,8 @@ PendingChanges pendingChangesInFolder(const DeploymentRun &run, const NodeChange
         startCommand != startCommandLine(*run.work.profile, node, changes.areRolesSetInStartScript);
     if (!state.currentHome.isEmpty())
         pending.move = {state.currentHome, node.folderOnThisComputer()};
+    pending.overwrittenPaths = findOverwrittenEdits(
+        pending.move ? pending.move->from : node.folderOnThisComputer(), changes.files);
     return pending;
 }
 

@@ -24,6 +24,8 @@ struct PendingChanges {
     std::optional<FolderMove> move = {}; ///< Set if the node moves to another installation folder.
     /// True if the administrator's password of a configured node changes.
     bool replacesAdminPassword = false;
+    /// For a local folder, the paths of the files in which an edited value is overwritten.
+    QStringList overwrittenPaths = {};
 
     /// The changes for display. They start from the node's current files, in which the passwords
     /// may be masked.

@@ -276,6 +276,7 @@ void addDeployedNodes(Review &review, const DeploymentRun &run)
         NodeReview &node = review.filesByNode[id];
         node.files = run.isFilesOnly() ? pending.bundle.files : pending.displayedFiles;
         node.editedPaths = findEditedPaths(state);
+        node.overwrittenPaths = pending.overwrittenPaths;
         node.move = pending.move;
         node.isNew = !state.history.isDeployed() && !pending.bundle.unchangedFiles;
         if (state.history.isDeployed())

@@ -23,6 +23,8 @@ struct NodeReview {
     QList<FileChange> files = {};
     /// The paths of the deployed files that somebody has edited on the node since.
     QStringList editedPaths = {};
+    /// In a local folder, those of `editedPaths` in which the run overwrites an edited value.
+    QStringList overwrittenPaths = {};
     std::optional<FolderMove> move = {}; ///< Set if the node moves to another installation folder.
     /// True if the node gets its whole configuration, because it has none so far.
     bool isNew = false;
@@ -64,6 +66,8 @@ struct Review {
     /// Returns true if a setting, a file, a folder or the set of nodes changes.
     bool hasChanges() const;
     int changedFileCount() const;
+    /// Returns a translated sentence for each folder in which an edited value is overwritten.
+    QStringList describeOverwrittenEdits() const;
     /// Returns the review in plain words, as translated lines. The diffs are not included.
     QStringList summary() const;
     /// Returns the translated question with which the user confirms the run, or an empty string if

@@ -103,6 +103,17 @@ int Review::changedFileCount() const
     return int(count);
 }
 
+QStringList Review::describeOverwrittenEdits() const
+{
+    QStringList lines;
+    for (const auto &[node, files] : filesByNode.asKeyValueRange()) {
+        if (!files.overwrittenPaths.isEmpty())
+            lines.append(Text::tr("The plan overwrites values that were edited on %1, in: %2")
+                             .arg(node, files.overwrittenPaths.join(u", "_s)));
+    }
+    return lines;
+}
+
 QStringList Review::summary() const
 {
     QStringList lines = describeLastDeployment(*this);
@@ -123,11 +134,13 @@ QStringList Review::summary() const
     lines += notes + describeActions(*this);
     if (!eventLossWarning.isEmpty())
         lines.append(eventLossWarning);
-    return lines + describeEditedFiles(*this);
+    return lines + describeEditedFiles(*this) + describeOverwrittenEdits();
 }
 
 QString Review::question() const
 {
+    if (!describeOverwrittenEdits().isEmpty())
+        return Text::tr("Overwrite the edited values?");
     if (isFilesOnly)
         return unmanagedServers.isEmpty() || kind == DeploymentKind::Undo
                    ? QString()

@@ -234,6 +234,35 @@ private slots:
         }
     }
 
+    void edited_value_is_overwritten_only_after_a_confirmation_data()
+    {
+        QTest::addColumn<QString>("pattern");
+        QTest::addColumn<QString>("replacement");
+        QTest::newRow("changed") << u"<maxAge>\\d+"_s << u"<maxAge>77"_s;
+        QTest::newRow("removed") << u" *<maxAge>.*\n"_s << QString();
+    }
+    void edited_value_is_overwritten_only_after_a_confirmation()
+    {
+        QFETCH(const QString, pattern);
+        QFETCH(const QString, replacement);
+        const QString file =
+            home(u"receiver1"_s) + u"/repository/conf/datasources/master-datasources.xml"_s;
+        QCOMPARE(runApply().exitCode, int(ExitDone));
+        const QByteArray edited = QString::fromUtf8(readFile(file).value())
+                                      .replace(QRegularExpression(pattern), replacement)
+                                      .toUtf8();
+        QVERIFY_OK(writeFile(file, edited, kPrivateFileMode));
+        const CliRun refusedRun = runApply();
+        QVERIFY2(refusedRun.exitCode == ExitUsage &&
+                     refusedRun.err.contains("overwrites values that were edited on receiver1") &&
+                     refusedRun.err.contains("<maxAge>") && !refusedRun.err.contains("db-secret"),
+                 refusedRun.err.constData());
+        QCOMPARE(readFile(file).value(), edited);
+        QCOMPARE(runCliCommand({u"deploy"_s, planFile(), u"--local"_s, u"--yes"_s}).exitCode,
+                 int(ExitDone));
+        QVERIFY(readFile(file).value() != edited);
+    }
+
     void changes_are_computed_from_each_nodes_own_files()
     {
         const QString axis2XmlPath = u"/repository/conf/axis2/axis2.xml"_s;

@@ -268,6 +268,28 @@ private slots:
         QVERIFY(!allDiffs.contains(u"svn-pass"_s));
     }
 
+    void edited_value_is_overwritten_only_after_a_question()
+    {
+        LocalDeploymentFixture fixture;
+        fixture.enterPasswords();
+        fixture.deployAndWait();
+        const QString file =
+            fixture.home(u"receiver1"_s) + u"/repository/conf/datasources/master-datasources.xml"_s;
+        const QByteArray edited = readFile(file).value().replace("<maxAge>", "<maxAge>9");
+        QVERIFY_OK(writeFile(file, edited, kPrivateFileMode));
+        fixture.driver.session().update(
+            {}, [](ClusterPlan &plan) { plan.cluster.domain = u"changed.domain"_s; });
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.page()->nextButtonText(), u"&Deploy to 3 nodes"_s,
+                                  test::kBackgroundWorkTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
+        fixture.driver.dialogs().shouldAcceptQuestions = false;
+        QVERIFY(!fixture.page()->validatePage());
+        fixture.waitForEndOfRun();
+        QCOMPARE(fixture.driver.dialogs().confirmationQuestions,
+                 QStringList{u"Overwrite the edited values?"_s});
+        QCOMPARE(readFile(file).value(), edited);
+    }
+
     void running_server_needs_confirmation()
     {
         LocalDeploymentFixture fixture;

@@ -21,7 +21,8 @@ void FolderRun::start(const DeploymentInput &work, const DeploymentOptions &opti
         runOptions.isLocal = true;
         runOptions.confirmChanges = [&](const Review &review) {
             isAsReviewed = options.confirmChanges(review);
-            return isAsReviewed && confirmRunningServers(task, review.unmanagedServers);
+            return isAsReviewed && confirmRunningServers(task, review.unmanagedServers) &&
+                   confirmOverwrittenEdits(task, review);
         };
         DeploymentResult result =
             InteractiveRun(m_tasks, task, risksOfPlan(work.plan)).deploy(work, runOptions);
@@ -43,6 +44,16 @@ bool FolderRun::confirmRunningServers(ClusterTask &task, const QStringList &node
                 .arg(nodes.join(u", "_s)),
             tr("&Continue anyway"), tr("Cancel"), answer);
     });
+}
+
+bool FolderRun::confirmOverwrittenEdits(ClusterTask &task, const Review &review) const
+{
+    const QStringList lines = review.describeOverwrittenEdits();
+    return lines.isEmpty() ||
+           task.ask<bool>([this, lines, question = review.question()](const auto &answer) {
+               m_tasks.dialogs().confirm(question, lines.join(u'\n'), tr("&Overwrite"),
+                                         tr("Cancel"), answer);
+           });
 }
 
 } // namespace das

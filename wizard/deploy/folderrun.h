@@ -23,6 +23,7 @@ signals:
 
 private:
     bool confirmRunningServers(ClusterTask &task, const QStringList &nodes) const;
+    bool confirmOverwrittenEdits(ClusterTask &task, const Review &review) const;
 
     /// This member is declared last so that its worker thread ends before the others are destroyed.
     ClusterTasks m_tasks;
