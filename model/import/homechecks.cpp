@@ -190,7 +190,7 @@ void checkHaMode(ImportState &state)
     qsizetype highAvailabilityReceiverCount = 0;
     for (const ImportedInstallation &home : std::as_const(state.homes)) {
         const bool isReceiver = home.roles.testFlag(Role::Receiver);
-        if (!home.isHaWorker && isReceiver && home.rolesAreKnown)
+        if (!home.isHaWorker && isReceiver)
             receiversWithoutHighAvailability.append(&home);
         else if (home.isHaWorker && !isReceiver)
             state.addIssue(home, home.eventProcessorMode.place,
@@ -221,7 +221,8 @@ void checkHaMode(ImportState &state)
                        "The mode \"%1\" is enabled first, so each receiver publishes every event.")
                        .arg(home->eventProcessorMode.text)
                  : Text::tr("No mode is enabled, so each receiver publishes every event."),
-             Text::tr("Enable the mode HA, and disable the modes before it")});
+             Text::tr("Enable the mode HA, and disable the modes before it"),
+             home->rolesAreKnown ? Severity::Error : Severity::Warning});
 }
 
 } // namespace
@@ -251,7 +252,7 @@ void checkNodeConfigurations(ImportState &state)
                 home, {home.path, 0},
                 {u"import.roles.unknown"_s,
                  Text::tr("The roles of %1 are only in its start command. DAS Setup assumes %2")
-                     .arg(home.id, roleNames(home.roles).join(u", "_s)),
+                     .arg(home.id, roleNames(home.plannedRoles()).join(u", "_s)),
                  Text::tr("A node that starts without options has all roles."),
                  Text::tr("Correct the roles in the plan"), Severity::Warning});
         if (home.snapshot != nullptr && !home.snapshot->isRunning)

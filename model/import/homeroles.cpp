@@ -49,25 +49,44 @@ bool looksLikeReceiver(const ImportedInstallation &home)
             home.eventProcessorMode.text != "HA"_L1);
 }
 
-/// Guesses the roles of the nodes whose roles are unknown.
+/// Returns true if the names of the nodes may be read as their roles. Names that tell the nodes
+/// apart count only if their files do too.
+bool areRolesInNames(const QList<ImportedInstallation> &homes)
+{
+    const auto allHaveSame = [&homes](const auto &property) {
+        return std::ranges::all_of(homes, [&](const ImportedInstallation &home) {
+            return property(home) == property(homes.first());
+        });
+    };
+    return allHaveSame([](const ImportedInstallation &home) { return rolesFromNodeId(home.id); }) ||
+           !allHaveSame(looksLikeReceiver) || !allHaveSame(hasSparkSettings);
+}
+
+/// Guesses the roles of the nodes whose roles are unknown, so that their files can be checked. The
+/// plan does not use this guess; see ImportedInstallation::plannedRoles().
 ///
 /// Each such node starts with all roles, and may lose two of them:
-/// - It stays an event receiver only if it looks like one, or if the cluster has no receiver yet.
+/// - It stays an event receiver only if it looks like one, or if the cluster has no other receiver.
 /// - It stays an analyzer only if it has Spark settings, or if no node has any.
+///
+/// A plan has HA mode on its first two receivers, so the nodes that have that mode move to the
+/// front.
 void guessRolesFromSettings(QList<ImportedInstallation> &homes)
 {
+    if (std::ranges::all_of(homes, &ImportedInstallation::rolesAreKnown))
+        return;
     const bool anyNodeHasSparkSettings = std::ranges::any_of(homes, hasSparkSettings);
-    bool hasReceiver = std::ranges::any_of(homes, [](const ImportedInstallation &home) {
+    const bool hasReceiver = std::ranges::any_of(homes, [](const ImportedInstallation &home) {
         return looksLikeReceiver(home) || home.roles.testFlag(Role::Receiver);
     });
     for (ImportedInstallation &home : homes) {
         if (home.rolesAreKnown)
             continue;
         home.roles = kAllRoles;
-        home.roles.setFlag(Role::Receiver,
-                           looksLikeReceiver(home) || !std::exchange(hasReceiver, true));
+        home.roles.setFlag(Role::Receiver, looksLikeReceiver(home) || !hasReceiver);
         home.roles.setFlag(Role::Analyzer, !anyNodeHasSparkSettings || hasSparkSettings(home));
     }
+    std::stable_partition(homes.begin(), homes.end(), looksLikeReceiver);
 }
 
 /// Returns true if the nodes form WSO2's "minimum high availability" (HA) deployment: exactly two
@@ -119,6 +138,11 @@ std::optional<Roles> rolesFromJavaOptions(const ImportedInstallation &home,
 
 } // namespace
 
+Roles ImportedInstallation::plannedRoles() const
+{
+    return rolesAreKnown ? roles : kAllRoles;
+}
+
 QString toNodeId(const QString &name)
 {
     static const QRegularExpression invalidIdCharactersRegex(u"[^A-Za-z0-9._-]+"_s);
@@ -157,9 +181,10 @@ Pattern assignRoles(QList<ImportedInstallation> &homes, const ProductProfile &pr
             home.roles = kAllRoles;
         return Pattern::MinimumHa;
     }
+    const bool readsNames = areRolesInNames(homes);
     for (ImportedInstallation &home : homes) {
         const std::optional<Roles> knownRoles =
-            home.declaredRoles ? home.declaredRoles : rolesFromNodeId(home.id);
+            home.declaredRoles || !readsNames ? home.declaredRoles : rolesFromNodeId(home.id);
         home.rolesAreKnown = knownRoles.has_value();
         home.roles = knownRoles.value_or(Roles());
     }

@@ -32,13 +32,17 @@ struct ImportedInstallation : Home {
     /// The plan that the node's last deployment has stored, if that plan contains the node.
     std::optional<ClusterPlan> storedPlan = {};
     qsizetype storedNodeIndex = 0; ///< The index of the node in `storedPlan`.
-    /// The roles that the node gets in the plan. They are based on `declaredRoles` if that is set.
+    /// The roles for which the node's files are checked. They are based on `declaredRoles` if that
+    /// is set.
     Roles roles = {};
     bool rolesAreKnown = true; ///< False if `roles` was guessed from the configuration.
     PackInspectionResult inspection = {};
     /// The node's deployed artifacts, or nullopt if they could not be listed.
     std::optional<ArtifactHashes> artifactHashes = {};
 
+    /// Returns the roles that the node gets in the plan. A guess never takes one away, because the
+    /// start command would then turn a part of the server off (facts: launcher, role options).
+    Roles plannedRoles() const;
     /// Returns the node's value for the setting with the ID `settingId`, such as "clustering.port".
     ConfigValue settingValue(const QString &settingId) const { return values.value(settingId); }
     QString nodePlanKey() const { return u"nodes/%1"_s.arg(nodeIndex); }

@@ -64,7 +64,7 @@ PackInspectionResults addNodesToPlan(ImportState &state)
         home.nodeIndex = state.plan.nodes.size();
         NodePlan &node = state.plan.nodes.emplaceBack();
         node.id = home.id;
-        node.roles = home.roles;
+        node.roles = home.plannedRoles();
         node.portOffset = state.profile.traits.portOffset;
         node.home = home.path;
         node.snapshot = home.snapshot == nullptr ? QString() : home.inspection.path;

@@ -673,11 +673,14 @@ private slots:
             });
         QCOMPARE(unknownRoleIssueCount, homes.plan.nodes.size());
         QVERIFY(imported->plan.pattern == Pattern::Custom);
-        for (qsizetype i = 0; i < homes.plan.nodes.size(); ++i) {
-            const Roles detectableRoles = Role::Receiver | Role::Analyzer;
-            QCOMPARE(imported->plan.nodes[i].roles & detectableRoles,
-                     homes.plan.nodes[i].roles & detectableRoles);
+        for (const Issue &issue : imported->issues)
+            QVERIFY2(issue.severity != Severity::Error, qPrintable(issue.message));
+        for (const NodePlan &node : imported->plan.nodes) {
+            QCOMPARE(rolesAsList(node.roles).size(), 4);
+            QCOMPARE(isHaWorker(imported->plan, node),
+                     isHaWorker(homes.plan, *homes.plan.node(node.id)));
         }
+        QCOMPARE(imported->plan.spark.masterCount, homes.plan.spark.masterCount);
     }
 
     void broken_xml_is_reported_with_its_line()

@@ -442,7 +442,7 @@ private slots:
         QCOMPARE(file.count("<validationQuery>SELECT 1 FROM SYSIBM.SYSDUMMY1<"), 3);
     }
 
-    void two_nodes_without_ha_mode_import_with_one_receiver()
+    void two_nodes_without_ha_mode_both_stay_receivers()
     {
         InMemoryHomes homes(
             test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
@@ -451,7 +451,7 @@ private slots:
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         QCOMPARE(issueTexts(*imported, Severity::Error), QStringList());
-        QCOMPARE(imported->plan.nodesWith(Role::Receiver).size(), 1);
+        QCOMPARE(imported->plan.nodesWith(Role::Receiver).size(), 2);
     }
 
     void wrong_local_member_address_gives_one_issue_data()
