@@ -231,6 +231,7 @@ set(sources
     deploy/schedulebuilder.cpp
     deploy/serverphases.cpp
     deploy/serverschedule.cpp
+    deploy/startcommand.cpp
     deploy/undoschedule.cpp
 )
 

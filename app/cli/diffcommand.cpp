@@ -191,13 +191,19 @@ void runDiff(CommandContext &context)
     if (!loadPlanSecrets(*work, allNodesHavePasswords(nodeSources, *work->profile), context))
         return;
     qsizetype changedFileCount = 0;
-    const auto printNode = [&](int /*index*/, const NodeChanges &node,
+    const OfflineComparison comparison = createComparison();
+    const auto printNode = [&](int index, const NodeChanges &node,
                                const CancelCheck & /*isCancelled*/) {
         changedFileCount += node.files.size();
         printNodeDiffs(node, context);
+        if (const std::optional<StartCommandChange> change =
+                comparison.startCommandChange(index, node)) {
+            context.printMessage(change->describe(node.nodeId));
+            if (change->isCertain())
+                context.exitCode = ExitIssuesFound;
+        }
         return Result<>();
     };
-    const OfflineComparison comparison = createComparison();
     context.printMessage(comparison.describeBaselines());
     if (const Result<> diffResult = comparison.run(printNode); !diffResult)
         return context.reportError(diffResult.error());

@@ -131,6 +131,11 @@ struct NodeHistory {
 
     /// Returns the name of the last applied backup, or "-" if there is none.
     QString lastBackupName() const;
+    /// Returns the start command of the last applied backup, or an empty string.
+    QString startCommand() const
+    {
+        return backups.isEmpty() ? QString() : backups.last().startCommand;
+    }
     /// Returns true if a deployment of this cluster is in effect on the node.
     bool isDeployed() const { return !backups.isEmpty() && !backups.last().belongsToOtherCluster; }
     /// Returns the ID of the node's cluster, or an empty string if the node has none yet.

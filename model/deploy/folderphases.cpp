@@ -3,7 +3,7 @@
 #include "change/linediff.h"
 #include "deploy/localfolders.h"
 #include "pack/deployedfiles.h"
-#include "profile/startline.h"
+#include "pack/packinspection.h"
 #include "support/text.h"
 
 #include <QDir>
@@ -71,15 +71,14 @@ PendingChanges pendingChangesInFolder(const DeploymentRun &run, const NodeChange
     PendingChanges pending{changes};
     for (const FileChange &file : changes.files)
         pending.files.append({file.path});
-    const QString startCommand =
-        state.history.backups.value(state.history.backups.size() - 1, {}).startCommand;
-    pending.changesStartCommand =
-        !startCommand.isEmpty() &&
-        startCommand != startCommandLine(*run.work.profile, node, changes.areRolesSetInStartScript);
     if (!state.currentHome.isEmpty())
         pending.move = {state.currentHome, node.folderOnThisComputer()};
-    pending.overwrittenPaths = findOverwrittenEdits(
-        pending.move ? pending.move->from : node.folderOnThisComputer(), changes.files);
+    const QString home = pending.move ? pending.move->from : node.folderOnThisComputer();
+    const QString recorded = state.history.startCommand();
+    pending.startCommand =
+        findStartCommandChange(*run.work.profile, node, changes, recorded,
+                               recorded.isEmpty() && hasEditedSettings(home, *run.work.profile));
+    pending.overwrittenPaths = findOverwrittenEdits(home, changes.files);
     return pending;
 }
 
@@ -94,7 +93,7 @@ QString describeFolderChanges(const PendingChanges &pending, const NodeState &st
     if (!pending.files.isEmpty())
         phrases.append(Text::tr("gets %n changed files in %1", nullptr, int(pending.files.size()))
                            .arg(folder));
-    if (pending.changesStartCommand)
+    if (pending.changesStartCommand())
         phrases.append(Text::tr("gets another start command"));
     return phrases.join(u"; "_s);
 }

@@ -2,7 +2,9 @@
 
 #include "deploy/localfolders.h"
 #include "pack/backups.h"
+#include "pack/packinspection.h"
 #include "pack/snapshot.h"
+#include "profile/startline.h"
 #include "support/fileio.h"
 #include "support/text.h"
 
@@ -125,6 +127,29 @@ QList<SettingChange> OfflineComparison::changedSettingsOfNode(qsizetype index) c
         json = openSnapshot(path).map(&Snapshot::storedPlan).value_or(QByteArray());
     const std::optional<ClusterPlan> stored = readStoredPlan(json);
     return stored ? changedSettings(*stored, m_work.plan) : QList<SettingChange>();
+}
+
+std::optional<StartCommandChange>
+OfflineComparison::startCommandChange(qsizetype index, const NodeChanges &changes) const
+{
+    const auto &[node, path] = m_nodeSources[index];
+    const ProductProfile &profile = *m_work.profile;
+    if (baseline(index) == DiffBaseline::OriginalFiles)
+        return std::nullopt;
+    QString recorded;
+    if (baseline(index) == DiffBaseline::Folder) {
+        for (const BackupSet &backup : listBackups(path).value_or(QList<BackupSet>())) {
+            if (backup.state == BackupState::Applied)
+                recorded = backup.startCommand;
+        }
+    } else if (const std::optional<ClusterPlan> stored = readStoredPlan(
+                   openSnapshot(path).map(&Snapshot::storedPlan).value_or(QByteArray()));
+               stored && stored->node(node.id) != nullptr) {
+        recorded =
+            startCommandLine(profile, *stored->node(node.id), changes.areRolesSetInStartScript);
+    }
+    return findStartCommandChange(profile, node, changes, recorded,
+                                  recorded.isEmpty() && hasEditedSettings(path, profile));
 }
 
 Result<> OfflineComparison::run(const NodeTask &task, const ProgressCallback &progress) const

@@ -5,6 +5,7 @@
 /// the Review page use it if they do not ask the nodes. deploy/review.h has the observed changes.
 
 #include "change/deploymentinput.h"
+#include "deploy/startcommand.h"
 #include "pack/previoushome.h"
 #include "plan/storedplan.h"
 
@@ -45,6 +46,9 @@ public:
     /// Returns the settings that differ from the plan that the node at `index` has stored in its
     /// folder or snapshot. The list is empty if it has stored none.
     QList<SettingChange> changedSettingsOfNode(qsizetype index) const;
+    /// Returns the change of the start command that the node at `index` gets with `changes`.
+    std::optional<StartCommandChange> startCommandChange(qsizetype index,
+                                                         const NodeChanges &changes) const;
 
     /// Computes the file changes that each node still needs, and passes them to `task`. Fails if a
     /// file cannot be read or edited, if `task` fails, or if `progress` cancels the run.

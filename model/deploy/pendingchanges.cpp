@@ -4,7 +4,6 @@
 #include "pack/jars.h"
 #include "pack/packfiles.h"
 #include "plan/storedplan.h"
-#include "profile/startline.h"
 #include "support/fileio.h"
 #include "support/sha256.h"
 #include "support/text.h"
@@ -214,12 +213,9 @@ Result<PendingChanges> computeNodePendingChanges(NodeChanges bundle, NodePlan no
         std::ranges::any_of(edits->files, [&paths](const FileChange &file) {
             return paths.contains(file.path) && replacesAdminPassword(file);
         });
-    const QString currentStartCommand =
-        state.history.backups.isEmpty() ? QString() : state.history.backups.last().startCommand;
-    pending.changesStartCommand =
-        !currentStartCommand.isEmpty() &&
-        currentStartCommand !=
-            startCommandLine(*work.profile, node, bundle.areRolesSetInStartScript);
+    pending.startCommand =
+        findStartCommandChange(*work.profile, node, bundle, state.history.startCommand(),
+                               bundle.unchangedFiles.has_value());
     if (!state.currentHome.isEmpty())
         pending.move = {state.currentHome, node.home};
     return pending;

@@ -2,6 +2,7 @@
 
 #include "change/deploymentinput.h"
 #include "cluster/clusterstate.h"
+#include "deploy/startcommand.h"
 #include "pack/previoushome.h"
 
 namespace das {
@@ -18,7 +19,7 @@ struct PendingFileChange {
 struct PendingChanges {
     NodeChanges bundle; ///< The files to install. node.sh skips those that are already current.
     QList<PendingFileChange> files = {};
-    bool changesStartCommand = false;
+    std::optional<StartCommandChange> startCommand = {};
     /// True if the node lacks the cluster's ID, or has stored a plan with other settings or none.
     bool changesStoredPlan = false;
     std::optional<FolderMove> move = {}; ///< Set if the node moves to another installation folder.
@@ -32,6 +33,7 @@ struct PendingChanges {
     QList<FileChange> displayedFiles = {};
 
     bool hasEffect(EditEffect effect) const;
+    bool changesStartCommand() const { return startCommand && startCommand->isCertain(); }
 };
 
 /// The files that earlier deployments have written, relative to the product pack, by node ID.

@@ -5,6 +5,7 @@
 #include "plan/databases.h"
 #include "profile/poolsettings.h"
 #include "profile/purging.h"
+#include "support/oneline.h"
 #include "support/text.h"
 
 #include <QLocale>
@@ -278,6 +279,7 @@ void addDeployedNodes(Review &review, const DeploymentRun &run)
         node.editedPaths = findEditedPaths(state);
         node.overwrittenPaths = pending.overwrittenPaths;
         node.move = pending.move;
+        node.startCommand = pending.startCommand;
         node.isNew = !state.history.isDeployed() && !pending.bundle.unchangedFiles;
         if (state.history.isDeployed())
             noteNewDatasourceSettings(review, node.files);
@@ -342,6 +344,11 @@ void addRestoredNode(Review &review, const DeploymentRun &run, const NodeStep &s
         if (deployment.backups.value(step.node) == node.restoredBackup)
             review.lastDeployment = deployment;
     }
+    const auto kept = std::ranges::find(state.history.backups, backupNameToRestoreTo(step.action),
+                                        &AppliedBackup::name);
+    if (kept != state.history.backups.end() && !kept->startCommand.isEmpty() &&
+        kept->startCommand != state.history.startCommand())
+        node.startCommand = {oneLine(state.history.startCommand()), oneLine(kept->startCommand)};
     const std::optional<ClusterPlan> current = state.history.storedPlan();
     const std::optional<ClusterPlan> previous =
         state.history.storedPlan(backupNameToRestoreTo(step.action));

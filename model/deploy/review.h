@@ -10,6 +10,7 @@
 #include "deploy/deploymentkind.h"
 #include "deploy/nodeprogress.h"
 #include "deploy/risk.h"
+#include "deploy/startcommand.h"
 #include "pack/previoushome.h"
 
 namespace das {
@@ -26,6 +27,7 @@ struct NodeReview {
     /// In a local folder, those of `editedPaths` in which the run overwrites an edited value.
     QStringList overwrittenPaths = {};
     std::optional<FolderMove> move = {}; ///< Set if the node moves to another installation folder.
+    std::optional<StartCommandChange> startCommand = {};
     /// True if the node gets its whole configuration, because it has none so far.
     bool isNew = false;
     /// For an undo, the name of the newest backup that is restored.
@@ -63,7 +65,7 @@ struct Review {
     QStringList unmanagedServers = {};
     QList<Risk> risks = {}; ///< The dangers that each need their own confirmation.
 
-    /// Returns true if a setting, a file, a folder or the set of nodes changes.
+    /// Returns true if a setting, a file, a start command, a folder or the set of nodes changes.
     bool hasChanges() const;
     int changedFileCount() const;
     /// Returns a translated sentence for each folder in which an edited value is overwritten.

@@ -90,9 +90,11 @@ QString questionOfDeployment(const Review &review)
 
 bool Review::hasChanges() const
 {
-    const auto moves = [](const NodeReview &node) { return node.move.has_value(); };
+    const auto startsOtherwise = [](const NodeReview &node) {
+        return node.move || (node.startCommand && node.startCommand->isCertain());
+    };
     return !settings.isEmpty() || changedFileCount() > 0 || removedNodeCount > 0 ||
-           std::ranges::any_of(filesByNode, moves);
+           std::ranges::any_of(filesByNode, startsOtherwise);
 }
 
 int Review::changedFileCount() const
@@ -126,6 +128,10 @@ QStringList Review::summary() const
                               "intended, get the current plan, or import it from the nodes."));
     for (const SettingChange &setting : settings)
         lines.append(setting.text());
+    for (const auto &[node, changes] : filesByNode.asKeyValueRange()) {
+        if (changes.startCommand)
+            lines.append(changes.startCommand->describe(node));
+    }
     for (const QString &name : changedPasswordNames)
         lines.append(describePasswordChange(name));
     if (newRetentionDays > 0)

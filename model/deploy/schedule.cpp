@@ -73,7 +73,7 @@ QString restartReason(const PendingChanges &pending)
     if (pending.hasEffect(EditEffect::NeedsRestart))
         return Text::tr("restarts: %1")
             .arg(describeFilesWithEffect(pending, EditEffect::NeedsRestart));
-    return pending.changesStartCommand
+    return pending.changesStartCommand()
                ? Text::tr("restarts, because its start command changes")
                : Text::tr("restarts, because its files have changed since it started");
 }
@@ -104,7 +104,7 @@ NodesByAction groupNodesByAction(ScheduleBuilder &builder,
                    runsWithReplacedMembership(state)) {
             nodes.nodesToRestart.append(node);
             nodes.splitsCluster = true;
-        } else if (pending.hasEffect(EditEffect::NeedsRestart) || pending.changesStartCommand ||
+        } else if (pending.hasEffect(EditEffect::NeedsRestart) || pending.changesStartCommand() ||
                    pending.move || isRestartOverdue(state)) {
             nodes.nodesToRestart.append(node);
             nodes.replacesPassword =

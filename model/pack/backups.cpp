@@ -54,6 +54,8 @@ void readDeploymentRecord(BackupSet &backup)
         const QString value = line.section(u'=', 1);
         if (line.startsWith("id="_L1))
             backup.deployment = value;
+        if (line.startsWith("start="_L1))
+            backup.startCommand = value;
         if (!line.startsWith("roles="_L1))
             continue;
         backup.roles = Roles();

@@ -40,6 +40,7 @@ struct BackupSet {
     /// The roles that the node was deployed with, if the backup records them.
     std::optional<Roles> roles;
     QList<BackupFileRecord> files;
+    QString startCommand = {}; ///< The command that starts the server, if the backup records it.
 
     /// Returns the path of the backup's folder.
     QString folder() const;

@@ -305,7 +305,10 @@ is_plan_stored() {
 find_pending() {
     is_refused=0 is_edited=0 pending_changes=''
     find_backups
-    [ "$(current_start_command)" = "$start_command" ] || pending_changes="  the start command$newline"
+    read_record "$backup" start
+    old_command=$record_value
+    [ "${old_command:-$start_command}" = "$start_command" ] ||
+        pending_changes="  the start command, from \"$old_command\" to \"$start_command\"$newline"
     if [ -n "$planned_home" ]; then
         [ -n "$bundle_files$is_files_only" ] || refuse "a bundle with the whole product cannot update $home: create bundles without it"
         pending_changes="$pending_changes  the installation folder: $planned_home gets the settings, node ID, index and applications of $home$newline"
@@ -314,6 +317,9 @@ find_pending() {
     hash_replaced_files
     each_target verify_target
     each_link verify_link
+    # A server that was set up by hand has no recorded command.
+    [ -z "$pending_changes" ] || [ -n "$old_command" ] || { [ "$from_snapshot" = 0 ] && ! has_run; } ||
+        pending_changes="$pending_changes  the start command, which is now \"$start_command\"$newline"
     if [ "$is_edited" = 1 ]; then
         print_error "to get a bundle that keeps these edits, ask the person who created this bundle to import the node, with \"das-setup import\" or \"das-setup snapshot-script\""
     fi

@@ -46,6 +46,30 @@ private slots:
             QVERIFY2(command.endsWith(".sh start'"_L1), qPrintable(command));
         }
     }
+
+    void every_review_names_a_changed_start_command()
+    {
+        m_pair->import();
+        const auto verifyReviewsContain = [this](const QByteArray &sentence) {
+            for (const QString &command :
+                 {u"diff"_s, u"deploy --local --dry-run"_s, u"deploy --local"_s}) {
+                const QStringList words = command.split(u' ');
+                const CliRun run = m_pair->run(words.first(), words.mid(1));
+                QVERIFY2(run.err.contains(sentence) && run.err.contains("disableEventSink=true"),
+                         qPrintable(command + u": "_s + QString::fromUtf8(run.err)));
+            }
+        };
+        m_pair->plan.nodes[1].roles.setFlag(Role::Receiver, false);
+        verifyReviewsContain("node2 gets the start command");
+        m_pair->plan.nodes[1].roles.setFlag(Role::Indexer, false);
+        verifyReviewsContain("The start command of node2 changes from");
+        const CliRun diff = m_pair->run(u"diff"_s);
+        QVERIFY2(diff.exitCode == ExitDone && !diff.err.contains("start command"),
+                 diff.err.constData());
+        const CliRun undo = m_pair->run(u"undo"_s, {u"--local"_s});
+        QVERIFY2(undo.err.contains("The start command of node2 changes from"),
+                 undo.err.constData());
+    }
 };
 
 const test::Registration<TestImportedRoles> registration;

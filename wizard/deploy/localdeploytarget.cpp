@@ -163,7 +163,7 @@ void LocalDeployTarget::addRowForNode(const NodePlan &node, QList<DeployRow> &ro
         return addRow(DeployState::Planned, tr("moves from %1").arg(preview->move->from));
     if (needsPack)
         return addRow(DeployState::Planned, tr("will be unpacked"));
-    if (preview->files.isEmpty())
+    if (preview->files.isEmpty() && !preview->changesStartCommand())
         return addRow(DeployState::LeftOut, tr("up to date"));
     addRow(DeployState::Planned, tr("will be changed"));
 }

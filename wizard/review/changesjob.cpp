@@ -63,7 +63,8 @@ Result<ClusterPreview> computeClusterPreview(DeploymentInput deploymentInput,
         preview.nodes.append({changes.nodeId, comparison.baseline(index),
                               createFilePreviews(changes.nodeId, changes.files),
                               changes.refusalReason, comparison.move(index),
-                              comparison.changedSettingsOfNode(index)});
+                              comparison.changedSettingsOfNode(index),
+                              comparison.startCommandChange(index, changes)});
         return Result<>();
     };
     return comparison.run(addNode, progress).map([&preview] { return preview; });
@@ -91,6 +92,12 @@ int ClusterPreview::relocatedNodeCount() const
         nodes, [](const NodePreview &node) { return node.move.has_value(); }));
 }
 
+bool ClusterPreview::hasChanges() const
+{
+    return fileCount() > 0 || relocatedNodeCount() > 0 ||
+           std::ranges::any_of(nodes, &NodePreview::changesStartCommand);
+}
+
 int ClusterPreview::lineCount() const
 {
     int count = 0;
@@ -110,7 +117,8 @@ ClusterPreview previewOfReview(const Review &review)
             preview.nodes.append({.nodeId = progress.node,
                                   .files = createFilePreviews(progress.node, node->files),
                                   .refusalReason = {},
-                                  .move = node->move});
+                                  .move = node->move,
+                                  .startCommand = node->startCommand});
     }
     return preview;
 }

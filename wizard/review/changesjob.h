@@ -30,6 +30,9 @@ struct NodePreview {
     std::optional<FolderMove> move = {};
     /// The settings that differ from the plan that the node has stored, in an offline comparison.
     QList<SettingChange> settings = {};
+    std::optional<StartCommandChange> startCommand = {};
+
+    bool changesStartCommand() const { return startCommand && startCommand->isCertain(); }
 };
 
 /// The changes that the next deployment will make to each node, in the order of the plan.
@@ -48,7 +51,7 @@ struct ClusterPreview {
     int fileCount() const;
     int changedNodeCount() const;
     int relocatedNodeCount() const;
-    bool hasChanges() const { return fileCount() > 0 || relocatedNodeCount() > 0; }
+    bool hasChanges() const;
     int lineCount() const; ///< Returns the number of added and removed lines.
 };
 

@@ -117,7 +117,8 @@ QString pendingChangesHeadline(const ClusterPreview &preview)
     if (preview.fileCount() == 0 && preview.relocatedNodeCount() > 0)
         return Text::tr("%n nodes will move to new folders", nullptr, preview.relocatedNodeCount());
     if (preview.fileCount() == 0)
-        return Text::tr("No pending changes");
+        return preview.hasChanges() ? Text::tr("Only start commands will change")
+                                    : Text::tr("No pending changes");
     return Text::tr("%1 on %2 will change", "28 files, 7 nodes")
         .arg(Text::tr("%n files", nullptr, preview.fileCount()),
              Text::tr("%n nodes", nullptr, preview.changedNodeCount()));
@@ -130,6 +131,8 @@ QStringList changedSettingSummaryLines(const ClusterPreview &preview)
         for (const SettingChange &setting :
              node.files.isEmpty() ? QList<SettingChange>() : node.settings)
             lines.append(setting.text());
+        if (node.startCommand)
+            lines.append(node.startCommand->describe(node.nodeId));
     }
     lines.removeDuplicates();
     return lines + describeChangesWithoutStoredPlan(preview);
@@ -139,6 +142,8 @@ QString restartRequirementText(const ClusterPreview &preview)
 {
     QList<EditEffect> effects;
     for (const NodePreview &node : preview.nodes) {
+        if (node.changesStartCommand())
+            effects.append(EditEffect::NeedsRestart);
         for (const FilePreview &file :
              isConfiguredForFirstTime(node) ? QList<FilePreview>() : node.files) {
             if (file.change.changes.isEmpty())
