@@ -58,4 +58,12 @@ bool acceptRisks(const QList<Risk> &risks, CommandContext &context)
     return missingOptions.isEmpty();
 }
 
+void printKeptKeyNotice(const DeploymentInput &work, const CommandContext &context)
+{
+    if (doBundlesKeepKey(work))
+        context.printMessage(
+            Text::tr("A node that was deployed before keeps its key and its old certificate. To "
+                     "install a renewed certificate or another key, add --accept key-change."));
+}
+
 } // namespace das

@@ -28,6 +28,7 @@ void runAnsible(CommandContext &context)
     if (!written)
         return context.reportError(ExitFailure, written.error());
     context.printWrittenPaths(written->paths, written->notes);
+    printKeptKeyNotice(*work, context);
 }
 
 } // namespace

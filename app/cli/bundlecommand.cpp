@@ -49,6 +49,7 @@ void runBundle(CommandContext &context)
     context.printMessage(
         Text::tr("The bundles are ready. Continue with %1")
             .arg(QDir(context.text(u"--out"_s)).filePath(u"cluster/RUNBOOK.md"_s)));
+    printKeptKeyNotice(*work, context);
 }
 
 } // namespace
@@ -60,7 +61,7 @@ Command bundleCommand()
             Text::tr("The zips contain passwords. Share them only over a secure channel. Continue "
                      "with cluster/RUNBOOK.md. A node that was deployed before keeps its "
                      "administrator's password unless --secrets or the environment has one, and "
-                     "its key unless --accept key-change is given."),
+                     "its key and certificate unless --accept key-change is given."),
             {u"das-setup bundle orders.dasplan --out bundles"_s},
             {planOption(),
              {u"--out"_s, OptionKind::Required,

@@ -240,4 +240,11 @@ Result<> forEachNode(const DeploymentInput &input, const QList<NodeSource> &node
     return result;
 }
 
+bool doBundlesKeepKey(const DeploymentInput &input)
+{
+    return hasKeystoreFile(input.plan) && !input.replacesKey &&
+           !input.plan.cluster.usesSecureVault &&
+           std::ranges::any_of(input.plan.nodes, &QString::isEmpty, &NodePlan::snapshot);
+}
+
 } // namespace das

@@ -125,4 +125,8 @@ using NodeTask =
 Result<> forEachNode(const DeploymentInput &input, const QList<NodeSource> &nodes,
                      const NodeTask &task, const ProgressCallback &progress = {});
 
+/// Returns true if the bundles of `input` leave deployed nodes their key and their certificate,
+/// although the plan has a keystore.
+bool doBundlesKeepKey(const DeploymentInput &input);
+
 } // namespace das

@@ -181,7 +181,7 @@ QString certificateRenewalAdvice(const ServerCertificate &certificate)
     // Vault could no longer decrypt its passwords (facts: vault, new key).
     return certificate.isSelfSigned()
                ? Text::tr("Renew it with the same key: with the keystore in the plan, run "
-                          "`das-setup keys --renew` and deploy")
+                          "`das-setup keys --renew` and deploy. Bundles need --accept key-change")
                : Text::tr("Request a new certificate with the same key, using keytool -certreq");
 }
 

@@ -208,6 +208,12 @@ open_bundle() {
     [ -z "$kept_secrets" ] || note_key_without_replacement
 }
 
+# This is the last line of a command, because the others could make a renewal of the certificate look successful.
+note_kept_key() {
+    [ -z "${has_kept_key:-}" ] ||
+        note "$node keeps its key and its old certificate. To install a renewed certificate or another key, create the bundle with --accept key-change."
+}
+
 verify_links_of_root() {
     is_refused=0 pending_changes=''
     [ -z "$become" ] || each_link verify_link_of_root
@@ -437,7 +443,9 @@ run_install() {
     if [ -n "$is_check_only" ]; then
         [ -z "$planned_home" ] || [ -z "$is_files_only" ] || (next_home=$planned_home && require_stopped_for_move --install && verify_move) || exit
         call_as_owner list_pending
-        exit
+        check_status=$?
+        [ "$check_status" -gt 1 ] || note_kept_key
+        exit "$check_status"
     fi
     [ -z "$planned_home" ] || require_stopped_for_move --install
     [ -n "$porcelain" ] || review_with_administrator
@@ -450,4 +458,5 @@ run_install() {
     [ -z "$wants_service" ] || [ -z "$(server_process)" ] || { find_units && ensure_service; } || exit 3
     offer_root_steps
     [ -n "$porcelain" ] || [ -z "$(server_process)" ] || say "The server is running. It reads changed files when it restarts."
+    note_kept_key
 }

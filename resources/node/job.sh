@@ -486,4 +486,5 @@ run_restart() {
     require_server_outlasts_session
     run_job close stop ${file_action:+"$file_action"} hosts service synchronizer start
     [ -n "$porcelain" ] || say "$node is running."
+    [ "$file_action" != install ] || note_kept_key
 }

@@ -63,14 +63,14 @@ VALUES
     return 1
 }
 
-# Tells the administrator once that the node keeps `kept_secret`.
+# Tells the administrator once that the node keeps `kept_secret`. For the key, note_kept_key does that at the end of the command.
 note_kept_secret() {
     case ${noted_secrets:-} in
     *"$kept_secret"*) return ;;
     esac
     noted_secrets="${noted_secrets:-} $kept_secret"
     if [ "$kept_secret" = key ]; then
-        note "$node keeps its key and its certificate. To replace them, create the bundle with --accept key-change."
+        has_kept_key=1
     else
         note "$node keeps its administrator's password. To replace it, create the bundle with the new one in DAS_SETUP_ADMIN_PASSWORD."
     fi

@@ -519,6 +519,38 @@ private slots:
         QCOMPARE(fileContent(home() + kTruststore), fixtureKeystoreBytes(u"trust.jks"_s));
     }
 
+    void renewal_as_the_runbook_describes_it_installs_the_new_certificate()
+    {
+        QVERIFY_EXIT(run(u"keys"_s), ExitDone);
+        QVERIFY_EXIT(installBundle(), 0);
+        const QByteArray oldKeystore = fileContent(home() + kKeystore);
+        const QString section = QString::fromUtf8(fileContent(path(u"zips/cluster/RUNBOOK.md"_s)))
+                                    .section(u"Renew the certificate"_s, -1);
+        const QStringList commands =
+            section.split(u'\n').filter(QRegularExpression(u"^das-setup "_s));
+        QCOMPARE(commands.size(), 2);
+        // A repetition, as after an interruption, must keep the key too.
+        for (int i = 0; i < 2; ++i)
+            QVERIFY(run(u"keys"_s + commands[0].section(u"PLAN"_s, 1))
+                        .err.contains("--accept key-change"));
+        const auto lastLine = [](const QByteArray &text) {
+            return text.trimmed().split('\n').last();
+        };
+        QVERIFY(
+            lastLine(run(u"bundle --out "_s + path(u"zips"_s)).err).contains("old certificate"));
+        const CliRun keepingRun = installBundle();
+        QVERIFY2(lastLine(keepingRun.out).contains("keeps its key and its old certificate"),
+                 keepingRun.out.constData());
+        QCOMPARE(fileContent(home() + kKeystore), oldKeystore);
+        const CliRun renewingRun = installBundle(commands[1].section(u"--out bundles"_s, 1));
+        QVERIFY2(renewingRun.exitCode == 0 && !renewingRun.out.contains("keeps its key"),
+                 renewingRun.out.constData());
+        QVERIFY(fileContent(home() + kKeystore) != oldKeystore);
+        verifyNodeUsesKeystore(u"cluster.jks"_s);
+        QCOMPARE(serverCertificate(fileContent(home() + kKeystore), kDefaultKeyAlias)->publicKey,
+                 serverCertificate(oldKeystore, kDefaultKeyAlias)->publicKey);
+    }
+
     void playbooks_accept_only_the_correct_keystore_password()
     {
         useKeystore(u"own.jks"_s);

@@ -187,6 +187,7 @@ void BundlesTarget::start()
     DeploymentInput work = deploymentInputFromSession(session());
     work.secrets = changes().preview().passwordsForNodeBundles.secrets;
     work.replacesKey = m_replaceKeyCheckBox->isChecked();
+    m_keepsKey = doBundlesKeepKey(work);
     startWriting([work, path = folder(), foreignExportPolicy = m_foreignFileOverwritePolicy,
                   kind = includesProductFiles ? BundleKind::WholePack : BundleKind::ChangedFiles](
                      const ProgressCallback &progress) -> Result<QStringList> {
@@ -246,8 +247,8 @@ void BundlesTarget::addReplacementCheckBoxes()
         emit deploymentResultOutdated();
     });
     m_replaceKeyCheckBox =
-        new WrappingCheckBox(tr("Replace the key of deployed nodes"), u"replaceKeyCheck"_s,
-                             riskTexts(Risk::KeyChange).explanation);
+        new WrappingCheckBox(tr("Replace the key and the certificate of deployed nodes"),
+                             u"replaceKeyCheck"_s, riskTexts(Risk::KeyChange).explanation);
     connect(m_replaceKeyCheckBox, &QCheckBox::clicked, this,
             &DeployTarget::deploymentResultOutdated);
     connect(&session(), &PlanSession::planReplaced, this,
@@ -301,6 +302,9 @@ void BundlesTarget::finishWriting(const Result<QStringList> &paths)
                 *paths, [](const QString &path) { return path.endsWith(kBackupCopySuffix); }))
             message.detail +=
                 u' ' + tr("Replaced files are kept, with ~ at the end of their names.");
+        if (m_keepsKey)
+            message.detail +=
+                u' ' + tr("A node that was deployed before keeps its key and its old certificate.");
         return emit finished(DeployPhase::Written, message);
     }
     showPlannedBundles();
