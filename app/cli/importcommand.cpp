@@ -33,14 +33,14 @@ void reportIssues(const QList<Issue> &issues, CommandContext &context)
     context.printJsonItems();
 }
 
-/// Asks for the SSH password or the sudo password. Returns false if the user enters none.
+/// Asks for the password of SSH, of sudo or of a jump host. Returns false if the user enters none.
 bool askForImportPassword(RemoteImport &remoteImport, const CommandContext &context)
 {
-    const bool asksForSshPassword = remoteImport.question() == RemoteImport::Question::SshPassword;
+    const bool asksForSshPassword = remoteImport.passwordKind() != PasswordKind::Sudo;
     const QString host = remoteImport.hostsAwaitingAnswer().value(0);
-    const QString question = asksForSshPassword ? Text::tr("Password for SSH on %1")
-                                                : Text::tr("Password for sudo on %1");
-    const QString password = promptForPassword(question.arg(host), context).value_or(QString());
+    const QString password =
+        promptForPassword(passwordQuestion(remoteImport.passwordKind(), host), context)
+            .value_or(QString());
     remoteImport.setPassword(password);
     if (password.isEmpty()) {
         const QString message =
@@ -76,8 +76,7 @@ bool askUserToContinueImport(RemoteImport &remoteImport, const CommandContext &c
         return askForConfirmation(
             u"member"_s, u"--yes"_s,
             Text::tr("Sign in to %n more hosts of the cluster?", nullptr, count));
-    case RemoteImport::Question::SshPassword:
-    case RemoteImport::Question::SudoPassword:
+    case RemoteImport::Question::Password:
     case RemoteImport::Question::None:
         break;
     }

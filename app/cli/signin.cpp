@@ -45,8 +45,8 @@ Result<SshAccess> sshAccessFromPlan(const ClusterPlan &plan, const CommandContex
 SignInCallbacks terminalSignInCallbacks(const CommandContext &context)
 {
     const auto trustHostKeys = [&context](const QList<HostKey> &keys) {
-        for (const auto &[host, fingerprint] : keys)
-            context.printMessage(u"new key     %1  %2"_s.arg(host, fingerprint));
+        for (const HostKey &key : keys)
+            context.printMessage(u"new key     %1  %2"_s.arg(key.host, key.fingerprint));
         if (context.hasFlag(u"--new-keys"_s) ||
             context.askYesNo(
                 Text::tr("%n unknown host keys. Trust them?", nullptr, int(keys.size()))))
@@ -56,9 +56,7 @@ SignInCallbacks terminalSignInCallbacks(const CommandContext &context)
         return false;
     };
     const auto askForPassword = [&context](PasswordKind kind, const QString &host) {
-        const QString question = kind == PasswordKind::Ssh ? Text::tr("Password for SSH on %1")
-                                                           : Text::tr("Password for sudo on %1");
-        return promptForPassword(question.arg(host), context).value_or(QString());
+        return promptForPassword(passwordQuestion(kind, host), context).value_or(QString());
     };
     return {trustHostKeys, askForPassword};
 }

@@ -157,9 +157,11 @@ SignInCallbacks DeploymentRun::signInCallbacks()
         if (options.signIn.trustHostKeys && options.signIn.trustHostKeys(keys))
             return true;
         for (const NodePlan &node : std::as_const(work.plan.nodes)) {
-            const auto key = std::ranges::find(keys, node.ip, &HostKey::host);
+            const auto key = std::ranges::find_if(keys, [&node](const HostKey &candidate) {
+                return candidate.isJumpHost || candidate.host == node.ip;
+            });
             if (key != keys.end()) {
-                progressForNode(node.id).newHostKey = key->fingerprint;
+                progressForNode(node.id).newHostKey = *key;
                 result.status = DeploymentResult::Status::Declined;
             }
         }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "cluster/clusterstate.h"
+#include "transport/sshtransport.h"
 
 namespace das {
 
@@ -39,11 +40,11 @@ struct NodeProgress {
     QStringList warnings = {};  ///< The warnings of the host check. They are not translated.
     QString suitableJava =
         {};                  ///< A JDK that the host check proposes in place of an unsuitable one.
-    QString newHostKey = {}; ///< The fingerprint of a host key that the user has not trusted.
+    HostKey newHostKey = {}; ///< The key of its host or jump host, if the user has not trusted it.
 
     bool isBusy() const { return !activity.isEmpty(); }
     bool isUnreachable() const { return hasFailed && step == DeploymentStep::Waiting; }
-    bool hasNewHostKey() const { return !newHostKey.isEmpty(); }
+    bool hasNewHostKey() const { return !newHostKey.fingerprint.isEmpty(); }
     /// Marks the node as failed, and sets the members `message` and `remedy` from `failure`. If the
     /// server's log (NodeProgress::details) shows a more specific cause, that cause is used
     /// instead.

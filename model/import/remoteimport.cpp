@@ -155,25 +155,20 @@ Result<> RemoteImport::run(const CancelCheck &isCancelled)
     return {};
 }
 
-bool RemoteImport::asksForPassword() const
-{
-    return m_pendingQuestion == Question::SshPassword ||
-           m_pendingQuestion == Question::SudoPassword;
-}
-
 void RemoteImport::setPassword(const QString &password)
 {
-    (m_pendingQuestion == Question::SshPassword ? m_sshAccess.password : m_sshAccess.sudoPassword) =
-        password;
+    m_sshAccess.setPassword(m_passwordKind, m_hostsAwaitingAnswer.value(0), password);
 }
 
 void RemoteImport::decline()
 {
-    m_hostsToRead.removeIf([this](const Host &host) {
+    const qsizetype skippedCount = m_hostsToRead.removeIf([this](const Host &host) {
         return std::ranges::any_of(m_hostsAwaitingAnswer, [&host](const QString &subject) {
             return subject.section(u' ', 0, 0) == host.name;
         });
     });
+    if (skippedCount == 0) // The question was about the jump host, which all hosts wait for.
+        m_hostsToRead.clear();
     setPendingQuestion(Question::None, {});
 }
 
@@ -223,9 +218,10 @@ QList<HostResult> RemoteImport::takeSnapshots(const CancelCheck &isCancelled)
     // This thread cannot ask the user, so it records the SSH session's password prompt and declines
     // it. The caller asks the user and then calls run() again.
     const auto deferPasswordPrompt = [this](PasswordKind kind, const QString &host) {
-        if (m_pendingQuestion == Question::None)
-            setPendingQuestion(
-                kind == PasswordKind::Ssh ? Question::SshPassword : Question::SudoPassword, {host});
+        if (m_pendingQuestion == Question::None) {
+            setPendingQuestion(Question::Password, {host});
+            m_passwordKind = kind;
+        }
         return QString();
     };
     SshTransport session(m_sshAccess,

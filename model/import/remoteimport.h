@@ -18,7 +18,7 @@ bool isSshAddress(const QString &text);
 /// be copied, so that a worker thread can resume the import after the user has answered.
 class RemoteImport {
 public:
-    enum class Question : quint8 { None, HostKeys, Members, SshPassword, SudoPassword };
+    enum class Question : quint8 { None, HostKeys, Members, Password };
 
     /// Prepares an import from `addresses` of the form USER@HOST or USER@HOST:/FOLDER. The USER in
     /// an address overrides the SSH user in `access`.
@@ -31,14 +31,16 @@ public:
     Result<> run(const CancelCheck &isCancelled);
 
     Question question() const { return m_pendingQuestion; }
-    bool asksForPassword() const;
+    bool asksForPassword() const { return m_pendingQuestion == Question::Password; }
+    /// Returns the kind of password that the pending question() asks for.
+    PasswordKind passwordKind() const { return m_passwordKind; }
     /// Returns the hosts about which the user must answer the pending question(). If the question
     /// is whether to trust host keys, each entry is a host name followed by the key's fingerprint.
     const QStringList &hostsAwaitingAnswer() const { return m_hostsAwaitingAnswer; }
     /// Answers the pending question() with no. The import then skips the hosts in
     /// hostsAwaitingAnswer().
     void decline();
-    /// Supplies the SSH password or the sudo password, whichever the pending question() asks for.
+    /// Supplies the password that the pending question() asks for.
     void setPassword(const QString &password);
 
     /// Saves the configuration that run() has fetched in `folder`, and imports the cluster from it.
@@ -81,6 +83,7 @@ private:
     QList<Issue> m_issues;
     Question m_pendingQuestion = Question::None;
     QStringList m_hostsAwaitingAnswer;
+    PasswordKind m_passwordKind = PasswordKind::Ssh;
 };
 
 } // namespace das

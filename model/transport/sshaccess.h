@@ -1,8 +1,11 @@
 #pragma once
 
+#include <QHash>
 #include <QString>
 
 namespace das {
+
+enum class PasswordKind : quint8 { Ssh, Sudo, JumpHost };
 
 /// Describes how this computer signs in to the hosts. An empty member leaves the choice to the
 /// user's SSH configuration.
@@ -16,6 +19,18 @@ struct SshAccess {
     QString owner = {};
     QString password = {};     ///< The password of the SSH user.
     QString sudoPassword = {}; ///< The password for sudo. If it is empty, `password` is used.
+    /// The passwords that the user has entered for jump hosts, by "[USER@]HOST[:PORT]". A jump host
+    /// without one gets `password`.
+    QHash<QString, QString> jumpHostPasswords = {};
+
+    /// Stores the password that the user has entered when asked about `host`.
+    void setPassword(PasswordKind kind, const QString &host, const QString &value)
+    {
+        if (kind == PasswordKind::JumpHost)
+            jumpHostPasswords.insert(host, value);
+        else
+            (kind == PasswordKind::Ssh ? password : sudoPassword) = value;
+    }
 
     bool operator==(const SshAccess &) const = default;
 };

@@ -100,4 +100,28 @@ QHash<QString, QString> readHostAliases(const QString &sshFolder)
     return aliases;
 }
 
+QStringList jumpHostsInSettings(const QString &settings)
+{
+    static const QRegularExpression jumpPattern(
+        uR"(^proxyjump (\S+)$|^proxycommand (?:exec )?ssh(?: -q)?)"
+        R"((?|(?: -W \[?%h\]?:%p) (\w[\w.@-]*)| (\w[\w.@-]*) -W \[?%h\]?:%p)(?: -q)?$)"_s,
+        QRegularExpression::MultilineOption);
+    const QRegularExpressionMatch match = jumpPattern.match(settings);
+    return QString(match.captured(1) + match.captured(2))
+        .remove(u"ssh://"_s)
+        .split(u',', Qt::SkipEmptyParts);
+}
+
+QStringList destinationArguments(const QString &destination)
+{
+    static const QRegularExpression pattern(uR"(\A(?:(.*)@)?(?|\[(.*)\]|(.*?))(?::(\d+))?\z)"_s);
+    const QRegularExpressionMatch parts = pattern.match(destination);
+    QStringList arguments;
+    if (parts.hasCaptured(1))
+        arguments.append(u"-oUser="_s + parts.captured(1));
+    if (parts.hasCaptured(3))
+        arguments.append(u"-oPort="_s + parts.captured(3));
+    return arguments << u"--"_s << parts.captured(2);
+}
+
 } // namespace das

@@ -1,7 +1,7 @@
 #pragma once
 
 #include <QHash>
-#include <QString>
+#include <QStringList>
 
 namespace das {
 
@@ -15,5 +15,12 @@ QString userSshFolder();
 ///
 /// A HostName is omitted if it has several aliases, or if a Host line lists that name directly.
 QHash<QString, QString> readHostAliases(const QString &sshFolder);
+
+/// Returns the jump hosts in `settings`, which is the output of `ssh -G`, starting with the
+/// nearest. Each has the form "[USER@]HOST[:PORT]". A ProxyCommand counts if it only runs `ssh -W`.
+QStringList jumpHostsInSettings(const QString &settings);
+
+/// Returns the arguments of ssh that name the destination "[USER@]HOST[:PORT]".
+QStringList destinationArguments(const QString &destination);
 
 } // namespace das

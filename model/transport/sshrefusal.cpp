@@ -99,9 +99,14 @@ QList<KnownSshError> knownNetworkErrors()
          {Unreachable, Text::tr("The connection to the host timed out"), unreachableHostAdvice}},
         {u"No route to host|Network is unreachable"_s,
          {Unreachable, Text::tr("The network has no route to the host"), unreachableHostAdvice}},
-        {u"(kex|ssh)_exchange_identification"_s,
-         {Unreachable, Text::tr("The host closed the connection before the sign-in"),
+        {u"Stdio forwarding request failed"_s,
+         {Unreachable, Text::tr("The jump host could not connect to the SSH port of this host"),
           unreachableHostAdvice}},
+        {uR"((kex|ssh)_exchange_identification|Connection (closed|reset) by \S+ port)"_s,
+         {Unreachable, Text::tr("The host closed the connection before the sign-in"),
+          Text::tr(
+              "It may be blocking this computer after failed sign-ins: wait a few minutes, and "
+              "try again. Otherwise, check its SSH server and its firewall")}},
         {u"Timeout, server .*not responding|closed by remote host|Connection reset|"
          "(client_loop|packet_write_wait|mux_client\\w*): .*Broken pipe|"
          "Shared connection to .* closed"_s,

@@ -48,6 +48,7 @@ private slots:
         addRow("sudo: a password is required, sudo: may not become root", AccessDenied,
                "become root");
         addRow("sudo: sorry, you must have a tty to run sudo", NeedsTerminal, "requiretty");
+        addRow("Connection closed by 192.0.2.1 port 22", Unreachable, "wait a few minutes");
         addRow("Something odd.", Other, "odd");
     }
 

@@ -3,6 +3,7 @@
 #include "support/faultserver.h"
 
 #include <QDir>
+#include <QProcess>
 
 #include <unistd.h>
 
@@ -56,6 +57,24 @@ bool SshServer::startWithHostsFile(const QString &publicKeyFile, const QString &
                                        hostsFile, findProgram(u"sshd"_s)} +
                                kSshdArguments,
                            m_port);
+}
+
+bool SshServer::startWithPassword(const QString &password)
+{
+    configure(u"none"_s, "Match User guest\nPasswordAuthentication yes\n");
+    QProcess hashing;
+    hashing.start(u"openssl"_s, {u"passwd"_s, u"-6"_s, password});
+    hashing.waitForFinished();
+    m_process.writeFile(u"shadow"_s, "guest:" + hashing.readAll().trimmed() + ":19000::::::\n");
+    m_process.writeFile(u"passwd"_s, "root:x:0:0::/:/bin/sh\nsshd:x:101:65534::/:/bin/false\n"
+                                     "guest:x:2001:2001::/:/bin/false\n");
+    const QString mountScript =
+        u"mount --bind passwd /etc/passwd && mount --bind shadow /etc/shadow && exec \"$@\""_s;
+    return m_process.start(
+        u"unshare"_s,
+        QStringList{u"--mount"_s, u"sh"_s, u"-c"_s, mountScript, u"sh"_s, findProgram(u"sshd"_s)} +
+            kSshdArguments,
+        m_port);
 }
 
 void SshServer::configure(const QString &publicKeyFile, const QByteArray &extraConfig,

@@ -20,6 +20,9 @@ public:
     bool start(const QString &publicKeyFile, const SimulatedHostSettings &hostSettings);
     /// Starts a server whose sessions see `hostsFile` as /etc/hosts. Requires root.
     bool startWithHostsFile(const QString &publicKeyFile, const QString &hostsFile);
+    /// Starts a server that accepts no key, and only `password` for the user "guest". Requires
+    /// root.
+    bool startWithPassword(const QString &password);
     int port() const { return m_port; }
     qint64 processId() const { return m_process.processId(); }
     QByteArray output() const { return m_process.output(); }

@@ -10,7 +10,10 @@ namespace {
 QStringList problemsOfNode(const NodeProgress &node)
 {
     if (node.hasNewHostKey())
-        return {node.newHostKey};
+        return {node.newHostKey.isJumpHost
+                    ? Text::tr("Jump host %1: %2")
+                          .arg(node.newHostKey.host, node.newHostKey.fingerprint)
+                    : node.newHostKey.fingerprint};
     QStringList problems;
     if (node.hasFailed)
         problems.append(withFixInstructions(node.message, {node.remedy}));
@@ -21,6 +24,16 @@ QStringList problemsOfNode(const NodeProgress &node)
             problems.append(failure);
     }
     return problems + node.warnings;
+}
+
+int countNewHostKeys(const QList<NodeProgress> &nodes)
+{
+    QSet<QString> hosts;
+    for (const NodeProgress &node : nodes) {
+        if (node.hasNewHostKey())
+            hosts.insert(node.newHostKey.host);
+    }
+    return int(hosts.size());
 }
 
 /// Returns a line for each problem, with the nodes that have it.
@@ -61,8 +74,7 @@ DeployMessage messageForNodeCheck(const NodeCheck &check)
     case NodeCheck::State::Running:
         return {u"running"_s, NodeCheck::tr("Checking the nodes"), purpose, checkAgain};
     case NodeCheck::State::UnknownHostKeys:
-        return {u"hint"_s,
-                NodeCheck::tr("%n unknown host keys", nullptr, count(&NodeProgress::hasNewHostKey)),
+        return {u"hint"_s, NodeCheck::tr("%n unknown host keys", nullptr, countNewHostKeys(nodes)),
                 NodeCheck::tr("Compare the fingerprints with those of the hosts.") + u'\n' +
                     problems,
                 NodeCheck::tr("T&rust")};

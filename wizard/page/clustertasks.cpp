@@ -131,11 +131,9 @@ void ClusterTasks::askToTrustHostKeys(const QList<HostKey> &keys,
 void ClusterTasks::askForPassword(PasswordKind kind, const QString &host,
                                   const std::function<void(QString)> &answer)
 {
-    const bool isForSsh = kind == PasswordKind::Ssh;
-    const QString label = isForSsh ? tr("Password for SSH on %1") : tr("Password for sudo on %1");
-    dialogs().askForPassword(label.arg(host), tr("&Sign in"),
-                             [this, kind, answer](const QString &password) {
-                                 DeploymentState::of(m_session).setPassword(kind, password);
+    dialogs().askForPassword(passwordQuestion(kind, host), tr("&Sign in"),
+                             [this, kind, host, answer](const QString &password) {
+                                 DeploymentState::of(m_session).setPassword(kind, host, password);
                                  answer(password);
                              });
 }

@@ -79,7 +79,7 @@ void NodeCheck::applyRemedy()
 {
     for (const NodeProgress &node : std::as_const(m_result.nodes)) {
         if (node.hasNewHostKey())
-            m_trustedHostKeys.append(node.newHostKey);
+            m_trustedHostKeys.append(node.newHostKey.fingerprint);
     }
     if (m_state == State::UnsuitableJava)
         m_session.update(tr("change of the Java folder"),

@@ -86,20 +86,21 @@ SshAccess DeploymentState::access() const
 {
     SshAccess access = sshAccessFromPlan(m_session.plan());
     access.keyFile = m_session.resolvePath(access.keyFile);
-    access.password = m_sshPassword;
-    access.sudoPassword = m_sudoPassword;
+    access.password = m_passwords.password;
+    access.sudoPassword = m_passwords.sudoPassword;
+    access.jumpHostPasswords = m_passwords.jumpHostPasswords;
     return access;
 }
 
-void DeploymentState::setPassword(PasswordKind kind, const QString &password)
+void DeploymentState::setPassword(PasswordKind kind, const QString &host, const QString &password)
 {
-    (kind == PasswordKind::Ssh ? m_sshPassword : m_sudoPassword) = password;
+    if (!password.isEmpty())
+        m_passwords.setPassword(kind, host, password);
 }
 
 void DeploymentState::forgetPasswords()
 {
-    m_sshPassword.clear();
-    m_sudoPassword.clear();
+    m_passwords = {};
 }
 
 void DeploymentState::load()

@@ -40,7 +40,7 @@ public:
     /// Returns the SSH settings of the plan together with the passwords that the user has entered.
     SshAccess access() const;
     /// Remembers a password for all pages, in memory only, until another plan is opened.
-    void setPassword(PasswordKind kind, const QString &password);
+    void setPassword(PasswordKind kind, const QString &host, const QString &password);
     /// Discards the passwords, so that the next sign-in asks again.
     void forgetPasswords();
 
@@ -62,8 +62,7 @@ private:
     QStringList m_deployedAddresses; ///< The addresses of the nodes at markAsDeployed().
     QList<ClusterPlan> m_storedPlans;
     QList<SettingChange> m_pendingSettings;
-    QString m_sshPassword;
-    QString m_sudoPassword;
+    SshAccess m_passwords; ///< Only its passwords are set.
 };
 
 } // namespace das

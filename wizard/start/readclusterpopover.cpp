@@ -125,7 +125,7 @@ QLayout *ReadClusterPopover::createAddressRow()
 
 void ReadClusterPopover::updatePasswordFieldTexts()
 {
-    const bool isForSsh = m_remoteImport.question() == RemoteImport::Question::SshPassword;
+    const bool isForSsh = m_remoteImport.passwordKind() != PasswordKind::Sudo;
     m_password->setPlaceholderText(isForSsh ? tr("SSH password") : tr("Password for sudo"));
     m_password->setAccessibleName(m_password->placeholderText());
     setHelp(*m_password, isForSsh ? tr("The password of the SSH user. It is not saved.")
@@ -223,10 +223,9 @@ void ReadClusterPopover::askForPasswordOrHostKeyTrust()
     const QStringList &hosts = m_remoteImport.hostsAwaitingAnswer();
     const auto count = static_cast<int>(hosts.size());
     const bool needsPassword = m_remoteImport.asksForPassword();
-    const QString passwordPromptText =
-        m_remoteImport.question() == RemoteImport::Question::SshPassword
-            ? tr("Enter the SSH password for %1.")
-            : tr("Enter the password for sudo on %1.");
+    const QString passwordPromptText = m_remoteImport.passwordKind() != PasswordKind::Sudo
+                                           ? tr("Enter the SSH password for %1.")
+                                           : tr("Enter the password for sudo on %1.");
     updatePasswordFieldTexts();
     refresh();
     showStatus(u"hint"_s, needsPassword ? passwordPromptText.arg(hosts.first())
