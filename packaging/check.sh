@@ -22,6 +22,16 @@ servers() {
 # Deploys a pair of real servers with the commands of the README, and checks that it stores an event.
 cluster() { sh packaging/testcluster.sh readme; }
 
+# Builds the Java helper while JAVA_HOME is a JDK 8, as it is for most users. The step "cluster" has downloaded that JDK.
+java8() (
+    . tests/realcluster/requirements.sh
+    folder=$(mktemp -d)
+    trap 'rm -r "$folder"' EXIT
+    JAVA_HOME=$store/java cmake -G Ninja -B "$folder" -DDAS_BUILD_TESTS=OFF >/dev/null
+    grep -F "Java_JAVAC_EXECUTABLE:FILEPATH=$store/java/" "$folder/CMakeCache.txt"
+    cmake --build "$folder" --target das_jdbc
+)
+
 # Runs the real-server scenarios that the step "cluster" does not cover.
 more_clusters() {
     for scenario in seven pair seven-one-folder keys update imported-pair first-hour sandbox administrator states-pair states-seven; do
@@ -150,7 +160,7 @@ if [ $# -gt 0 ]; then
 fi
 run style
 # The step "cluster" starts real servers, which need the whole machine, so it runs alone.
-run cluster
+run cluster java8
 # The steps "packages" and "slow" leave the processor partly idle, so build the sanitizer tests meanwhile.
 build_with asan model_tests >build/ahead.log 2>&1 &
 run packages hosts slow

@@ -88,8 +88,13 @@ install(TARGETS das-sql DESTINATION ${helper_install_dir} COMPONENT das-setup)
 # The Java helper DasSetupJdbc tests the JDBC driver of the plan. Without a JDK at build time, DAS Setup omits that test.
 find_package(Java 1.8 QUIET COMPONENTS Development)
 if(Java_FOUND)
+    # The helper must run on the nodes' Java 8. The compiler of that version lacks the option --release, and does not need it.
+    set(java_options -Xlint:-options -g:none)
+    if(Java_VERSION VERSION_GREATER_EQUAL 9)
+        list(APPEND java_options --release 8)
+    endif()
     add_custom_command(OUTPUT ${helper_build_dir}/DasSetupJdbc.class DEPENDS jdbc/DasSetupJdbc.java
-        COMMAND ${Java_JAVAC_EXECUTABLE} --release 8 -Xlint:-options -g:none -d ${helper_build_dir} ${CMAKE_CURRENT_SOURCE_DIR}/jdbc/DasSetupJdbc.java)
+        COMMAND ${Java_JAVAC_EXECUTABLE} ${java_options} -d ${helper_build_dir} ${CMAKE_CURRENT_SOURCE_DIR}/jdbc/DasSetupJdbc.java)
     add_custom_target(das_jdbc DEPENDS ${helper_build_dir}/DasSetupJdbc.class)
     add_dependencies(das_services das_jdbc)
     install(FILES ${helper_build_dir}/DasSetupJdbc.class DESTINATION ${helper_install_dir} COMPONENT das-setup)
