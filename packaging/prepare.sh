@@ -72,6 +72,13 @@ allow_services() {
     [ -z "$policy" ] || $as_root rm -f "$policy"
 }
 
+# can_hold_test_files FOLDER: succeeds if the tests can use FOLDER as their TMPDIR. They need 2 GB there, run programs from it, and
+# write in it as several users.
+can_hold_test_files() {
+    [ "$(stat -L -c %a "$1" 2>/dev/null)" = 1777 ] && [ -w "$1" ] && [ "$(df -Pk "$1" | awk 'NR == 2 { print $4 }')" -gt 2000000 ] &&
+        ! grep -q " $1 .*noexec" /proc/mounts
+}
+
 # configure_release [PROGRAM...]: configures the release build. Exits with a list of what is missing if a build tool, a library
 # or one of the given programs is not installed. dependencies.cmake lists the missing libraries.
 configure_release() {

@@ -15,9 +15,8 @@ fi
 configure_release bash busybox dash openssl patch python3 shellcheck unzip xmllint zip
 status=0
 
-# The tests write and flush many small files, which costs less in memory. They need 2 GB there, and must be able to run programs.
-if [ -z "${TMPDIR:-}" ] && [ -w /dev/shm ] && [ "$(df -Pk /dev/shm | awk 'NR == 2 { print $4 }')" -gt 2000000 ] &&
-    ! grep -q ' /dev/shm .*noexec' /proc/mounts; then
+# The tests write and flush many small files, which costs less in memory.
+if [ -z "${TMPDIR:-}" ] && can_hold_test_files /dev/shm; then
     export TMPDIR=/dev/shm
 fi
 

@@ -282,6 +282,7 @@ das_add_test(cli_tests cli/tst_snapshots EXHAUSTIVE)
 das_add_test(cli_tests cli/tst_statuscommand)
 das_add_test(cli_tests cli/tst_statuslogs)
 das_add_test(cli_tests cli/tst_terminaloutput)
+das_add_test(cli_tests cli/tst_testfolder)
 
 das_add_test_program(wizard_tests gui das_guitestsupport)
 add_dependencies(wizard_tests das-setup-wizard das_docs)

@@ -50,5 +50,5 @@ fill_file() { # MODE BEFORE AFTER PATH
     fi
     content=${content%.}
     filled_table="$filled_table$1 $current_hash $(printf '%s' "$content" | hash_of_input) $4$newline"
-    { printf '%s' "$content" | wc -c && printf '%s' "$content"; } >&4 || refuse_full_temporary_folder
+    { printf '%s' "$content" | wc -c && printf '%s' "$content"; } >&4 || refuse_temporary_folder
 }

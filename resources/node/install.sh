@@ -149,8 +149,11 @@ make_missing_link() { # LINK KIND
     [ "$link_state" != missing ] || make_link "$1" "$link_target"
 }
 
-refuse_full_temporary_folder() {
-    refuse "nothing was changed: ${TMPDIR:-/tmp} cannot take the files of this node. Free some space there"
+refuse_temporary_folder() {
+    if [ -d "${TMPDIR:-/tmp}" ] && [ -w "${TMPDIR:-/tmp}" ]; then
+        refuse "nothing was changed: ${TMPDIR:-/tmp} cannot take the files of this node. Free some space there"
+    fi
+    refuse "nothing was changed: this user cannot create files in ${TMPDIR:-/tmp}. Set TMPDIR to a folder that the user may write in"
 }
 
 # Copies exactly SIZE bytes, and leaves the rest of the standard input unread.
@@ -159,7 +162,7 @@ copy_input() { # SIZE
 }
 
 append_to_bundle_buffer() { # FILE
-    { wc -c <"$1" && cat -- "$1"; } >&4 || refuse_full_temporary_folder
+    { wc -c <"$1" && cat -- "$1"; } >&4 || refuse_temporary_folder
 }
 
 # Sets `bundle_file` to the place of the bundle's next file, whose path in the bundle is PATH. DAS Setup sends no bundle, but
@@ -169,7 +172,7 @@ find_bundle_file() { # PATH
     [ -n "$input_size" ] || return 0
     bundle_file=$scratch_file
     read -r size <&8 || refuse "nothing was changed: the files of this node have not arrived"
-    copy_input "$size" <&8 >"$bundle_file" || refuse_full_temporary_folder
+    copy_input "$size" <&8 >"$bundle_file" || refuse_temporary_folder
 }
 
 buffer_bundle_file() { # MODE BEFORE AFTER PATH
@@ -189,7 +192,7 @@ open_bundle() {
     [ "$has_placeholders" = 0 ] || read_passwords
     [ -z "${kept_values:-}" ] || find_kept_secrets
     [ -n "$input_size" ] || bundle=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd -P) || exit 3
-    { bundle_buffer=$(mktemp) && scratch_file=$(mktemp); } || refuse_full_temporary_folder
+    { bundle_buffer=$(mktemp) && scratch_file=$(mktemp); } || refuse_temporary_folder
     # shellcheck disable=SC2094 # The temporary file is written first and read later.
     exec 3<"$bundle_buffer" 4>"$bundle_buffer" 7<"$scratch_file" 8<&0
     rm -f -- "$bundle_buffer" "$scratch_file"
@@ -201,7 +204,7 @@ open_bundle() {
         each_file buffer_bundle_file
         file_table=$filled_table
     else
-        copy_input "$input_size" >&4 || refuse_full_temporary_folder
+        copy_input "$input_size" >&4 || refuse_temporary_folder
         [ "$(wc -c </proc/self/fd/3)" -eq "$input_size" ] || refuse "nothing was changed: the files of this node have not arrived"
     fi
     exec 4>&- 7<&- 8<&-

@@ -88,7 +88,7 @@ keep_own_secret() { # PATH
     content=$({ as_owner cat -- "$home/$1" && printf '<\001<' && cat -- "$bundle_file"; } | awk -v names="$kept_names" "$keeping_program" && echo .) ||
         refuse "$home/$1 was edited, so its passwords cannot be kept. Nothing was changed in $home"
     bundle_file=$scratch_file
-    printf '%s' "${content%.}" >"$bundle_file" || refuse_full_temporary_folder
+    printf '%s' "${content%.}" >"$bundle_file" || refuse_temporary_folder
     find_hash "$bundle_file"
     [ "$hash" = "$bundle_hash" ] || note_kept_secret
 }

@@ -107,6 +107,6 @@ insert_passwords() { # PATH
     content=$({ printf '%s\n\001\n' "$password_lines" && cat -- "$bundle_file" && echo; } | awk "$passwords_program" && echo .) ||
         refuse "$content"
     bundle_file=$scratch_file
-    printf '%s' "${content%.}" >"$bundle_file" || refuse_full_temporary_folder
+    printf '%s' "${content%.}" >"$bundle_file" || refuse_temporary_folder
     find_hash "$bundle_file"
 }

@@ -262,6 +262,21 @@ private slots:
         QVERIFY2(installRun.exitCode == 0, qPrintable(installRun.output));
     }
 
+    void unusable_temporary_folder_is_not_called_full_data() { test::addShellRows(); }
+    void unusable_temporary_folder_is_not_called_full()
+    {
+        QFETCH(const QStringList, shell);
+        const QString owner = QString::number(BundleScriptFixture::kInstallationOwnerUid);
+        const QStringList asOwner{
+            u"setpriv"_s, u"--reuid="_s + owner, u"--regid="_s + owner, u"--clear-groups"_s,
+            u"env"_s,     u"TMPDIR=/usr"_s};
+        QCOMPARE(QProcess::execute(u"chmod"_s, {u"-R"_s, u"a+rX"_s, m_fixture->bundle}), 0);
+        const ScriptRun refusedRun = m_fixture->run(asOwner + shell, u"install"_s);
+        QVERIFY2(refusedRun.exitCode == 2 &&
+                     refusedRun.output.contains(u"cannot create files in"_s),
+                 qPrintable(refusedRun.output));
+    }
+
     void missing_home_is_refused_data() { test::addShellRows(); }
     void missing_home_is_refused()
     {
