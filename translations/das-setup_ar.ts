@@ -8052,10 +8052,6 @@
         <translation>ينشئ مخزن مفاتيح وملف شهادته بجوار الخطة، ويُدخل مخزن المفاتيح في الخطة. إن لم تكن له كلمة مرور، تُولَّد واحدة. إذا كان في الخطة مخزن مفاتيح، فلا يُستبدل مفتاحه أبدًا، لكن ملف PKCS12 يُنسخ بتنسيق JKS. يحتاج هذا الأمر إلى أداة keytool من Java.</translation>
     </message>
     <message>
-        <source>Creates a new certificate for the same key, with the names of all nodes</source>
-        <translation>ينشئ شهادة جديدة للمفتاح نفسه، بأسماء كل العقد</translation>
-    </message>
-    <message>
         <source>The nodes have started, and listen on all network interfaces. Sign in as admin, with admin.password from the file above.</source>
         <translation>بدأ تشغيل العقد، وهي تستمع على كل واجهات الشبكة. سجّل الدخول باسم admin، بقيمة admin.password من الملف أعلاه.</translation>
     </message>
@@ -8998,10 +8994,6 @@
         <translation>أصدر هذه الشهادة مرجع مصدق. اطلب شهادة جديدة للمفتاح نفسه باستخدام keytool -certreq، واستوردها باستخدام keytool -importcert</translation>
     </message>
     <message>
-        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy</source>
-        <translation>جدّدها بالمفتاح نفسه: مع وجود مخزن المفاتيح في الخطة، شغّل `das-setup keys --renew` ثم انشر</translation>
-    </message>
-    <message>
         <source>Request a new certificate with the same key, using keytool -certreq</source>
         <translation>اطلب شهادة جديدة بالمفتاح نفسه، باستخدام keytool -certreq</translation>
     </message>
@@ -9571,14 +9563,6 @@
     <message>
         <source>is a symbolic link; use a product pack without links, or unpack it on the nodes yourself</source>
         <translation>رابط رمزي؛ استخدم حزمة منتج بلا روابط، أو فك ضغطها بنفسك على العقد</translation>
-    </message>
-    <message>
-        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key unless --accept key-change is given.</source>
-        <translation>تحتوي ملفات zip على كلمات مرور. لا تشاركها إلا عبر قناة آمنة. تابع وفق cluster/RUNBOOK.md. تحتفظ العقدة التي سبق النشر عليها بكلمة مرور المسؤول ما لم ترد واحدة في --secrets أو في البيئة، وبمفتاحها ما لم يُحدَّد --accept key-change.</translation>
-    </message>
-    <message>
-        <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs</source>
-        <translation>يؤكد المراجعة دون سؤال: قد يُعاد تشغيل خوادم، وقد تُزال عقد. مع --local: ينشر حتى لو كان أحد الخوادم يعمل</translation>
     </message>
     <message>
         <source>It checks all nodes first, shows what will change, and asks before it stops a running server. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. Deployed nodes keep their passwords, unless --secrets or the environment has new ones. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
@@ -11151,10 +11135,6 @@
         <translation>أدخل كلمة مرور المسؤول الحالية (admin.password) أو استخدم قاعدة مستخدمين جديدة. في قاعدة مستخدمي الخطة مسؤول بالفعل، لذا لن يكون لكلمة المرور المحفوظة أي تأثير</translation>
     </message>
     <message>
-        <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
-        <translation>يعرض ما سيتغير. وعبر SSH يسأل أولًا. شغّله مرة أخرى للتراجع عن عملية النشر الأسبق. إذا عُدِّلت ملفات منذ ذلك الحين، فلا يغيّر شيئًا. الخياران --force و --remove-restored للمجلدات الموجودة على هذا الحاسوب. رمز الخروج 1: فشلت إحدى العقد أو لا تعمل بعد ذلك، أو عُدِّلت ملفات.</translation>
-    </message>
-    <message>
         <source>--accept: unknown risk %1; use %2</source>
         <translation>--accept: الخطر %1 غير معروف؛ استخدم %2</translation>
     </message>
@@ -11354,6 +11334,142 @@
         <source>Shows only the diffs of this node</source>
         <translation>يعرض فروق هذه العقدة فقط</translation>
     </message>
+    <message>
+        <source>A node that was deployed before keeps its key and its old certificate. To install a renewed certificate or another key, add --accept key-change.</source>
+        <translation>تحتفظ العقدة التي سبق النشر عليها بمفتاحها وشهادتها القديمة. لتثبيت شهادة مجدَّدة أو مفتاح آخر، أضف --accept key-change.</translation>
+    </message>
+    <message>
+        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key and certificate unless --accept key-change is given.</source>
+        <translation>تحتوي ملفات zip على كلمات مرور. لا تشاركها إلا عبر قناة آمنة. تابع وفق cluster/RUNBOOK.md. تحتفظ العقدة التي سبق النشر عليها بكلمة مرور المسؤول ما لم ترد واحدة في --secrets أو في البيئة، وبمفتاحها وشهادتها ما لم يُحدَّد --accept key-change.</translation>
+    </message>
+    <message>
+        <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs, or if edited values are overwritten</source>
+        <translation>يؤكد المراجعة دون سؤال: قد يُعاد تشغيل خوادم، وقد تُزال عقد. مع --local: ينشر حتى لو كان أحد الخوادم يعمل أو استُبدلت قيم معدَّلة</translation>
+    </message>
+    <message>
+        <source>To install it, deploy the plan. With bundles, add --accept key-change to `das-setup bundle`.</source>
+        <translation>لتثبيتها، انشر الخطة. ومع الرزم، أضف --accept key-change إلى `das-setup bundle`.</translation>
+    </message>
+    <message>
+        <source>Creates a new certificate for the same key, with the names of all nodes. Bundles install it only if you accept the risk key-change when you create them</source>
+        <translation>ينشئ شهادة جديدة للمفتاح نفسه، بأسماء كل العقد. لا تثبّتها الرزم إلا إذا قبلت الخطر key-change عند إنشائها</translation>
+    </message>
+    <message>
+        <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. After an interruption, it only finishes the interrupted undo. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
+        <translation>يعرض ما سيتغير. وعبر SSH يسأل أولًا. شغّله مرة أخرى للتراجع عن عملية النشر الأسبق. وبعد الانقطاع، يكمل التراجع المنقطع فقط. إذا عُدِّلت ملفات منذ ذلك الحين، فلا يغيّر شيئًا. الخياران --force و --remove-restored للمجلدات الموجودة على هذا الحاسوب. رمز الخروج 1: فشلت إحدى العقد أو لا تعمل بعد ذلك، أو عُدِّلت ملفات.</translation>
+    </message>
+    <message>
+        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy. Bundles need --accept key-change</source>
+        <translation>جدّدها بالمفتاح نفسه: مع وجود مخزن المفاتيح في الخطة، شغّل `das-setup keys --renew` ثم انشر. تحتاج الرزم إلى --accept key-change</translation>
+    </message>
+    <message>
+        <source>It is still locked</source>
+        <translation>لا تزال مقفلة</translation>
+    </message>
+    <message>
+        <source>The end of the undo could not be recorded on %1, so the next undo only finishes this one.</source>
+        <translation>تعذّر تسجيل نهاية التراجع على %1، لذا سيكتفي التراجع التالي بإكمال هذا التراجع.</translation>
+    </message>
+    <message>
+        <source>Undo that deployment first</source>
+        <translation>تراجع عن عملية النشر تلك أولًا</translation>
+    </message>
+    <message>
+        <source>The interrupted undo is finished</source>
+        <translation>اكتمل التراجع المنقطع</translation>
+    </message>
+    <message>
+        <source>The folder of %1 was deployed as %2.</source>
+        <translation>سبق نشر مجلد %1 بوصفه %2.</translation>
+    </message>
+    <message>
+        <source>An undo was interrupted. The next undo only finishes it.</source>
+        <translation>انقطع تراجع. سيكتفي التراجع التالي بإكماله.</translation>
+    </message>
+    <message>
+        <source>The plan overwrites values that were edited on %1, in: %2</source>
+        <translation>تستبدل الخطة قيمًا عُدِّلت على %1، في: %2</translation>
+    </message>
+    <message>
+        <source>An undo was interrupted. This run only finishes it.</source>
+        <translation>انقطع تراجع. يكتفي هذا التشغيل بإكماله.</translation>
+    </message>
+    <message>
+        <source>A restart was interrupted. This run only finishes it.</source>
+        <translation>انقطعت إعادة تشغيل. يكتفي هذا التشغيل بإكمالها.</translation>
+    </message>
+    <message>
+        <source>Overwrite the edited values?</source>
+        <translation>هل تريد استبدال القيم المعدَّلة؟</translation>
+    </message>
+    <message>
+        <source>Finish the interrupted undo?</source>
+        <translation>هل تريد إكمال التراجع المنقطع؟</translation>
+    </message>
+    <message>
+        <source>An installation folder was deployed as another node, and would lose that node&apos;s roles and settings. Check the addresses and the folders in the plan.</source>
+        <translation>سبق نشر أحد مجلدات التثبيت بوصفه عقدة أخرى، وسيفقد أدوار تلك العقدة وإعداداتها. تحقق من العناوين والمجلدات في الخطة.</translation>
+    </message>
+    <message>
+        <source>Turn the folder into another node?</source>
+        <translation>هل تريد تحويل المجلد إلى عقدة أخرى؟</translation>
+    </message>
+    <message>
+        <source>Turn folders into other nodes</source>
+        <translation>تحويل المجلدات إلى عقد أخرى</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment. The servers that it has added stop, and lose the passwords and the key that DAS Setup wrote. To save the key first, run `das-setup keys --from-nodes`.</source>
+        <translation>يتراجع هذا عن عملية النشر الأولى. تتوقف الخوادم التي أضافتها، وتفقد كلمات المرور والمفتاح التي كتبها DAS Setup. لحفظ المفتاح أولًا، شغّل `das-setup keys --from-nodes`.</translation>
+    </message>
+    <message>
+        <source>Remove the cluster?</source>
+        <translation>هل تريد إزالة العنقود؟</translation>
+    </message>
+    <message>
+        <source>Remove the cluster</source>
+        <translation>إزالة العنقود</translation>
+    </message>
+    <message>
+        <source>has already been restarted</source>
+        <translation>سبقت إعادة تشغيلها</translation>
+    </message>
+    <message>
+        <source>The start command of %1 changes from &quot;%2&quot; to &quot;%3&quot;.</source>
+        <translation>يتغير أمر تشغيل %1 من &quot;%2&quot; إلى &quot;%3&quot;.</translation>
+    </message>
+    <message>
+        <source>%1 gets the start command &quot;%2&quot;, which limits its roles. Its present command is unknown.</source>
+        <translation>تتلقى %1 أمر التشغيل &quot;%2&quot; الذي يحدّ من أدوارها. أمرها الحالي غير معروف.</translation>
+    </message>
+    <message>
+        <source>already has its previous files</source>
+        <translation>لديها ملفاتها السابقة بالفعل</translation>
+    </message>
+    <message>
+        <source>The jump host could not connect to the SSH port of this host</source>
+        <translation>تعذّر على المضيف الوسيط الاتصال بمنفذ SSH لهذا المضيف</translation>
+    </message>
+    <message>
+        <source>It may be blocking this computer after failed sign-ins: wait a few minutes, and try again. Otherwise, check its SSH server and its firewall</source>
+        <translation>ربما يحظر هذا الحاسوب بعد محاولات دخول فاشلة: انتظر بضع دقائق ثم أعد المحاولة. وإلا فتحقق من خادم SSH وجدار الحماية فيه</translation>
+    </message>
+    <message>
+        <source>Password for the jump host %1</source>
+        <translation>كلمة مرور المضيف الوسيط %1</translation>
+    </message>
+    <message>
+        <source>The jump hosts of your SSH configuration form a loop</source>
+        <translation>تشكّل المضيفات الوسيطة في إعدادات SSH لديك حلقة</translation>
+    </message>
+    <message>
+        <source>Jump host %1: %2</source>
+        <translation>المضيف الوسيط %1: %2</translation>
+    </message>
+    <message>
+        <source>Only start commands will change</source>
+        <translation>ستتغير أوامر التشغيل فقط</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -11545,10 +11661,6 @@
         <translation>دون هذا الخيار، تحتفظ العقدة التي سبق النشر عليها بكلمة مرور المسؤول.</translation>
     </message>
     <message>
-        <source>Replace the key of deployed nodes</source>
-        <translation>استبدال مفتاح العقد المنشورة</translation>
-    </message>
-    <message>
         <source>Show</source>
         <translation>عرض</translation>
     </message>
@@ -11559,6 +11671,14 @@
     <message>
         <source>Next, give each zip to the administrator of its node. The runbook lists the steps in order.</source>
         <translation>بعد ذلك، سلّم كل ملف zip إلى مسؤول عقدته. يسرد دليل التشغيل الخطوات بالترتيب.</translation>
+    </message>
+    <message>
+        <source>Replace the key and the certificate of deployed nodes</source>
+        <translation>استبدال مفتاح العقد المنشورة وشهادتها</translation>
+    </message>
+    <message>
+        <source>A node that was deployed before keeps its key and its old certificate.</source>
+        <translation>تحتفظ العقدة التي سبق النشر عليها بمفتاحها وشهادتها القديمة.</translation>
     </message>
 </context>
 <context>
@@ -12002,14 +12122,6 @@ before: %2</source>
     <message>
         <source>Cancel</source>
         <translation>إلغاء</translation>
-    </message>
-    <message>
-        <source>Password for SSH on %1</source>
-        <translation>كلمة مرور SSH على %1</translation>
-    </message>
-    <message>
-        <source>Password for sudo on %1</source>
-        <translation>كلمة مرور sudo على %1</translation>
     </message>
     <message>
         <source>&amp;Sign in</source>
@@ -12846,6 +12958,10 @@ before: %2</source>
         <source>Cancel</source>
         <translation>إلغاء</translation>
     </message>
+    <message>
+        <source>&amp;Overwrite</source>
+        <translation>ا&amp;ستبدال</translation>
+    </message>
 </context>
 <context>
     <name>das::Form</name>
@@ -12972,6 +13088,10 @@ before: %2</source>
     <message>
         <source>Into DAS_HOME folders</source>
         <translation>في مجلدات DAS_HOME</translation>
+    </message>
+    <message>
+        <source>The last undo is not finished</source>
+        <translation>لم يكتمل التراجع الأخير</translation>
     </message>
 </context>
 <context>
@@ -13223,10 +13343,6 @@ before: %2</source>
         <translation>تجديد الشهادة</translation>
     </message>
     <message>
-        <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment installs it.</source>
-        <translation>ينشئ شهادة جديدة للمفتاح نفسه، بأسماء كل العقد. تثبّتها عملية النشر التالية.</translation>
-    </message>
-    <message>
         <source>Certificate</source>
         <translation>الشهادة</translation>
     </message>
@@ -13265,6 +13381,10 @@ before: %2</source>
     <message>
         <source>Copy %1 to each publisher, and import it there:</source>
         <translation>انسخ %1 إلى كل ناشر، واستورده هناك:</translation>
+    </message>
+    <message>
+        <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment installs it. For bundles, select &quot;Replace the key and the certificate of deployed nodes&quot;.</source>
+        <translation>ينشئ شهادة جديدة للمفتاح نفسه، بأسماء كل العقد. تثبّتها عملية النشر التالية. للرزم، حدّد &quot;استبدال مفتاح العقد المنشورة وشهادتها&quot;.</translation>
     </message>
 </context>
 <context>
@@ -15543,6 +15663,14 @@ before: %2</source>
     <message>
         <source>this user can open only %1 files: increase nofile to 4096 or more in /etc/security/limits.conf</source>
         <translation>الحد الأقصى للملفات التي يمكن لهذا المستخدم فتحها هو %1: ارفع nofile إلى 4096 أو أكثر في /etc/security/limits.conf</translation>
+    </message>
+    <message>
+        <source>Spark needs the symbolic link %1, but another user can change where %2 leads: create the link yourself</source>
+        <translation>يحتاج Spark إلى الرابط الرمزي %1، لكن يمكن لمستخدم آخر تغيير وجهة %2: أنشئ الرابط بنفسك</translation>
+    </message>
+    <message>
+        <source>root does not give %1 to %2, because another user can change that path: remove the empty folder, or change its owner yourself</source>
+        <translation>لا يمنح root ملكية %1 إلى %2، لأن مستخدمًا آخر يمكنه تغيير هذا المسار: احذف المجلد الفارغ أو غيّر مالكه بنفسك</translation>
     </message>
 </context>
 <context>

@@ -7980,10 +7980,6 @@
         <translation>Erstellt neben dem Plan einen Keystore samt Zertifikatsdatei und trägt den Keystore in den Plan ein. Ist kein Passwort dafür angegeben, wird eines generiert. Hat der Plan einen Keystore, wird dessen Schlüssel nie ersetzt; eine PKCS12-Datei wird jedoch ins JKS-Format kopiert. Dieser Befehl benötigt keytool von Java.</translation>
     </message>
     <message>
-        <source>Creates a new certificate for the same key, with the names of all nodes</source>
-        <translation>Erstellt ein neues Zertifikat für denselben Schlüssel, mit den Namen aller Knoten</translation>
-    </message>
-    <message>
         <source>The nodes have started, and listen on all network interfaces. Sign in as admin, with admin.password from the file above.</source>
         <translation>Die Knoten sind gestartet und lauschen auf allen Netzwerkschnittstellen. Melden Sie sich als admin an, mit admin.password aus der oben genannten Datei.</translation>
     </message>
@@ -8918,10 +8914,6 @@
         <translation>Dieses Zertifikat stammt von einer Zertifizierungsstelle. Beantragen Sie mit keytool -certreq ein neues für denselben Schlüssel und importieren Sie es mit keytool -importcert</translation>
     </message>
     <message>
-        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy</source>
-        <translation>Erneuern Sie es mit demselben Schlüssel: Führen Sie mit dem Keystore im Plan `das-setup keys --renew` aus und stellen Sie dann bereit</translation>
-    </message>
-    <message>
         <source>Request a new certificate with the same key, using keytool -certreq</source>
         <translation>Beantragen Sie mit keytool -certreq ein neues Zertifikat mit demselben Schlüssel</translation>
     </message>
@@ -9467,14 +9459,6 @@
     <message>
         <source>is a symbolic link; use a product pack without links, or unpack it on the nodes yourself</source>
         <translation>ist ein symbolischer Link; verwenden Sie ein Produktpaket ohne Links, oder entpacken Sie es selbst auf den Knoten</translation>
-    </message>
-    <message>
-        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key unless --accept key-change is given.</source>
-        <translation>Die ZIP-Dateien enthalten Passwörter. Geben Sie sie nur über einen sicheren Kanal weiter. Fahren Sie mit cluster/RUNBOOK.md fort. Ein bereits bereitgestellter Knoten behält sein Administratorpasswort, sofern --secrets oder die Umgebung keines enthält, und seinen Schlüssel, sofern --accept key-change nicht angegeben ist.</translation>
-    </message>
-    <message>
-        <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs</source>
-        <translation>Bestätigt die Überprüfung ohne Rückfrage: Server können neu gestartet und Knoten entfernt werden. Mit --local: stellt auch bereit, wenn ein Server läuft</translation>
     </message>
     <message>
         <source>It checks all nodes first, shows what will change, and asks before it stops a running server. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. Deployed nodes keep their passwords, unless --secrets or the environment has new ones. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
@@ -10999,10 +10983,6 @@
         <translation>Geben Sie das jetzige Passwort des Administrators ein (admin.password), oder verwenden Sie eine neue Benutzerdatenbank. Die Benutzerdatenbank des Plans hat schon einen Administrator, daher hätte das gespeicherte Passwort keine Wirkung</translation>
     </message>
     <message>
-        <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
-        <translation>Der Befehl zeigt, was sich ändern wird. Über SSH fragt er zuerst nach. Führen Sie ihn erneut aus, um die Bereitstellung davor rückgängig zu machen. Wurden seitdem Dateien bearbeitet, ändert er nichts. Die Optionen --force und --remove-restored gelten für Ordner auf diesem Computer. Exit-Code 1: Auf einem Knoten ist ein Fehler aufgetreten, ein Knoten funktioniert danach nicht, oder Dateien wurden bearbeitet.</translation>
-    </message>
-    <message>
         <source>--accept: unknown risk %1; use %2</source>
         <translation>--accept: unbekanntes Risiko %1; verwenden Sie %2</translation>
     </message>
@@ -11202,6 +11182,142 @@
         <source>Shows only the diffs of this node</source>
         <translation>Zeigt nur die Unterschiede dieses Knotens</translation>
     </message>
+    <message>
+        <source>A node that was deployed before keeps its key and its old certificate. To install a renewed certificate or another key, add --accept key-change.</source>
+        <translation>Ein bereits bereitgestellter Knoten behält seinen Schlüssel und sein altes Zertifikat. Um ein erneuertes Zertifikat oder einen anderen Schlüssel zu installieren, fügen Sie --accept key-change hinzu.</translation>
+    </message>
+    <message>
+        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key and certificate unless --accept key-change is given.</source>
+        <translation>Die ZIP-Dateien enthalten Passwörter. Geben Sie sie nur über einen sicheren Kanal weiter. Fahren Sie mit cluster/RUNBOOK.md fort. Ein bereits bereitgestellter Knoten behält sein Administratorpasswort, sofern --secrets oder die Umgebung keines enthält, und seinen Schlüssel und sein Zertifikat, sofern --accept key-change nicht angegeben ist.</translation>
+    </message>
+    <message>
+        <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs, or if edited values are overwritten</source>
+        <translation>Bestätigt die Überprüfung ohne Rückfrage: Server können neu gestartet und Knoten entfernt werden. Mit --local: stellt auch bereit, wenn ein Server läuft oder bearbeitete Werte überschrieben werden</translation>
+    </message>
+    <message>
+        <source>To install it, deploy the plan. With bundles, add --accept key-change to `das-setup bundle`.</source>
+        <translation>Um es zu installieren, stellen Sie den Plan bereit. Für Bundles ergänzen Sie `das-setup bundle` um --accept key-change.</translation>
+    </message>
+    <message>
+        <source>Creates a new certificate for the same key, with the names of all nodes. Bundles install it only if you accept the risk key-change when you create them</source>
+        <translation>Erstellt ein neues Zertifikat für denselben Schlüssel, mit den Namen aller Knoten. Bundles installieren es nur, wenn Sie beim Erstellen das Risiko key-change akzeptieren</translation>
+    </message>
+    <message>
+        <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. After an interruption, it only finishes the interrupted undo. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
+        <translation>Der Befehl zeigt, was sich ändern wird. Über SSH fragt er zuerst nach. Führen Sie ihn erneut aus, um die Bereitstellung davor rückgängig zu machen. Nach einer Unterbrechung schließt er nur das unterbrochene Rückgängigmachen ab. Wurden seitdem Dateien bearbeitet, ändert er nichts. Die Optionen --force und --remove-restored gelten für Ordner auf diesem Computer. Exit-Code 1: Auf einem Knoten ist ein Fehler aufgetreten, ein Knoten funktioniert danach nicht, oder Dateien wurden bearbeitet.</translation>
+    </message>
+    <message>
+        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy. Bundles need --accept key-change</source>
+        <translation>Erneuern Sie es mit demselben Schlüssel: Führen Sie mit dem Keystore im Plan `das-setup keys --renew` aus und stellen Sie dann bereit. Bundles benötigen --accept key-change</translation>
+    </message>
+    <message>
+        <source>It is still locked</source>
+        <translation>Er ist noch gesperrt</translation>
+    </message>
+    <message>
+        <source>The end of the undo could not be recorded on %1, so the next undo only finishes this one.</source>
+        <translation>Das Ende des Rückgängigmachens konnte auf %1 nicht vermerkt werden. Daher schließt das nächste Rückgängigmachen nur dieses ab.</translation>
+    </message>
+    <message>
+        <source>Undo that deployment first</source>
+        <translation>Machen Sie zuerst jene Bereitstellung rückgängig</translation>
+    </message>
+    <message>
+        <source>The interrupted undo is finished</source>
+        <translation>Das unterbrochene Rückgängigmachen ist abgeschlossen</translation>
+    </message>
+    <message>
+        <source>The folder of %1 was deployed as %2.</source>
+        <translation>Der Ordner von %1 wurde als %2 bereitgestellt.</translation>
+    </message>
+    <message>
+        <source>An undo was interrupted. The next undo only finishes it.</source>
+        <translation>Ein Rückgängigmachen wurde unterbrochen. Das nächste schließt es nur ab.</translation>
+    </message>
+    <message>
+        <source>The plan overwrites values that were edited on %1, in: %2</source>
+        <translation>Der Plan überschreibt Werte, die auf %1 bearbeitet wurden, in: %2</translation>
+    </message>
+    <message>
+        <source>An undo was interrupted. This run only finishes it.</source>
+        <translation>Ein Rückgängigmachen wurde unterbrochen. Dieser Lauf schließt es nur ab.</translation>
+    </message>
+    <message>
+        <source>A restart was interrupted. This run only finishes it.</source>
+        <translation>Ein Neustart wurde unterbrochen. Dieser Lauf schließt ihn nur ab.</translation>
+    </message>
+    <message>
+        <source>Overwrite the edited values?</source>
+        <translation>Die bearbeiteten Werte überschreiben?</translation>
+    </message>
+    <message>
+        <source>Finish the interrupted undo?</source>
+        <translation>Das unterbrochene Rückgängigmachen abschließen?</translation>
+    </message>
+    <message>
+        <source>An installation folder was deployed as another node, and would lose that node&apos;s roles and settings. Check the addresses and the folders in the plan.</source>
+        <translation>Ein Installationsordner wurde als anderer Knoten bereitgestellt und würde dessen Rollen und Einstellungen verlieren. Prüfen Sie die Adressen und die Ordner im Plan.</translation>
+    </message>
+    <message>
+        <source>Turn the folder into another node?</source>
+        <translation>Den Ordner zu einem anderen Knoten machen?</translation>
+    </message>
+    <message>
+        <source>Turn folders into other nodes</source>
+        <translation>Ordner zu anderen Knoten machen</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment. The servers that it has added stop, and lose the passwords and the key that DAS Setup wrote. To save the key first, run `das-setup keys --from-nodes`.</source>
+        <translation>Dies macht die erste Bereitstellung rückgängig. Die Server, die sie hinzugefügt hat, werden gestoppt und verlieren die Passwörter und den Schlüssel, die DAS Setup geschrieben hat. Um den Schlüssel vorher zu sichern, führen Sie `das-setup keys --from-nodes` aus.</translation>
+    </message>
+    <message>
+        <source>Remove the cluster?</source>
+        <translation>Den Cluster entfernen?</translation>
+    </message>
+    <message>
+        <source>Remove the cluster</source>
+        <translation>Cluster entfernen</translation>
+    </message>
+    <message>
+        <source>has already been restarted</source>
+        <translation>wurde bereits neu gestartet</translation>
+    </message>
+    <message>
+        <source>The start command of %1 changes from &quot;%2&quot; to &quot;%3&quot;.</source>
+        <translation>Der Startbefehl von %1 ändert sich von „%2“ zu „%3“.</translation>
+    </message>
+    <message>
+        <source>%1 gets the start command &quot;%2&quot;, which limits its roles. Its present command is unknown.</source>
+        <translation>%1 erhält den Startbefehl „%2“, der seine Rollen einschränkt. Sein jetziger Befehl ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>already has its previous files</source>
+        <translation>hat bereits seine vorherigen Dateien</translation>
+    </message>
+    <message>
+        <source>The jump host could not connect to the SSH port of this host</source>
+        <translation>Der Jump-Host konnte keine Verbindung zum SSH-Port dieses Hosts herstellen</translation>
+    </message>
+    <message>
+        <source>It may be blocking this computer after failed sign-ins: wait a few minutes, and try again. Otherwise, check its SSH server and its firewall</source>
+        <translation>Möglicherweise sperrt er diesen Computer nach fehlgeschlagenen Anmeldungen: Warten Sie einige Minuten und versuchen Sie es erneut. Prüfen Sie andernfalls seinen SSH-Server und seine Firewall</translation>
+    </message>
+    <message>
+        <source>Password for the jump host %1</source>
+        <translation>Passwort für den Jump-Host %1</translation>
+    </message>
+    <message>
+        <source>The jump hosts of your SSH configuration form a loop</source>
+        <translation>Die Jump-Hosts Ihrer SSH-Konfiguration bilden eine Schleife</translation>
+    </message>
+    <message>
+        <source>Jump host %1: %2</source>
+        <translation>Jump-Host %1: %2</translation>
+    </message>
+    <message>
+        <source>Only start commands will change</source>
+        <translation>Nur Startbefehle ändern sich</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -11377,10 +11493,6 @@
         <translation>Andernfalls behält ein bereits bereitgestellter Knoten sein Administratorpasswort.</translation>
     </message>
     <message>
-        <source>Replace the key of deployed nodes</source>
-        <translation>Schlüssel bereitgestellter Knoten ersetzen</translation>
-    </message>
-    <message>
         <source>Show</source>
         <translation>Anzeigen</translation>
     </message>
@@ -11391,6 +11503,14 @@
     <message>
         <source>Next, give each zip to the administrator of its node. The runbook lists the steps in order.</source>
         <translation>Geben Sie nun jede ZIP-Datei dem Administrator ihres Knotens. Das Runbook nennt die Schritte der Reihe nach.</translation>
+    </message>
+    <message>
+        <source>Replace the key and the certificate of deployed nodes</source>
+        <translation>Schlüssel und Zertifikat bereitgestellter Knoten ersetzen</translation>
+    </message>
+    <message>
+        <source>A node that was deployed before keeps its key and its old certificate.</source>
+        <translation>Ein bereits bereitgestellter Knoten behält seinen Schlüssel und sein altes Zertifikat.</translation>
     </message>
 </context>
 <context>
@@ -11810,14 +11930,6 @@ vorher: %2</translation>
     <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Password for SSH on %1</source>
-        <translation>Passwort für SSH auf %1</translation>
-    </message>
-    <message>
-        <source>Password for sudo on %1</source>
-        <translation>Passwort für sudo auf %1</translation>
     </message>
     <message>
         <source>&amp;Sign in</source>
@@ -12610,6 +12722,10 @@ vorher: %2</translation>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
+    <message>
+        <source>&amp;Overwrite</source>
+        <translation>Über&amp;schreiben</translation>
+    </message>
 </context>
 <context>
     <name>das::Form</name>
@@ -12732,6 +12848,10 @@ vorher: %2</translation>
     <message>
         <source>Into DAS_HOME folders</source>
         <translation>In DAS_HOME-Ordner</translation>
+    </message>
+    <message>
+        <source>The last undo is not finished</source>
+        <translation>Das letzte Rückgängigmachen ist nicht abgeschlossen</translation>
     </message>
 </context>
 <context>
@@ -12963,10 +13083,6 @@ vorher: %2</translation>
         <translation>Zertifikat erneuern</translation>
     </message>
     <message>
-        <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment installs it.</source>
-        <translation>Erstellt ein neues Zertifikat für denselben Schlüssel, mit den Namen aller Knoten. Die nächste Bereitstellung installiert es.</translation>
-    </message>
-    <message>
         <source>Certificate</source>
         <translation>Zertifikat</translation>
     </message>
@@ -13005,6 +13121,10 @@ vorher: %2</translation>
     <message>
         <source>Copy %1 to each publisher, and import it there:</source>
         <translation>Kopieren Sie %1 auf jeden Publisher und importieren Sie die Datei dort:</translation>
+    </message>
+    <message>
+        <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment installs it. For bundles, select &quot;Replace the key and the certificate of deployed nodes&quot;.</source>
+        <translation>Erstellt ein neues Zertifikat für denselben Schlüssel, mit den Namen aller Knoten. Die nächste Bereitstellung installiert es. Wählen Sie für Bundles „Schlüssel und Zertifikat bereitgestellter Knoten ersetzen“.</translation>
     </message>
 </context>
 <context>
@@ -15143,6 +15263,14 @@ vorher: %2</translation>
     <message>
         <source>this user can open only %1 files: increase nofile to 4096 or more in /etc/security/limits.conf</source>
         <translation>Dieser Benutzer kann nur %1 Dateien öffnen: Erhöhen Sie nofile in /etc/security/limits.conf auf mindestens 4096</translation>
+    </message>
+    <message>
+        <source>Spark needs the symbolic link %1, but another user can change where %2 leads: create the link yourself</source>
+        <translation>Spark braucht den symbolischen Link %1, aber ein anderer Benutzer kann ändern, wohin %2 führt: Erstellen Sie den Link selbst</translation>
+    </message>
+    <message>
+        <source>root does not give %1 to %2, because another user can change that path: remove the empty folder, or change its owner yourself</source>
+        <translation>root übergibt %1 nicht an %2, weil ein anderer Benutzer diesen Pfad ändern kann: Entfernen Sie den leeren Ordner oder ändern Sie seinen Besitzer selbst</translation>
     </message>
 </context>
 <context>

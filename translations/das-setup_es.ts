@@ -7980,10 +7980,6 @@
         <translation>Crea un keystore y su archivo de certificado junto al plan, y agrega el keystore al plan. Si no tiene contraseña, se genera una. Si el plan ya tiene un keystore, su clave nunca se reemplaza, pero un archivo PKCS12 se copia al formato JKS. Este comando necesita keytool de Java.</translation>
     </message>
     <message>
-        <source>Creates a new certificate for the same key, with the names of all nodes</source>
-        <translation>Crea un nuevo certificado para la misma clave, con los nombres de todos los nodos</translation>
-    </message>
-    <message>
         <source>The nodes have started, and listen on all network interfaces. Sign in as admin, with admin.password from the file above.</source>
         <translation>Los nodos se iniciaron y escuchan en todas las interfaces de red. Inicie sesión como admin, con admin.password del archivo indicado arriba.</translation>
     </message>
@@ -8918,10 +8914,6 @@
         <translation>Este certificado lo emitió una autoridad. Solicite uno nuevo para la misma clave con keytool -certreq e impórtelo con keytool -importcert</translation>
     </message>
     <message>
-        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy</source>
-        <translation>Renuévelo con la misma clave: con el keystore en el plan, ejecute `das-setup keys --renew` y despliegue</translation>
-    </message>
-    <message>
         <source>Request a new certificate with the same key, using keytool -certreq</source>
         <translation>Solicite un nuevo certificado con la misma clave, mediante keytool -certreq</translation>
     </message>
@@ -9467,14 +9459,6 @@
     <message>
         <source>is a symbolic link; use a product pack without links, or unpack it on the nodes yourself</source>
         <translation>es un enlace simbólico; use un paquete del producto sin enlaces o descomprímalo usted mismo en los nodos</translation>
-    </message>
-    <message>
-        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key unless --accept key-change is given.</source>
-        <translation>Los zips contienen contraseñas. Compártalos solo por un canal seguro. Continúe con cluster/RUNBOOK.md. Un nodo ya desplegado conserva su contraseña del administrador, salvo que --secrets o el entorno contengan una, y su clave, salvo que se indique --accept key-change.</translation>
-    </message>
-    <message>
-        <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs</source>
-        <translation>Confirma la revisión sin preguntar: pueden reiniciarse servidores y quitarse nodos. Con --local: despliega aunque haya un servidor en ejecución</translation>
     </message>
     <message>
         <source>It checks all nodes first, shows what will change, and asks before it stops a running server. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. Deployed nodes keep their passwords, unless --secrets or the environment has new ones. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
@@ -10999,10 +10983,6 @@
         <translation>Introduzca la contraseña actual del administrador (admin.password) o use una base de datos de usuarios nueva. La base de datos de usuarios del plan ya tiene un administrador, por lo que la contraseña guardada no tendría efecto</translation>
     </message>
     <message>
-        <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
-        <translation>Muestra lo que cambiará. Por SSH, pregunta primero. Ejecútelo de nuevo para deshacer el despliegue anterior. Si se editaron archivos desde entonces, no cambia nada. Las opciones --force y --remove-restored son para carpetas de este equipo. Código de salida 1: un nodo falló o no funciona después, o se editaron archivos.</translation>
-    </message>
-    <message>
         <source>--accept: unknown risk %1; use %2</source>
         <translation>--accept: riesgo desconocido %1; use %2</translation>
     </message>
@@ -11202,6 +11182,142 @@
         <source>Shows only the diffs of this node</source>
         <translation>Muestra solo las diferencias de este nodo</translation>
     </message>
+    <message>
+        <source>A node that was deployed before keeps its key and its old certificate. To install a renewed certificate or another key, add --accept key-change.</source>
+        <translation>Un nodo ya desplegado conserva su clave y su certificado antiguo. Para instalar un certificado renovado u otra clave, añada --accept key-change.</translation>
+    </message>
+    <message>
+        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key and certificate unless --accept key-change is given.</source>
+        <translation>Los zips contienen contraseñas. Compártalos solo por un canal seguro. Continúe con cluster/RUNBOOK.md. Un nodo ya desplegado conserva su contraseña del administrador, salvo que --secrets o el entorno contengan una, y su clave y su certificado, salvo que se indique --accept key-change.</translation>
+    </message>
+    <message>
+        <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs, or if edited values are overwritten</source>
+        <translation>Confirma la revisión sin preguntar: pueden reiniciarse servidores y quitarse nodos. Con --local: despliega aunque haya un servidor en ejecución o se sobrescriban valores editados</translation>
+    </message>
+    <message>
+        <source>To install it, deploy the plan. With bundles, add --accept key-change to `das-setup bundle`.</source>
+        <translation>Para instalarlo, despliegue el plan. Con paquetes, añada --accept key-change a `das-setup bundle`.</translation>
+    </message>
+    <message>
+        <source>Creates a new certificate for the same key, with the names of all nodes. Bundles install it only if you accept the risk key-change when you create them</source>
+        <translation>Crea un nuevo certificado para la misma clave, con los nombres de todos los nodos. Los paquetes solo lo instalan si acepta el riesgo key-change al crearlos</translation>
+    </message>
+    <message>
+        <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. After an interruption, it only finishes the interrupted undo. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
+        <translation>Muestra lo que cambiará. Por SSH, pregunta primero. Ejecútelo de nuevo para deshacer el despliegue anterior. Tras una interrupción, solo termina la reversión interrumpida. Si se editaron archivos desde entonces, no cambia nada. Las opciones --force y --remove-restored son para carpetas de este equipo. Código de salida 1: un nodo falló o no funciona después, o se editaron archivos.</translation>
+    </message>
+    <message>
+        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy. Bundles need --accept key-change</source>
+        <translation>Renuévelo con la misma clave: con el keystore en el plan, ejecute `das-setup keys --renew` y despliegue. Los paquetes necesitan --accept key-change</translation>
+    </message>
+    <message>
+        <source>It is still locked</source>
+        <translation>Sigue bloqueado</translation>
+    </message>
+    <message>
+        <source>The end of the undo could not be recorded on %1, so the next undo only finishes this one.</source>
+        <translation>No se pudo registrar el final de la reversión en %1, por lo que la próxima reversión solo terminará esta.</translation>
+    </message>
+    <message>
+        <source>Undo that deployment first</source>
+        <translation>Deshaga primero ese despliegue</translation>
+    </message>
+    <message>
+        <source>The interrupted undo is finished</source>
+        <translation>La reversión interrumpida ha terminado</translation>
+    </message>
+    <message>
+        <source>The folder of %1 was deployed as %2.</source>
+        <translation>La carpeta de %1 se desplegó como %2.</translation>
+    </message>
+    <message>
+        <source>An undo was interrupted. The next undo only finishes it.</source>
+        <translation>Se interrumpió una reversión. La próxima solo la terminará.</translation>
+    </message>
+    <message>
+        <source>The plan overwrites values that were edited on %1, in: %2</source>
+        <translation>El plan sobrescribe valores que se editaron en %1, en: %2</translation>
+    </message>
+    <message>
+        <source>An undo was interrupted. This run only finishes it.</source>
+        <translation>Se interrumpió una reversión. Esta ejecución solo la termina.</translation>
+    </message>
+    <message>
+        <source>A restart was interrupted. This run only finishes it.</source>
+        <translation>Se interrumpió un reinicio. Esta ejecución solo lo termina.</translation>
+    </message>
+    <message>
+        <source>Overwrite the edited values?</source>
+        <translation>¿Sobrescribir los valores editados?</translation>
+    </message>
+    <message>
+        <source>Finish the interrupted undo?</source>
+        <translation>¿Terminar la reversión interrumpida?</translation>
+    </message>
+    <message>
+        <source>An installation folder was deployed as another node, and would lose that node&apos;s roles and settings. Check the addresses and the folders in the plan.</source>
+        <translation>Una carpeta de instalación se desplegó como otro nodo y perdería los roles y los ajustes de ese nodo. Compruebe las direcciones y las carpetas del plan.</translation>
+    </message>
+    <message>
+        <source>Turn the folder into another node?</source>
+        <translation>¿Convertir la carpeta en otro nodo?</translation>
+    </message>
+    <message>
+        <source>Turn folders into other nodes</source>
+        <translation>Convertir carpetas en otros nodos</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment. The servers that it has added stop, and lose the passwords and the key that DAS Setup wrote. To save the key first, run `das-setup keys --from-nodes`.</source>
+        <translation>Esto deshace el primer despliegue. Los servidores que añadió se detienen y pierden las contraseñas y la clave que escribió DAS Setup. Para guardar antes la clave, ejecute `das-setup keys --from-nodes`.</translation>
+    </message>
+    <message>
+        <source>Remove the cluster?</source>
+        <translation>¿Quitar el clúster?</translation>
+    </message>
+    <message>
+        <source>Remove the cluster</source>
+        <translation>Quitar el clúster</translation>
+    </message>
+    <message>
+        <source>has already been restarted</source>
+        <translation>ya se ha reiniciado</translation>
+    </message>
+    <message>
+        <source>The start command of %1 changes from &quot;%2&quot; to &quot;%3&quot;.</source>
+        <translation>El comando de inicio de %1 cambia de &quot;%2&quot; a &quot;%3&quot;.</translation>
+    </message>
+    <message>
+        <source>%1 gets the start command &quot;%2&quot;, which limits its roles. Its present command is unknown.</source>
+        <translation>%1 recibe el comando de inicio &quot;%2&quot;, que limita sus roles. Se desconoce su comando actual.</translation>
+    </message>
+    <message>
+        <source>already has its previous files</source>
+        <translation>ya tiene sus archivos anteriores</translation>
+    </message>
+    <message>
+        <source>The jump host could not connect to the SSH port of this host</source>
+        <translation>El host de salto no pudo conectarse al puerto SSH de este host</translation>
+    </message>
+    <message>
+        <source>It may be blocking this computer after failed sign-ins: wait a few minutes, and try again. Otherwise, check its SSH server and its firewall</source>
+        <translation>Puede que bloquee este equipo tras inicios de sesión fallidos: espere unos minutos e inténtelo de nuevo. Si no, compruebe su servidor SSH y su cortafuegos</translation>
+    </message>
+    <message>
+        <source>Password for the jump host %1</source>
+        <translation>Contraseña del host de salto %1</translation>
+    </message>
+    <message>
+        <source>The jump hosts of your SSH configuration form a loop</source>
+        <translation>Los hosts de salto de su configuración SSH forman un bucle</translation>
+    </message>
+    <message>
+        <source>Jump host %1: %2</source>
+        <translation>Host de salto %1: %2</translation>
+    </message>
+    <message>
+        <source>Only start commands will change</source>
+        <translation>Solo cambiarán los comandos de inicio</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -11377,10 +11493,6 @@
         <translation>Sin esta opción, un nodo ya desplegado conserva su contraseña del administrador.</translation>
     </message>
     <message>
-        <source>Replace the key of deployed nodes</source>
-        <translation>Reemplazar la clave de los nodos desplegados</translation>
-    </message>
-    <message>
         <source>Show</source>
         <translation>Mostrar</translation>
     </message>
@@ -11391,6 +11503,14 @@
     <message>
         <source>Next, give each zip to the administrator of its node. The runbook lists the steps in order.</source>
         <translation>A continuación, entregue cada zip al administrador de su nodo. El runbook enumera los pasos en orden.</translation>
+    </message>
+    <message>
+        <source>Replace the key and the certificate of deployed nodes</source>
+        <translation>Reemplazar la clave y el certificado de los nodos desplegados</translation>
+    </message>
+    <message>
+        <source>A node that was deployed before keeps its key and its old certificate.</source>
+        <translation>Un nodo ya desplegado conserva su clave y su certificado antiguo.</translation>
     </message>
 </context>
 <context>
@@ -11810,14 +11930,6 @@ antes: %2</translation>
     <message>
         <source>Cancel</source>
         <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>Password for SSH on %1</source>
-        <translation>Contraseña de SSH en %1</translation>
-    </message>
-    <message>
-        <source>Password for sudo on %1</source>
-        <translation>Contraseña de sudo en %1</translation>
     </message>
     <message>
         <source>&amp;Sign in</source>
@@ -12610,6 +12722,10 @@ antes: %2</translation>
         <source>Cancel</source>
         <translation>Cancelar</translation>
     </message>
+    <message>
+        <source>&amp;Overwrite</source>
+        <translation>&amp;Sobrescribir</translation>
+    </message>
 </context>
 <context>
     <name>das::Form</name>
@@ -12732,6 +12848,10 @@ antes: %2</translation>
     <message>
         <source>Into DAS_HOME folders</source>
         <translation>En carpetas DAS_HOME</translation>
+    </message>
+    <message>
+        <source>The last undo is not finished</source>
+        <translation>La última reversión no ha terminado</translation>
     </message>
 </context>
 <context>
@@ -12963,10 +13083,6 @@ antes: %2</translation>
         <translation>Renovar certificado</translation>
     </message>
     <message>
-        <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment installs it.</source>
-        <translation>Crea un nuevo certificado para la misma clave, con los nombres de todos los nodos. El próximo despliegue lo instala.</translation>
-    </message>
-    <message>
         <source>Certificate</source>
         <translation>Certificado</translation>
     </message>
@@ -13005,6 +13121,10 @@ antes: %2</translation>
     <message>
         <source>Copy %1 to each publisher, and import it there:</source>
         <translation>Copie %1 a cada publicador e impórtelo allí:</translation>
+    </message>
+    <message>
+        <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment installs it. For bundles, select &quot;Replace the key and the certificate of deployed nodes&quot;.</source>
+        <translation>Crea un nuevo certificado para la misma clave, con los nombres de todos los nodos. El próximo despliegue lo instala. Para los paquetes, seleccione &quot;Reemplazar la clave y el certificado de los nodos desplegados&quot;.</translation>
     </message>
 </context>
 <context>
@@ -15143,6 +15263,14 @@ antes: %2</translation>
     <message>
         <source>this user can open only %1 files: increase nofile to 4096 or more in /etc/security/limits.conf</source>
         <translation>este usuario solo puede abrir %1 archivos: aumente nofile a 4096 o más en /etc/security/limits.conf</translation>
+    </message>
+    <message>
+        <source>Spark needs the symbolic link %1, but another user can change where %2 leads: create the link yourself</source>
+        <translation>Spark necesita el enlace simbólico %1, pero otro usuario puede cambiar adónde lleva %2: cree el enlace usted mismo</translation>
+    </message>
+    <message>
+        <source>root does not give %1 to %2, because another user can change that path: remove the empty folder, or change its owner yourself</source>
+        <translation>root no entrega %1 a %2, porque otro usuario puede cambiar esa ruta: elimine la carpeta vacía o cambie su propietario usted mismo</translation>
     </message>
 </context>
 <context>

@@ -7980,10 +7980,6 @@
         <translation>Cria um keystore e seu arquivo de certificado junto ao plano e inclui o keystore no plano. Se não houver senha para ele, uma é gerada. Se o plano já tiver um keystore, a chave nunca é substituída, mas um arquivo PKCS12 é copiado para o formato JKS. Este comando requer o keytool do Java.</translation>
     </message>
     <message>
-        <source>Creates a new certificate for the same key, with the names of all nodes</source>
-        <translation>Cria um novo certificado para a mesma chave, com os nomes de todos os nós</translation>
-    </message>
-    <message>
         <source>The nodes have started, and listen on all network interfaces. Sign in as admin, with admin.password from the file above.</source>
         <translation>Os nós foram iniciados e escutam em todas as interfaces de rede. Faça login como admin, com a admin.password do arquivo acima.</translation>
     </message>
@@ -8918,10 +8914,6 @@
         <translation>Este certificado foi emitido por uma autoridade certificadora. Solicite um novo para a mesma chave com keytool -certreq e importe-o com keytool -importcert</translation>
     </message>
     <message>
-        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy</source>
-        <translation>Renove-o com a mesma chave: com o keystore no plano, execute `das-setup keys --renew` e implante</translation>
-    </message>
-    <message>
         <source>Request a new certificate with the same key, using keytool -certreq</source>
         <translation>Solicite um novo certificado com a mesma chave, usando keytool -certreq</translation>
     </message>
@@ -9467,14 +9459,6 @@
     <message>
         <source>is a symbolic link; use a product pack without links, or unpack it on the nodes yourself</source>
         <translation>é um link simbólico; use um pacote do produto sem links ou descompacte-o você mesmo nos nós</translation>
-    </message>
-    <message>
-        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key unless --accept key-change is given.</source>
-        <translation>Os zips contêm senhas. Compartilhe-os somente por um canal seguro. Continue com cluster/RUNBOOK.md. Um nó já implantado mantém a senha do administrador, a menos que --secrets ou o ambiente tenha uma, e mantém a chave, a menos que --accept key-change seja informado.</translation>
-    </message>
-    <message>
-        <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs</source>
-        <translation>Confirma a revisão sem perguntar: servidores podem ser reiniciados e nós podem ser removidos. Com --local: implanta mesmo que um servidor esteja em execução</translation>
     </message>
     <message>
         <source>It checks all nodes first, shows what will change, and asks before it stops a running server. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. Deployed nodes keep their passwords, unless --secrets or the environment has new ones. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
@@ -10999,10 +10983,6 @@
         <translation>Informe a senha atual do administrador (admin.password) ou use um novo banco de usuários. O banco de usuários do plano já tem um administrador, portanto a senha salva não teria efeito</translation>
     </message>
     <message>
-        <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
-        <translation>Mostra o que será alterado. Por SSH, pergunta antes. Execute-o de novo para desfazer a implantação anterior. Se arquivos foram editados desde então, não altera nada. As opções --force e --remove-restored são para pastas neste computador. Código de saída 1: um nó falhou ou não funciona depois, ou arquivos foram editados.</translation>
-    </message>
-    <message>
         <source>--accept: unknown risk %1; use %2</source>
         <translation>--accept: risco desconhecido %1; use %2</translation>
     </message>
@@ -11202,6 +11182,142 @@
         <source>Shows only the diffs of this node</source>
         <translation>Mostra somente as diferenças deste nó</translation>
     </message>
+    <message>
+        <source>A node that was deployed before keeps its key and its old certificate. To install a renewed certificate or another key, add --accept key-change.</source>
+        <translation>Um nó já implantado mantém sua chave e seu certificado antigo. Para instalar um certificado renovado ou outra chave, adicione --accept key-change.</translation>
+    </message>
+    <message>
+        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key and certificate unless --accept key-change is given.</source>
+        <translation>Os zips contêm senhas. Compartilhe-os somente por um canal seguro. Continue com cluster/RUNBOOK.md. Um nó já implantado mantém a senha do administrador, a menos que --secrets ou o ambiente tenha uma, e mantém a chave e o certificado, a menos que --accept key-change seja informado.</translation>
+    </message>
+    <message>
+        <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs, or if edited values are overwritten</source>
+        <translation>Confirma a revisão sem perguntar: servidores podem ser reiniciados e nós podem ser removidos. Com --local: implanta mesmo que um servidor esteja em execução ou que valores editados sejam sobrescritos</translation>
+    </message>
+    <message>
+        <source>To install it, deploy the plan. With bundles, add --accept key-change to `das-setup bundle`.</source>
+        <translation>Para instalá-lo, implante o plano. Com bundles, adicione --accept key-change a `das-setup bundle`.</translation>
+    </message>
+    <message>
+        <source>Creates a new certificate for the same key, with the names of all nodes. Bundles install it only if you accept the risk key-change when you create them</source>
+        <translation>Cria um novo certificado para a mesma chave, com os nomes de todos os nós. Os bundles só o instalam se você aceitar o risco key-change ao criá-los</translation>
+    </message>
+    <message>
+        <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. After an interruption, it only finishes the interrupted undo. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
+        <translation>Mostra o que será alterado. Por SSH, pergunta antes. Execute-o de novo para desfazer a implantação anterior. Após uma interrupção, apenas conclui a reversão interrompida. Se arquivos foram editados desde então, não altera nada. As opções --force e --remove-restored são para pastas neste computador. Código de saída 1: um nó falhou ou não funciona depois, ou arquivos foram editados.</translation>
+    </message>
+    <message>
+        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy. Bundles need --accept key-change</source>
+        <translation>Renove-o com a mesma chave: com o keystore no plano, execute `das-setup keys --renew` e implante. Os bundles precisam de --accept key-change</translation>
+    </message>
+    <message>
+        <source>It is still locked</source>
+        <translation>Ele continua bloqueado</translation>
+    </message>
+    <message>
+        <source>The end of the undo could not be recorded on %1, so the next undo only finishes this one.</source>
+        <translation>Não foi possível registrar o fim da reversão em %1, por isso a próxima reversão apenas concluirá esta.</translation>
+    </message>
+    <message>
+        <source>Undo that deployment first</source>
+        <translation>Desfaça primeiro essa implantação</translation>
+    </message>
+    <message>
+        <source>The interrupted undo is finished</source>
+        <translation>A reversão interrompida foi concluída</translation>
+    </message>
+    <message>
+        <source>The folder of %1 was deployed as %2.</source>
+        <translation>A pasta de %1 foi implantada como %2.</translation>
+    </message>
+    <message>
+        <source>An undo was interrupted. The next undo only finishes it.</source>
+        <translation>Uma reversão foi interrompida. A próxima apenas a concluirá.</translation>
+    </message>
+    <message>
+        <source>The plan overwrites values that were edited on %1, in: %2</source>
+        <translation>O plano sobrescreve valores que foram editados em %1, em: %2</translation>
+    </message>
+    <message>
+        <source>An undo was interrupted. This run only finishes it.</source>
+        <translation>Uma reversão foi interrompida. Esta execução apenas a conclui.</translation>
+    </message>
+    <message>
+        <source>A restart was interrupted. This run only finishes it.</source>
+        <translation>Uma reinicialização foi interrompida. Esta execução apenas a conclui.</translation>
+    </message>
+    <message>
+        <source>Overwrite the edited values?</source>
+        <translation>Sobrescrever os valores editados?</translation>
+    </message>
+    <message>
+        <source>Finish the interrupted undo?</source>
+        <translation>Concluir a reversão interrompida?</translation>
+    </message>
+    <message>
+        <source>An installation folder was deployed as another node, and would lose that node&apos;s roles and settings. Check the addresses and the folders in the plan.</source>
+        <translation>Uma pasta de instalação foi implantada como outro nó e perderia as funções e as configurações desse nó. Verifique os endereços e as pastas no plano.</translation>
+    </message>
+    <message>
+        <source>Turn the folder into another node?</source>
+        <translation>Transformar a pasta em outro nó?</translation>
+    </message>
+    <message>
+        <source>Turn folders into other nodes</source>
+        <translation>Transformar pastas em outros nós</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment. The servers that it has added stop, and lose the passwords and the key that DAS Setup wrote. To save the key first, run `das-setup keys --from-nodes`.</source>
+        <translation>Isto desfaz a primeira implantação. Os servidores que ela adicionou param e perdem as senhas e a chave que o DAS Setup gravou. Para salvar a chave antes, execute `das-setup keys --from-nodes`.</translation>
+    </message>
+    <message>
+        <source>Remove the cluster?</source>
+        <translation>Remover o cluster?</translation>
+    </message>
+    <message>
+        <source>Remove the cluster</source>
+        <translation>Remover o cluster</translation>
+    </message>
+    <message>
+        <source>has already been restarted</source>
+        <translation>já foi reiniciado</translation>
+    </message>
+    <message>
+        <source>The start command of %1 changes from &quot;%2&quot; to &quot;%3&quot;.</source>
+        <translation>O comando de inicialização de %1 muda de &quot;%2&quot; para &quot;%3&quot;.</translation>
+    </message>
+    <message>
+        <source>%1 gets the start command &quot;%2&quot;, which limits its roles. Its present command is unknown.</source>
+        <translation>%1 recebe o comando de inicialização &quot;%2&quot;, que limita suas funções. Seu comando atual é desconhecido.</translation>
+    </message>
+    <message>
+        <source>already has its previous files</source>
+        <translation>já tem seus arquivos anteriores</translation>
+    </message>
+    <message>
+        <source>The jump host could not connect to the SSH port of this host</source>
+        <translation>O jump host não conseguiu se conectar à porta SSH deste host</translation>
+    </message>
+    <message>
+        <source>It may be blocking this computer after failed sign-ins: wait a few minutes, and try again. Otherwise, check its SSH server and its firewall</source>
+        <translation>Ele pode estar bloqueando este computador após falhas de login: aguarde alguns minutos e tente de novo. Caso contrário, verifique o servidor SSH e o firewall dele</translation>
+    </message>
+    <message>
+        <source>Password for the jump host %1</source>
+        <translation>Senha do jump host %1</translation>
+    </message>
+    <message>
+        <source>The jump hosts of your SSH configuration form a loop</source>
+        <translation>Os jump hosts da sua configuração SSH formam um ciclo</translation>
+    </message>
+    <message>
+        <source>Jump host %1: %2</source>
+        <translation>Jump host %1: %2</translation>
+    </message>
+    <message>
+        <source>Only start commands will change</source>
+        <translation>Somente os comandos de inicialização serão alterados</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -11377,10 +11493,6 @@
         <translation>Sem esta opção, um nó já implantado mantém a senha do administrador.</translation>
     </message>
     <message>
-        <source>Replace the key of deployed nodes</source>
-        <translation>Substituir a chave dos nós implantados</translation>
-    </message>
-    <message>
         <source>Show</source>
         <translation>Mostrar</translation>
     </message>
@@ -11391,6 +11503,14 @@
     <message>
         <source>Next, give each zip to the administrator of its node. The runbook lists the steps in order.</source>
         <translation>Em seguida, entregue cada zip ao administrador do respectivo nó. O runbook lista as etapas em ordem.</translation>
+    </message>
+    <message>
+        <source>Replace the key and the certificate of deployed nodes</source>
+        <translation>Substituir a chave e o certificado dos nós implantados</translation>
+    </message>
+    <message>
+        <source>A node that was deployed before keeps its key and its old certificate.</source>
+        <translation>Um nó já implantado mantém sua chave e seu certificado antigo.</translation>
     </message>
 </context>
 <context>
@@ -11810,14 +11930,6 @@ antes: %2</translation>
     <message>
         <source>Cancel</source>
         <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>Password for SSH on %1</source>
-        <translation>Senha do SSH em %1</translation>
-    </message>
-    <message>
-        <source>Password for sudo on %1</source>
-        <translation>Senha do sudo em %1</translation>
     </message>
     <message>
         <source>&amp;Sign in</source>
@@ -12610,6 +12722,10 @@ antes: %2</translation>
         <source>Cancel</source>
         <translation>Cancelar</translation>
     </message>
+    <message>
+        <source>&amp;Overwrite</source>
+        <translation>&amp;Sobrescrever</translation>
+    </message>
 </context>
 <context>
     <name>das::Form</name>
@@ -12732,6 +12848,10 @@ antes: %2</translation>
     <message>
         <source>Into DAS_HOME folders</source>
         <translation>Em pastas DAS_HOME</translation>
+    </message>
+    <message>
+        <source>The last undo is not finished</source>
+        <translation>A última reversão não foi concluída</translation>
     </message>
 </context>
 <context>
@@ -12963,10 +13083,6 @@ antes: %2</translation>
         <translation>Renovar certificado</translation>
     </message>
     <message>
-        <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment installs it.</source>
-        <translation>Cria um novo certificado para a mesma chave, com os nomes de todos os nós. A próxima implantação o instala.</translation>
-    </message>
-    <message>
         <source>Certificate</source>
         <translation>Certificado</translation>
     </message>
@@ -13005,6 +13121,10 @@ antes: %2</translation>
     <message>
         <source>Copy %1 to each publisher, and import it there:</source>
         <translation>Copie %1 para cada publicador e importe-o lá:</translation>
+    </message>
+    <message>
+        <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment installs it. For bundles, select &quot;Replace the key and the certificate of deployed nodes&quot;.</source>
+        <translation>Cria um novo certificado para a mesma chave, com os nomes de todos os nós. A próxima implantação o instala. Para bundles, selecione &quot;Substituir a chave e o certificado dos nós implantados&quot;.</translation>
     </message>
 </context>
 <context>
@@ -15143,6 +15263,14 @@ antes: %2</translation>
     <message>
         <source>this user can open only %1 files: increase nofile to 4096 or more in /etc/security/limits.conf</source>
         <translation>este usuário só pode abrir %1 arquivos: aumente nofile para 4096 ou mais em /etc/security/limits.conf</translation>
+    </message>
+    <message>
+        <source>Spark needs the symbolic link %1, but another user can change where %2 leads: create the link yourself</source>
+        <translation>o Spark precisa do link simbólico %1, mas outro usuário pode alterar para onde %2 leva: crie o link você mesmo</translation>
+    </message>
+    <message>
+        <source>root does not give %1 to %2, because another user can change that path: remove the empty folder, or change its owner yourself</source>
+        <translation>o root não entrega %1 a %2, porque outro usuário pode alterar esse caminho: remova a pasta vazia ou altere o proprietário dela você mesmo</translation>
     </message>
 </context>
 <context>

@@ -7962,10 +7962,6 @@
         <translation>在方案所在目录创建密钥库及其证书文件，并将密钥库填入方案。未提供密钥库密码时会自动生成。如果方案已有密钥库，绝不会替换其密钥，但会将 PKCS12 文件复制为 JKS 格式。此命令需要 Java 的 keytool。</translation>
     </message>
     <message>
-        <source>Creates a new certificate for the same key, with the names of all nodes</source>
-        <translation>为同一密钥创建新证书，其中包含所有节点的名称</translation>
-    </message>
-    <message>
         <source>The nodes have started, and listen on all network interfaces. Sign in as admin, with admin.password from the file above.</source>
         <translation>节点已启动，正在监听所有网络接口。请以 admin 登录，密码为上述文件中的 admin.password。</translation>
     </message>
@@ -8898,10 +8894,6 @@
         <translation>此证书由证书颁发机构颁发。请用 keytool -certreq 为同一密钥申请新证书，并用 keytool -importcert 导入</translation>
     </message>
     <message>
-        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy</source>
-        <translation>请用同一密钥续期：将密钥库填入方案后，运行 `das-setup keys --renew` 并部署</translation>
-    </message>
-    <message>
         <source>Request a new certificate with the same key, using keytool -certreq</source>
         <translation>请用 keytool -certreq 为同一密钥申请新证书</translation>
     </message>
@@ -9441,14 +9433,6 @@
     <message>
         <source>is a symbolic link; use a product pack without links, or unpack it on the nodes yourself</source>
         <translation>是符号链接；请使用不含链接的产品包，或自行在节点上解压</translation>
-    </message>
-    <message>
-        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key unless --accept key-change is given.</source>
-        <translation>这些 zip 包含密码，请仅通过安全渠道传递。请按 cluster/RUNBOOK.md 继续操作。之前部署过的节点会保留其管理员密码，除非 --secrets 或环境变量提供了该密码；也会保留其密钥，除非指定了 --accept key-change。</translation>
-    </message>
-    <message>
-        <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs</source>
-        <translation>不经询问直接确认审阅：服务器可能重启，节点可能被移除。与 --local 一起使用时：即使有服务器在运行也进行部署</translation>
     </message>
     <message>
         <source>It checks all nodes first, shows what will change, and asks before it stops a running server. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. Deployed nodes keep their passwords, unless --secrets or the environment has new ones. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
@@ -10961,10 +10945,6 @@
         <translation>请输入管理员的当前密码（admin.password），或使用新的用户数据库。方案的用户数据库中已有管理员，因此已保存的密码不会起作用</translation>
     </message>
     <message>
-        <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
-        <translation>显示将要更改的内容。通过 SSH 时会先询问。再次运行可撤销更早的一次部署。如果此后有文件被编辑过，则不做任何更改。选项 --force 和 --remove-restored 用于本机上的目录。退出码 1：有节点失败或在此之后未正常工作，或有文件被编辑过。</translation>
-    </message>
-    <message>
         <source>--accept: unknown risk %1; use %2</source>
         <translation>--accept：未知风险 %1；请使用 %2</translation>
     </message>
@@ -11164,6 +11144,142 @@
         <source>Shows only the diffs of this node</source>
         <translation>仅显示此节点的差异</translation>
     </message>
+    <message>
+        <source>A node that was deployed before keeps its key and its old certificate. To install a renewed certificate or another key, add --accept key-change.</source>
+        <translation>之前部署过的节点会保留其密钥和旧证书。要安装续期后的证书或其他密钥，请添加 --accept key-change。</translation>
+    </message>
+    <message>
+        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key and certificate unless --accept key-change is given.</source>
+        <translation>这些 zip 包含密码，请仅通过安全渠道传递。请按 cluster/RUNBOOK.md 继续操作。之前部署过的节点会保留其管理员密码，除非 --secrets 或环境变量提供了该密码；也会保留其密钥和证书，除非指定了 --accept key-change。</translation>
+    </message>
+    <message>
+        <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs, or if edited values are overwritten</source>
+        <translation>不经询问直接确认审阅：服务器可能重启，节点可能被移除。与 --local 一起使用时：即使有服务器在运行或会覆盖已编辑的值，也进行部署</translation>
+    </message>
+    <message>
+        <source>To install it, deploy the plan. With bundles, add --accept key-change to `das-setup bundle`.</source>
+        <translation>要安装该证书，请部署方案。使用节点包时，请为 `das-setup bundle` 添加 --accept key-change。</translation>
+    </message>
+    <message>
+        <source>Creates a new certificate for the same key, with the names of all nodes. Bundles install it only if you accept the risk key-change when you create them</source>
+        <translation>为同一密钥创建新证书，其中包含所有节点的名称。只有在创建节点包时接受风险 key-change，节点包才会安装该证书</translation>
+    </message>
+    <message>
+        <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. After an interruption, it only finishes the interrupted undo. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
+        <translation>显示将要更改的内容。通过 SSH 时会先询问。再次运行可撤销更早的一次部署。中断之后，它只会完成被中断的撤销。如果此后有文件被编辑过，则不做任何更改。选项 --force 和 --remove-restored 用于本机上的目录。退出码 1：有节点失败或在此之后未正常工作，或有文件被编辑过。</translation>
+    </message>
+    <message>
+        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy. Bundles need --accept key-change</source>
+        <translation>请用同一密钥续期：将密钥库填入方案后，运行 `das-setup keys --renew` 并部署。节点包需要 --accept key-change</translation>
+    </message>
+    <message>
+        <source>It is still locked</source>
+        <translation>它仍处于锁定状态</translation>
+    </message>
+    <message>
+        <source>The end of the undo could not be recorded on %1, so the next undo only finishes this one.</source>
+        <translation>无法在 %1 上记录撤销已结束，因此下一次撤销只会完成本次撤销。</translation>
+    </message>
+    <message>
+        <source>Undo that deployment first</source>
+        <translation>请先撤销那次部署</translation>
+    </message>
+    <message>
+        <source>The interrupted undo is finished</source>
+        <translation>被中断的撤销已完成</translation>
+    </message>
+    <message>
+        <source>The folder of %1 was deployed as %2.</source>
+        <translation>%1 的目录此前被部署为 %2。</translation>
+    </message>
+    <message>
+        <source>An undo was interrupted. The next undo only finishes it.</source>
+        <translation>有一次撤销被中断。下一次撤销只会完成它。</translation>
+    </message>
+    <message>
+        <source>The plan overwrites values that were edited on %1, in: %2</source>
+        <translation>方案会覆盖在 %1 上编辑过的值，涉及：%2</translation>
+    </message>
+    <message>
+        <source>An undo was interrupted. This run only finishes it.</source>
+        <translation>有一次撤销被中断。本次运行只会完成它。</translation>
+    </message>
+    <message>
+        <source>A restart was interrupted. This run only finishes it.</source>
+        <translation>有一次重启被中断。本次运行只会完成它。</translation>
+    </message>
+    <message>
+        <source>Overwrite the edited values?</source>
+        <translation>要覆盖已编辑的值吗？</translation>
+    </message>
+    <message>
+        <source>Finish the interrupted undo?</source>
+        <translation>要完成被中断的撤销吗？</translation>
+    </message>
+    <message>
+        <source>An installation folder was deployed as another node, and would lose that node&apos;s roles and settings. Check the addresses and the folders in the plan.</source>
+        <translation>有一个安装目录此前被部署为另一个节点，它将失去该节点的角色和设置。请检查方案中的地址和目录。</translation>
+    </message>
+    <message>
+        <source>Turn the folder into another node?</source>
+        <translation>要将该目录改为另一个节点吗？</translation>
+    </message>
+    <message>
+        <source>Turn folders into other nodes</source>
+        <translation>将目录改为其他节点</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment. The servers that it has added stop, and lose the passwords and the key that DAS Setup wrote. To save the key first, run `das-setup keys --from-nodes`.</source>
+        <translation>此操作会撤销首次部署。该部署添加的服务器将停止，并失去 DAS Setup 写入的密码和密钥。要先保存密钥，请运行 `das-setup keys --from-nodes`。</translation>
+    </message>
+    <message>
+        <source>Remove the cluster?</source>
+        <translation>要移除集群吗？</translation>
+    </message>
+    <message>
+        <source>Remove the cluster</source>
+        <translation>移除集群</translation>
+    </message>
+    <message>
+        <source>has already been restarted</source>
+        <translation>已重启过</translation>
+    </message>
+    <message>
+        <source>The start command of %1 changes from &quot;%2&quot; to &quot;%3&quot;.</source>
+        <translation>%1 的启动命令将从“%2”改为“%3”。</translation>
+    </message>
+    <message>
+        <source>%1 gets the start command &quot;%2&quot;, which limits its roles. Its present command is unknown.</source>
+        <translation>%1 将使用启动命令“%2”，该命令会限制其角色。其当前命令未知。</translation>
+    </message>
+    <message>
+        <source>already has its previous files</source>
+        <translation>已是之前的文件</translation>
+    </message>
+    <message>
+        <source>The jump host could not connect to the SSH port of this host</source>
+        <translation>跳板机无法连接到此主机的 SSH 端口</translation>
+    </message>
+    <message>
+        <source>It may be blocking this computer after failed sign-ins: wait a few minutes, and try again. Otherwise, check its SSH server and its firewall</source>
+        <translation>它可能因登录失败而封锁了本机：请等待几分钟后重试。否则，请检查其 SSH 服务器和防火墙</translation>
+    </message>
+    <message>
+        <source>Password for the jump host %1</source>
+        <translation>跳板机 %1 的密码</translation>
+    </message>
+    <message>
+        <source>The jump hosts of your SSH configuration form a loop</source>
+        <translation>SSH 配置中的跳板机构成了循环</translation>
+    </message>
+    <message>
+        <source>Jump host %1: %2</source>
+        <translation>跳板机 %1：%2</translation>
+    </message>
+    <message>
+        <source>Only start commands will change</source>
+        <translation>只有启动命令会更改</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -11335,10 +11451,6 @@
         <translation>如不选择此项，之前部署过的节点会保留其管理员密码。</translation>
     </message>
     <message>
-        <source>Replace the key of deployed nodes</source>
-        <translation>替换已部署节点的密钥</translation>
-    </message>
-    <message>
         <source>Show</source>
         <translation>显示</translation>
     </message>
@@ -11349,6 +11461,14 @@
     <message>
         <source>Next, give each zip to the administrator of its node. The runbook lists the steps in order.</source>
         <translation>接下来，请将每个 zip 交给相应节点的管理员。操作手册按顺序列出了各个步骤。</translation>
+    </message>
+    <message>
+        <source>Replace the key and the certificate of deployed nodes</source>
+        <translation>替换已部署节点的密钥和证书</translation>
+    </message>
+    <message>
+        <source>A node that was deployed before keeps its key and its old certificate.</source>
+        <translation>之前部署过的节点会保留其密钥和旧证书。</translation>
     </message>
 </context>
 <context>
@@ -11762,14 +11882,6 @@ before: %2</source>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
-    </message>
-    <message>
-        <source>Password for SSH on %1</source>
-        <translation>%1 的 SSH 密码</translation>
-    </message>
-    <message>
-        <source>Password for sudo on %1</source>
-        <translation>%1 的 sudo 密码</translation>
     </message>
     <message>
         <source>&amp;Sign in</source>
@@ -12551,6 +12663,10 @@ before: %2</source>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
+    <message>
+        <source>&amp;Overwrite</source>
+        <translation>覆盖(&amp;O)</translation>
+    </message>
 </context>
 <context>
     <name>das::Form</name>
@@ -12672,6 +12788,10 @@ before: %2</source>
     <message>
         <source>Into DAS_HOME folders</source>
         <translation>写入 DAS_HOME 目录</translation>
+    </message>
+    <message>
+        <source>The last undo is not finished</source>
+        <translation>上一次撤销尚未完成</translation>
     </message>
 </context>
 <context>
@@ -12898,10 +13018,6 @@ before: %2</source>
         <translation>续期证书</translation>
     </message>
     <message>
-        <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment installs it.</source>
-        <translation>为同一密钥创建新证书，其中包含所有节点的名称。下次部署时安装。</translation>
-    </message>
-    <message>
         <source>Certificate</source>
         <translation>证书</translation>
     </message>
@@ -12940,6 +13056,10 @@ before: %2</source>
     <message>
         <source>Copy %1 to each publisher, and import it there:</source>
         <translation>请将 %1 复制到每个发布端并导入：</translation>
+    </message>
+    <message>
+        <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment installs it. For bundles, select &quot;Replace the key and the certificate of deployed nodes&quot;.</source>
+        <translation>为同一密钥创建新证书，其中包含所有节点的名称。下次部署时安装。使用节点包时，请选中“替换已部署节点的密钥和证书”。</translation>
     </message>
 </context>
 <context>
@@ -15043,6 +15163,14 @@ before: %2</source>
     <message>
         <source>this user can open only %1 files: increase nofile to 4096 or more in /etc/security/limits.conf</source>
         <translation>此用户只能打开 %1 个文件：请在 /etc/security/limits.conf 中将 nofile 提高到 4096 或以上</translation>
+    </message>
+    <message>
+        <source>Spark needs the symbolic link %1, but another user can change where %2 leads: create the link yourself</source>
+        <translation>Spark 需要符号链接 %1，但其他用户可以更改 %2 的指向：请自行创建该链接</translation>
+    </message>
+    <message>
+        <source>root does not give %1 to %2, because another user can change that path: remove the empty folder, or change its owner yourself</source>
+        <translation>root 不会将 %1 交给 %2，因为其他用户可以更改该路径：请删除该空目录，或自行更改其所有者</translation>
     </message>
 </context>
 <context>
