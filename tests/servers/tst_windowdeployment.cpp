@@ -325,8 +325,11 @@ private:
         QTRY_VERIFY_WITH_TIMEOUT(driver().find(u"undoDeploymentButton"_s)->isEnabled(),
                                  kDeploymentTimeoutMs);
         press(Qt::Key_U, Qt::AltModifier);
-        QVERIFY(test::answerReview(true, kDeploymentTimeoutMs)
-                    .contains(u"This undoes the deployment of"_s));
+        auto *review = test::waitForDialog<ReviewDialog>(kDeploymentTimeoutMs);
+        QVERIFY(review != nullptr);
+        QTest::keyClick(review->findChild<QAbstractButton *>(u"reviewRiskCheck-remove-cluster"_s),
+                        Qt::Key_Space);
+        QVERIFY(test::answerReview(true).contains(u"This undoes the deployment of"_s));
         waitForEndOfRun(u"7 nodes restored"_s);
         QCOMPARE(m_java.runningServerCount(), 0);
         QCOMPARE(test::firstDifference(snapshotFilesOnAllHosts(), m_initialSnapshot), QString());

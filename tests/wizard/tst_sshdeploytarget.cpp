@@ -379,6 +379,11 @@ private slots:
         fixture.waitForHeadline(u"1 deployment can be undone"_s);
         QVERIFY(fixture.driver.find(u"pastDeployment"_s)->isVisible());
         fixture.driver.click(u"undoDeploymentButton"_s);
+        // This is the first deployment, so the user must agree to remove the cluster.
+        auto *review = test::waitForDialog<ReviewDialog>();
+        QVERIFY(review != nullptr);
+        QVERIFY(!review->findChild<QPushButton *>(u"acceptReviewButton"_s)->isEnabled());
+        review->findChild<QCheckBox *>(u"reviewRiskCheck-remove-cluster"_s)->click();
         QVERIFY(test::answerReview(true).startsWith(u"Undo this deployment?"_s));
         fixture.waitForHeadline(u"7 nodes restored"_s);
         fixture.driver.click(u"writeRemedyButton"_s);
