@@ -104,6 +104,9 @@ def leave_receivers():
     if len(receivers) > 1 and receivers[0].endswith('-%d' % os.getpid()):
         with open(receivers[1], encoding='utf-8') as source:
             log(source.read(), HA_MANAGER, 'Became CEP HA Active Member')
+    for path in receivers:
+        if path.endswith('-%d' % os.getpid()):
+            os.remove(path) # Another process can get this ID.
 
 
 def log_on_other_members(text):
