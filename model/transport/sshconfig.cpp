@@ -107,9 +107,15 @@ QStringList jumpHostsInSettings(const QString &settings)
         R"((?|(?: -W \[?%h\]?:%p) (\w[\w.@-]*)| (\w[\w.@-]*) -W \[?%h\]?:%p)(?: -q)?$)"_s,
         QRegularExpression::MultilineOption);
     const QRegularExpressionMatch match = jumpPattern.match(settings);
-    return QString(match.captured(1) + match.captured(2))
-        .remove(u"ssh://"_s)
-        .split(u',', Qt::SkipEmptyParts);
+    QString hosts = match.captured(1) + match.captured(2);
+    static const QRegularExpression userPattern(u"^user (.*)$"_s,
+                                                QRegularExpression::MultilineOption);
+    hosts.remove(u"ssh://"_s).replace(u"%r"_s, userPattern.match(settings).captured(1));
+    if (hosts.contains(u'%')) // Other tokens are left to ssh.
+        return {};
+    // ssh puts brackets around IPv4 addresses too.
+    static const QRegularExpression bracketsPattern(uR"(\[([\d.]+)\])"_s);
+    return hosts.replace(bracketsPattern, uR"(\1)"_s).split(u',', Qt::SkipEmptyParts);
 }
 
 QStringList destinationArguments(const QString &destination)

@@ -21,7 +21,6 @@ constexpr std::chrono::seconds kSignInTimeout(60);
 
 const QString kAskpassFile = u"askpass"_s;
 const QString kSshPasswordFile = u"ssh-password"_s;
-const QString kJumpPasswordFile = u"jump-password"_s;
 const QString kProxyErrorsSuffix = u".errors"_s;
 const QString kJumpQuestionFile = u"jump-question"_s;
 const QString kTrustedKeysFile = u"trusted-keys"_s;
@@ -53,7 +52,10 @@ case $1 in
 "Enter passphrase"* | "Enter PIN"* | *"(yes/no"*) exit 1 ;;
 *)
     [ -z "$SSH_ASKPASS_PROMPT" ] || exit 1 # This is only a notice or a confirmation.
-    case $1 in *[Pp]assword*) cat "$DAS_SETUP_PASSWORD_FILE" 2>/dev/null && exit ;; esac
+    login=${1#\(}
+    file=$folder/password-${login%%[\'\)]*}
+    [ -f "$file" ] || file=$DAS_SETUP_PASSWORD_FILE
+    case $1 in *[Pp]assword*) cat "$file" 2>/dev/null && exit ;; esac
     printf 'prompt %s\n' "$1" >"$DAS_SETUP_QUESTION_FILE"
     kill -KILL "$PPID"
     exit 1
@@ -67,6 +69,12 @@ bool isUsableControlPath(const QString &path)
 {
     static const QRegularExpression validControlPathPattern(uR"(\A[A-Za-z0-9_./-]{1,86}\z)"_s);
     return validControlPathPattern.match(path).hasMatch();
+}
+
+/// Returns the name of the file from which the askpass script takes the password of `jumpHost`.
+QString jumpPasswordFile(QString jumpHost)
+{
+    return u"password-"_s + jumpHost.remove(u'/');
 }
 
 QString identityFileOption(QString path)
@@ -256,6 +264,10 @@ SshTransport::SshTransport(SshAccess access, SignInCallbacks questions)
     QFile::setPermissions(m_folder.filePath(kAskpassFile), kPrivateFileMode | QFile::ExeOwner);
     if (!m_sshAccess.password.isEmpty())
         writePrivateFile(kSshPasswordFile, m_sshAccess.password.toUtf8() + '\n');
+    for (const auto &[jumpHost, password] : m_sshAccess.jumpHostPasswords.asKeyValueRange()) {
+        if (!password.isEmpty())
+            writePrivateFile(jumpPasswordFile(jumpHost), password.toUtf8() + '\n');
+    }
 }
 
 SshTransport::~SshTransport()
@@ -382,13 +394,13 @@ SshTransport::Connection SshTransport::signInToJumpHost(const QString &jumpHost,
 {
     const QString controlPath = newControlPath();
     const QString questionFile = m_folder.filePath(kJumpQuestionFile);
-    const QString passwordFile = m_folder.filePath(kJumpPasswordFile);
     SshRefusal refusal;
     for (int attempt = 0; attempt < kMaxSignInAttempts; ++attempt) {
         const QString password =
             m_sshAccess.jumpHostPasswords.value(jumpHost, m_sshAccess.password);
-        if (!password.isEmpty())
-            writePrivateFile(kJumpPasswordFile, password.toUtf8() + '\n');
+        const QString passwordFile = m_folder.filePath(
+            m_sshAccess.jumpHostPasswords.contains(jumpHost) ? jumpPasswordFile(jumpHost)
+                                                             : kSshPasswordFile);
         // With -f and -N, ssh runs no command there, and ends as soon as it has signed in.
         const ProcessCall call{
             .program = u"ssh"_s,
@@ -397,7 +409,6 @@ SshTransport::Connection SshTransport::signInToJumpHost(const QString &jumpHost,
             .timeout = kSignInTimeout,
             .environment = sshEnvironment(passwordFile, questionFile)};
         const ProcessCallResult exit = runProcessCalls({call}, isCancelled).first();
-        QFile::remove(passwordFile);
         if (exit.reason != ProcessCallResult::Reason::Exited)
             return tl::unexpected(explainAbortedCall(exit, call));
         if (exit.code == 0)
@@ -423,6 +434,8 @@ bool SshTransport::obtainJumpHostPassword(const QString &jumpHost)
         return false;
     const QString password = m_signInCallbacks.askForPassword(PasswordKind::JumpHost, jumpHost);
     m_sshAccess.setPassword(PasswordKind::JumpHost, jumpHost, password);
+    if (!password.isEmpty())
+        writePrivateFile(jumpPasswordFile(jumpHost), password.toUtf8() + '\n');
     return !password.isEmpty();
 }
 
@@ -579,11 +592,18 @@ bool SshTransport::prepareRetries(QList<Job> &jobs)
         return true;
     if (askToTrustHostKeys(jobs))
         return true;
+    QSet<QString> answeredJumpHosts;
     for (Job &job : jobs) {
-        if (job.wasRefused(SshRefusal::Kind::NeedsSshPassword) && !job.wasSshPasswordAvailable) {
-            job.isPending =
-                obtainPassword(PasswordKind::Ssh,
-                               job.question.host.isEmpty() ? job.command.host : job.question.host);
+        // Without a password, ssh shows no prompt of the node. So a prompt comes from a jump host
+        // to which ssh itself connects.
+        if (const QString asker = job.question.host;
+            !asker.isEmpty() && !job.wasSshPasswordAvailable) {
+            if (obtainJumpHostPassword(asker))
+                answeredJumpHosts.insert(asker);
+            job.isPending = answeredJumpHosts.contains(asker);
+        } else if (job.wasRefused(SshRefusal::Kind::NeedsSshPassword) &&
+                   !job.wasSshPasswordAvailable) {
+            job.isPending = obtainPassword(PasswordKind::Ssh, job.command.host);
         } else if (job.wasRefused(SshRefusal::Kind::NeedsSudoPassword) &&
                    job.options.sudoPassword.isEmpty() && !loginFor(job.command).sudoRefusal) {
             job.isPending = obtainPassword(PasswordKind::Sudo, job.command.host);

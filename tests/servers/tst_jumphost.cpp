@@ -114,6 +114,17 @@ private slots:
         QCOMPARE(countInLog("Failed password"), 0);
     }
 
+    void jump_host_can_take_the_user_of_the_node()
+    {
+        configure(u"ProxyJump %r@127.0.0.1:"_s + QString::number(m_gateway->port()));
+        SshTransport transport({.user = u"guest"_s}, answerWith(kPassword));
+        std::ignore = reachNodes(transport); // The nodes do not know that user.
+        QVERIFY2(m_questions.contains(
+                     u"Password for the jump host guest@127.0.0.1:%1"_s.arg(m_gateway->port())),
+                 qPrintable(m_questions.join(u", "_s)));
+        QCOMPARE(countInLog("Accepted password"), 1);
+    }
+
     void each_of_several_jump_hosts_is_asked_about()
     {
         const QString second = u"guest@127.0.0.1:%1"_s.arg(m_gateway->port());
@@ -140,13 +151,13 @@ private slots:
         QCOMPARE(countInLog("Failed password"), password.isEmpty() ? 0 : 1);
     }
 
-    void proxy_command_of_any_form_sends_no_empty_password()
+    void proxy_command_of_any_form_gets_a_password_of_its_own()
     {
         configure(u"ProxyCommand env ssh -W %h:%p gateway"_s);
         SshTransport transport({}, answerWith(kPassword));
         QCOMPARE(reachNodes(transport), u"ok"_s);
-        QVERIFY2(m_questions.contains("Password for SSH on guest@127.0.0.1"_L1),
-                 qPrintable(m_questions.join(u", "_s)));
+        QCOMPARE(m_questions.filter(u"Password"_s),
+                 QStringList(u"Password for the jump host guest@127.0.0.1"_s));
         QCOMPARE(countInLog("Failed password"), 0);
     }
 
