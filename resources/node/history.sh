@@ -61,6 +61,9 @@ print_other_node() {
         esac
     else
         old_node=${old_node:-$(print_node_at "$old_identity")}
+        # If version 3.0 has deployed an address that the plan no longer has, only the roles can tell the nodes apart.
+        read_record "$backup" roles
+        [ -n "$old_node" ] || [ "${record_value:-$roles}" = "$roles" ] || old_node="a node with the roles \"$record_value\""
         [ "${old_node:-$node}" != "$node" ] || [ "${old_identity%%"$tab"*}" != "$domain" ] || return 0
     fi
     old_address=${old_identity#*"$tab"}

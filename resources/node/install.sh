@@ -318,6 +318,10 @@ find_pending() {
     old_command=$record_value
     [ "${old_command:-$start_command}" = "$start_command" ] ||
         pending_changes="  the start command, from \"$old_command\" to \"$start_command\"$newline"
+    # A bundle records a new name, so that a later new address is not taken for another node. DAS Setup stores its plan instead.
+    read_record "$backup" node
+    [ "${record_value:-$node}" = "$node" ] || command -v read_deployment_option >/dev/null ||
+        pending_changes="$pending_changes  the name of the node, from $record_value to $node$newline"
     if [ -n "$planned_home" ]; then
         [ -n "$bundle_files$is_files_only" ] || refuse "a bundle with the whole product cannot update $home: create bundles without it"
         pending_changes="$pending_changes  the installation folder: $planned_home gets the settings, node ID, index and applications of $home$newline"

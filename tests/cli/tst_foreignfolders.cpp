@@ -115,6 +115,26 @@ private slots:
                     .contains("\"localMemberHost\">" + m_pair->plan.nodes[node].ip.toUtf8()));
     }
 
+    void roles_tell_a_node_of_version_3_whose_address_has_left_the_plan()
+    {
+        editRecords(u"\nnode=.*"_s, {});
+        editRecords(u"\nroles=.*"_s, u"\nroles=receiver"_s);
+        m_pair->plan.nodes[0].ip = u"192.0.2.99"_s;
+        const CliRun run = installBundle(1);
+        QVERIFY2(run.exitCode == 2 && run.err.contains("as a node with the roles \"receiver\""),
+                 (run.out + run.err).constData());
+    }
+
+    void renamed_node_can_get_a_new_address_later()
+    {
+        QCOMPARE(installBundle(0).exitCode, 0);
+        m_pair->plan.nodes[0].id = u"first"_s;
+        QCOMPARE(installBundle(0).exitCode, 0);
+        m_pair->plan.nodes[0].ip = u"192.0.2.99"_s;
+        const CliRun run = installBundle(0);
+        QVERIFY2(run.exitCode == 0, (run.out + run.err).constData());
+    }
+
     void folders_of_another_cluster_need_their_own_confirmation_data()
     {
         QTest::addColumn<bool>("hasClusterId");
