@@ -361,6 +361,8 @@ add_dependencies(das_quick_tests model_tests cli_tests wizard_tests server_tests
 das_add_test_program(slow_tests slow das_guitestsupport das_testservers)
 add_dependencies(slow_tests das-setup)
 das_add_test(slow_tests cli/tst_interruptions EXHAUSTIVE)
+# These tests deploy and undo again for each interruption. The exhaustive one does that more than a hundred times.
+set_tests_properties(tst_interruptions tst_interruptions_exhaustive PROPERTIES TIMEOUT 7200)
 das_add_test(slow_tests cli/tst_localfaults)
 das_add_test(slow_tests model/tst_applyfaults)
 das_add_test(slow_tests model/tst_hostilevalues)

@@ -96,11 +96,17 @@ Result<Schedule> scheduleRestart(const ClusterPlan &plan, const ClusterState &st
 {
     ScheduleBuilder builder(plan, state);
     builder.stopFailedServers(nodes);
-    const bool isResumed = isRestartOf(interrupted, nodes);
+    const auto hasRestarted = [&](const QString &node) {
+        const NodeState &nodeState = builder.nodeStateByName(node);
+        return nodeState.isRunning() && nodeState.server != interrupted[node].server;
+    };
+    // If nothing is left of the interrupted restart, the user wants a new one.
+    const bool isResumed =
+        isRestartOf(interrupted, nodes) && !std::ranges::all_of(nodes, hasRestarted);
     const QStringList running = nodesInState(builder, nodes, true);
     startStoppedServers(builder, nodes);
     for (const QString &node : builder.restartOrder(running)) {
-        if (isResumed && interrupted[node].server != builder.nodeStateByName(node).server) {
+        if (isResumed && hasRestarted(node)) {
             builder.describeUntouchedServer(node, Text::tr("has already been restarted"));
             continue;
         }

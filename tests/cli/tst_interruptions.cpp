@@ -160,9 +160,9 @@ private slots:
         QTest::addColumn<QByteArray>("fault");
         QTest::addColumn<bool>("stopsAllServers");
         QTest::newRow("killed in a rolling restart") << "kill"_ba << false;
-        QTest::newRow("killed while all servers restart") << "kill"_ba << true;
         if (!test::isExhaustiveRun())
             return;
+        QTest::newRow("killed while all servers restart") << "kill"_ba << true;
         for (const char *fault : {"kill-after", "lose", "ctrl-c"}) {
             QTest::addRow("%s, rolling", fault) << QByteArray(fault) << false;
             QTest::addRow("%s, together", fault) << QByteArray(fault) << true;
@@ -247,6 +247,10 @@ private slots:
             QVERIFY2(run(u"restart"_s) == ExitDone, m_output.constData());
             QCOMPARE(m_java->startedServerFolders().size(), startCount + 2);
         }
+        // Servers that have started for another reason do not make a later restart do nothing.
+        QVERIFY(run(u"restart"_s, "ctrl-c " + number) != ExitDone);
+        QCOMPARE(run(u"stop"_s), int(ExitDone));
+        DAS_RUN_STEP(deploy());
         const qsizetype startCount = m_java->startedServerFolders().size();
         QCOMPARE(run(u"restart"_s), int(ExitDone));
         QCOMPARE(m_java->startedServerFolders().size(), startCount + 2);
