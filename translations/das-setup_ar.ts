@@ -11470,6 +11470,10 @@
         <source>Only start commands will change</source>
         <translation>ستتغير أوامر التشغيل فقط</translation>
     </message>
+    <message>
+        <source>The next undo only finishes this one. If the previous settings cannot work, deploy a plan that does.</source>
+        <translation>سيكتفي التراجع التالي بإكمال هذا التراجع. إذا تعذّر عمل الإعدادات السابقة، فانشر خطة تعمل.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

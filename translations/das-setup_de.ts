@@ -11318,6 +11318,10 @@
         <source>Only start commands will change</source>
         <translation>Nur Startbefehle ändern sich</translation>
     </message>
+    <message>
+        <source>The next undo only finishes this one. If the previous settings cannot work, deploy a plan that does.</source>
+        <translation>Das nächste Rückgängigmachen schließt nur dieses ab. Wenn die vorherigen Einstellungen nicht funktionieren können, stellen Sie einen Plan bereit, der funktioniert.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -11318,6 +11318,10 @@
         <source>Only start commands will change</source>
         <translation>Solo cambiarán los comandos de inicio</translation>
     </message>
+    <message>
+        <source>The next undo only finishes this one. If the previous settings cannot work, deploy a plan that does.</source>
+        <translation>La próxima reversión solo terminará esta. Si los ajustes anteriores no pueden funcionar, despliegue un plan que funcione.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

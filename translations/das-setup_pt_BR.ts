@@ -11318,6 +11318,10 @@
         <source>Only start commands will change</source>
         <translation>Somente os comandos de inicialização serão alterados</translation>
     </message>
+    <message>
+        <source>The next undo only finishes this one. If the previous settings cannot work, deploy a plan that does.</source>
+        <translation>A próxima reversão apenas concluirá esta. Se as configurações anteriores não puderem funcionar, implante um plano que funcione.</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

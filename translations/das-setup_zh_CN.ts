@@ -11280,6 +11280,10 @@
         <source>Only start commands will change</source>
         <translation>只有启动命令会更改</translation>
     </message>
+    <message>
+        <source>The next undo only finishes this one. If the previous settings cannot work, deploy a plan that does.</source>
+        <translation>下一次撤销只会完成本次撤销。如果之前的设置无法正常工作，请部署一个可用的方案。</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>

@@ -307,6 +307,8 @@ void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput
     const QList<KeyValueLine> lines = parseKeyValueOutput(output.output);
     NodeProgress &progress = run.progressForNode(step.node);
     if (output.failure) {
+        run.result.hasInterruptedUndo |=
+            run.isUndo() && !std::holds_alternative<LockNode>(step.action);
         progress.details = valuesForKey(lines, "log"_L1);
         run.fail(step.node, *output.failure);
         if (!run.isFilesOnly() && !std::holds_alternative<LockNode>(step.action) &&

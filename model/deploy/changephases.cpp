@@ -150,7 +150,10 @@ Result<> recordDeploymentAndUnlockNodes(DeploymentRun &run)
 Result<> finishUndo(DeploymentRun &run)
 {
     run.hasReleasedLocks = true;
-    if (const QStringList nodes = unlockNodes(run, true).keys(); !nodes.isEmpty())
+    QStringList nodes = unlockNodes(run, true).keys();
+    for (const KnownNode &node : std::as_const(run.schedule.removedNodes))
+        nodes.removeAll(node.id); // Its record may have been deleted with its folder.
+    if (!nodes.isEmpty())
         run.result.warning = QString(run.result.warning + u' ' +
                                      Text::tr("The end of the undo could not be recorded on %1, so "
                                               "the next undo only finishes this one.")

@@ -115,8 +115,7 @@ struct DeploymentResult {
     std::optional<Review> review = {}; ///< Set if the run has come as far as its review.
     /// The deployments that are in effect, oldest first. Only DeploymentKind::History sets them.
     QList<PastDeployment> history = {};
-    /// True if the next undo only finishes an interrupted one. Only DeploymentKind::History sets
-    /// it.
+    /// True if the next undo only finishes an interrupted or failed one.
     bool hasInterruptedUndo = false;
     Outcome outcome = {}; ///< The result in words. It is set when the run has ended.
 

@@ -25,7 +25,7 @@ int countNodesAt(const DeploymentResult &result, DeploymentStep step)
     return int(std::ranges::count(result.nodes, step, &NodeProgress::step));
 }
 
-Outcome outcomeOfFailure(const DeploymentResult &result)
+Outcome outcomeOfFailure(const DeploymentResult &result, DeploymentKind kind)
 {
     constexpr qsizetype kMaxNamedNodes = 3;
     const QStringList failedNodes = nodesWhere(result, &NodeProgress::hasFailed);
@@ -38,6 +38,9 @@ Outcome outcomeOfFailure(const DeploymentResult &result)
             Text::tr("These nodes have their new files: %1. Deploy again to resume, or undo the "
                      "deployment.")
                 .arg(joinNamesUpTo(changedNodes, kMaxNamedNodes)));
+    if (result.hasInterruptedUndo && kind == DeploymentKind::Undo)
+        outcome.details.append(Text::tr("The next undo only finishes this one. If the previous "
+                                        "settings cannot work, deploy a plan that does."));
     return outcome;
 }
 
@@ -131,7 +134,7 @@ Outcome outcomeWithoutWarning(const DeploymentResult &result, const DeploymentOp
                 .details = {Text::tr("Running servers keep running. To resume, start the same "
                                      "operation again.")}};
     case DeploymentResult::Status::Failed:
-        return outcomeOfFailure(result);
+        return outcomeOfFailure(result, options.kind);
     case DeploymentResult::Status::NotWorking:
         return outcomeOfBrokenCluster(result.diagnosis, options.kind);
     case DeploymentResult::Status::Done:

@@ -237,6 +237,18 @@ private slots:
         }
     }
 
+    void failed_undo_says_how_to_go_on()
+    {
+        m_plan.connection().user = u"second"_s;
+        DAS_RUN_STEP(deploy());
+        QCOMPARE(run(u"undo"_s), int(ExitDone));
+        const QByteArray fault = "lose " + QByteArray::number(calls().indexOf("restart"_L1) + 1);
+        DAS_RUN_STEP(deploy());
+        QVERIFY2(run(u"undo"_s, fault) != ExitDone &&
+                     m_output.contains("The next undo only finishes this one"),
+                 m_output.constData());
+    }
+
     void repeated_restart_restarts_each_server_once()
     {
         QCOMPARE(run(u"restart"_s), int(ExitDone));
