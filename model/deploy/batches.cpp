@@ -301,19 +301,25 @@ bool hasEverMoved(const NodeState &node)
                                 &AppliedBackup::previousHome);
 }
 
+void recordStepFailure(DeploymentRun &run, const NodeStep &step, const NodeOutput &output)
+{
+    run.fail(step.node, *output.failure);
+    if (std::holds_alternative<LockNode>(step.action))
+        return;
+    run.result.hasInterruptedUndo = run.isUndo();
+    if (!run.isFilesOnly() &&
+        (output.exitCode < 0 || !std::holds_alternative<InstallFiles>(step.action)))
+        appendServerStateToRemedy(run, step.node, output);
+}
+
 void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput &output)
 {
     const NodeActionDetails details = actionDetails(step);
     const QList<KeyValueLine> lines = parseKeyValueOutput(output.output);
     NodeProgress &progress = run.progressForNode(step.node);
     if (output.failure) {
-        run.result.hasInterruptedUndo |=
-            run.isUndo() && !std::holds_alternative<LockNode>(step.action);
         progress.details = valuesForKey(lines, "log"_L1);
-        run.fail(step.node, *output.failure);
-        if (!run.isFilesOnly() && !std::holds_alternative<LockNode>(step.action) &&
-            (output.exitCode < 0 || !std::holds_alternative<InstallFiles>(step.action)))
-            appendServerStateToRemedy(run, step.node, output);
+        recordStepFailure(run, step, output);
         return;
     }
     if (run.options.kind == DeploymentKind::Stop && std::holds_alternative<StopServer>(step.action))
