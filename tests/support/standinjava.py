@@ -5,6 +5,7 @@ All servers of one fake JDK form a cluster. Each server reads its address from a
 servers log "Member joined" when another server starts (facts: logs, members).
 """
 
+import fcntl
 import glob
 import html
 import os
@@ -93,9 +94,11 @@ def join_receivers(home, properties):
     """Logs whether this server is the active receiver or the standby, if event-processor.xml makes it one of them."""
     if not re.search(r'<mode name="HA" enable="true">.*?<worker enable="true"', read_configuration(properties, 'event-processor.xml'), re.DOTALL):
         return
-    log(home, HA_MANAGER, 'Became CEP HA %s Member' % ('Passive' if running_receivers() else 'Active'))
-    with open(os.path.join(MEMBERS, '..', 'receiver-%d-%d' % (time.time_ns(), os.getpid())), 'w', encoding='utf-8') as target:
-        target.write('/proc/%d/root%s' % (os.getpid(), home))
+    with open(__file__, encoding='utf-8') as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX) # Of two receivers that start together, only one becomes active.
+        log(home, HA_MANAGER, 'Became CEP HA %s Member' % ('Passive' if running_receivers() else 'Active'))
+        with open(os.path.join(MEMBERS, '..', 'receiver-%d-%d' % (time.time_ns(), os.getpid())), 'w', encoding='utf-8') as target:
+            target.write('/proc/%d/root%s' % (os.getpid(), home))
 
 
 def leave_receivers():
