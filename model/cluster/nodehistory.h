@@ -86,8 +86,8 @@ struct AppliedBackup {
 /// Returns true if one of the deployments that made `backups` has installed a keystore.
 bool hasDeployedKeystore(const QList<AppliedBackup> &backups);
 
-/// What an undo or a restart has recorded on a node before its first change. Neither operation can
-/// see from the files alone how far it has come, so its repetition reads these records.
+/// The record that an undo or a restart writes on a node before changing it. The node's files do
+/// not show how far an interrupted operation has come, so the next run reads this record.
 struct OperationRecord {
     /// The state in which the operation leaves the node's server.
     enum class ServerGoal : quint8 { Unchanged, Running, Stopped };

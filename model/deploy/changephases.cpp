@@ -151,8 +151,9 @@ Result<> finishUndo(DeploymentRun &run)
 {
     run.hasReleasedLocks = true;
     QStringList nodes = unlockNodes(run, true).keys();
+    // The record of the undo on a removed node may have been deleted with the node's folder.
     for (const KnownNode &node : std::as_const(run.schedule.removedNodes))
-        nodes.removeAll(node.id); // Its record may have been deleted with its folder.
+        nodes.removeAll(node.id);
     if (!nodes.isEmpty())
         run.result.warning = QString(run.result.warning + u' ' +
                                      Text::tr("The end of the undo could not be recorded on %1, so "

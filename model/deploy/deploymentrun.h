@@ -21,7 +21,7 @@ struct DeploymentRun {
     DeploymentInput work;
     const DeploymentOptions &options;
     RunFolder folder;     ///< The place for the snapshots that are taken during the run.
-    RunIdentity identity; ///< It outlives the connections, so that it covers the whole run.
+    RunIdentity identity; ///< Marks the run as active until `inspector` has disconnected.
     ClusterInspector inspector;
     QStringList skippedNodes = options.skippedNodes; ///< The nodes that take no part in the run.
 

@@ -19,9 +19,9 @@ QString operationName(DeploymentKind kind);
 
 /// Returns the records of the operation of `kind` that was interrupted, or none.
 ///
-/// An operation is interrupted if a node lacks its end, or if this computer's run has died before
-/// it could report that end. It does not count if a deployed node lacks its beginning, because
-/// nothing was changed then. Neither does it count if a node has received newer files since.
+/// An operation is interrupted if a node has not recorded its end, or if DAS Setup was killed on
+/// this computer before reporting the result. The operation is ignored if a deployed node has not
+/// recorded its beginning, because nothing was changed then, or if a node has newer files.
 OperationRecords findInterruptedOperation(const ClusterState &state, DeploymentKind kind);
 
 } // namespace das
