@@ -23,10 +23,7 @@ void deployOverSsh(DeploymentInput work, DeploymentKind kind, CommandContext &co
         !fetchMissingJars(work, context) ||
         (kind != DeploymentKind::Check && !loadStoredSecrets(work, context)))
         return;
-    runDeployment(work,
-                  {.kind = kind,
-                   .skipsHostChecks = context.hasFlag(u"--skip-host-checks"_s),
-                   .prepareDatabases = databasePreparationUnlessDeclined(context)},
+    runDeployment(work, {.kind = kind, .skipsHostChecks = context.hasFlag(u"--skip-host-checks"_s)},
                   context);
 }
 
@@ -77,13 +74,13 @@ void deployToLocalFolders(DeploymentInput work, DeploymentKind kind, CommandCont
         return context.reportError(ExitUsage, nodes.error());
     if (kind != DeploymentKind::Check && !prepareLocalFolders(work, *nodes, context))
         return;
-    DeploymentOptions options{
+    RunRequest request{
         .kind = kind, .isLocal = true, .skipsHostChecks = context.hasFlag(u"--skip-host-checks"_s)};
     for (const NodePlan &node : std::as_const(work.plan.nodes)) {
         if (!nodes->contains(node.id))
-            options.skippedNodes.append(node.id);
+            request.skippedNodes.append(node.id);
     }
-    runDeployment(work, options, context);
+    runDeployment(work, request, context);
 }
 
 void runDeploy(CommandContext &context)

@@ -156,7 +156,7 @@ void printReviewOfNodes(DeploymentInput &work, const QString &selectedNodeId,
                             review.revertsSettings ? QString() : u"deploy"_s, context);
     };
     const std::optional<DeploymentResult> result =
-        askNodes(work, {.kind = DeploymentKind::Compare, .reportReview = printReview}, context);
+        askNodes(work, {.kind = DeploymentKind::Compare}, context, printReview);
     if (result && reportFailedNodes(*result, context))
         context.printMessage(Text::tr("The nodes were not compared. To compare the plan with the "
                                       "files on this computer, use --offline."));

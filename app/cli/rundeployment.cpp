@@ -8,7 +8,6 @@
 #include "cli/signin.h"
 #include "cli/statusreport.h"
 #include "deploy/clusteridentity.h"
-#include "services/preparedatabases.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -218,14 +217,13 @@ void printNextSteps(const DeploymentInput &work, const CommandContext &context)
         Text::tr("To check that events arrive, run the command \"status\" with --event."));
 }
 
-void printNodes(const DeploymentResult &result, const DeploymentOptions &options,
-                CommandContext &context)
+void printNodes(const DeploymentResult &result, const RunRequest &request, CommandContext &context)
 {
     const QString indent(kStateColumnWidth, u' ');
-    const bool isCheck = options.kind == DeploymentKind::Check;
+    const bool isCheck = request.kind == DeploymentKind::Check;
     // In local folders, the details are the paths of the files that change.
     const bool listsFiles =
-        changesOnlyFiles(options) && result.status == DeploymentResult::Status::Done;
+        changesOnlyFiles(request) && result.status == DeploymentResult::Status::Done;
     for (const NodeProgress &node : result.nodes) {
         context.print(formatProgressLine(node));
         for (const QString &line : isCheck || listsFiles ? node.details : QStringList())
@@ -258,7 +256,7 @@ void saveSignInOptions(const DeploymentInput &work, const CommandContext &contex
                     .arg(saved.error().text()));
 }
 
-void printResult(const DeploymentResult &result, const DeploymentOptions &options,
+void printResult(const DeploymentResult &result, const RunRequest &request,
                  const DeploymentInput &work, CommandContext &context)
 {
     // An error that has already been reported, such as a missing confirmation, replaces the result.
@@ -267,7 +265,7 @@ void printResult(const DeploymentResult &result, const DeploymentOptions &option
             context.printMessage(result.outcome.headline);
         return;
     }
-    printNodes(result, options, context);
+    printNodes(result, request, context);
     context.print({});
     // The lines of the nodes and of their issues already contain the cause of an error.
     if (result.status != DeploymentResult::Status::Failed)
@@ -277,7 +275,7 @@ void printResult(const DeploymentResult &result, const DeploymentOptions &option
         context.print(sentence);
     if (!result.outcome.isComplete())
         context.exitCode = ExitIssuesFound;
-    else if (options.kind == DeploymentKind::Deploy && !options.isLocal)
+    else if (request.kind == DeploymentKind::Deploy && !request.isLocal)
         printNextSteps(work, context);
 }
 
@@ -311,69 +309,65 @@ QStringList optionsThatNeedHosts()
             u"--new-keys"_s};
 }
 
-DatabasePreparation databasePreparationUnlessDeclined(const CommandContext &context)
-{
-    return context.hasFlag(u"--no-databases"_s) ? DatabasePreparation()
-                                                : createDatabasesForDeployment;
-}
-
-std::optional<DeploymentResult> askNodes(DeploymentInput work, DeploymentOptions options,
-                                         CommandContext &context)
+std::optional<DeploymentResult> askNodes(DeploymentInput work, RunRequest request,
+                                         CommandContext &context,
+                                         const std::function<void(const Review &)> &showReview)
 {
     const Result<SshAccess> access =
-        options.isLocal ? SshAccess() : sshAccessFromPlan(work.plan, context);
+        request.isLocal ? SshAccess() : sshAccessFromPlan(work.plan, context);
     if (!access) {
         context.reportError(ExitUsage, access.error());
         return std::nullopt;
     }
-    if (!options.isLocal) { // The nodes store these two with the plan.
+    if (!request.isLocal) { // The nodes store these two with the plan.
         work.plan.ssh.user = access->user;
         work.plan.ssh.owner = access->owner;
     }
     const Interruption interruption;
-    options.access = *access;
-    options.signIn = terminalSignInCallbacks(context);
-    options.hasOtherAdminPassword = hasOtherAdminPasswordInDatabase;
-    options.testDatabasePasswords = testDatabasePasswords;
-    options.requestPasswords = [&](const PasswordRequest &request) {
-        return requestPasswords(request, work.plan, context);
+    request.access = *access;
+    request.closesEventPorts = context.hasFlag(u"--close-event-ports"_s);
+    request.createsDatabases = !context.hasFlag(u"--no-databases"_s);
+    RunCallbacks callbacks{.reportReview = showReview};
+    callbacks.signIn = terminalSignInCallbacks(context);
+    callbacks.requestPasswords = [&](const PasswordRequest &passwords) {
+        return requestPasswords(passwords, work.plan, context);
     };
-    options.confirmSignIn = [&](const QStringList &nodes) {
-        return confirmSignIn(nodes, options.kind, context);
+    callbacks.confirmSignIn = [&](const QStringList &nodes) {
+        return confirmSignIn(nodes, request.kind, context);
     };
-    options.confirmTakeOver = [&](const QString &holder) {
+    callbacks.confirmTakeOver = [&](const QString &holder) {
         return confirmTakeOver(holder, context);
     };
-    options.closesEventPorts = context.hasFlag(u"--close-event-ports"_s);
-    options.acceptRisks = [&](const QList<Risk> &risks) { return acceptRisks(risks, context); };
-    options.confirmChanges = [&](const Review &review) { return confirmChanges(review, context); };
-    if (!options.reportReview)
-        options.reportReview = [&](const Review &review) {
+    callbacks.acceptRisks = [&](const QList<Risk> &risks) { return acceptRisks(risks, context); };
+    callbacks.confirmChanges = [&](const Review &review) {
+        return confirmChanges(review, context);
+    };
+    if (!callbacks.reportReview)
+        callbacks.reportReview = [&](const Review &review) {
             printReview(review, context);
             printEventPortsHint(review, work.plan, context);
         };
     const bool onlyReads =
-        options.kind == DeploymentKind::Compare || options.kind == DeploymentKind::History;
-    options.reportProgress = ProgressPrinter(context, !changesOnlyFiles(options) && !onlyReads);
-    options.stopRequest = createStopRequestCallback(interruption, context);
-    const Result<DeploymentResult> result = deploy(work, options);
+        request.kind == DeploymentKind::Compare || request.kind == DeploymentKind::History;
+    callbacks.reportProgress = ProgressPrinter(context, !changesOnlyFiles(request) && !onlyReads);
+    callbacks.stopRequest = createStopRequestCallback(interruption, context);
+    const Result<DeploymentResult> result = deploy(work, request, callbacks);
     if (!result)
         context.reportError(result.error());
     return result ? std::optional(*result) : std::nullopt;
 }
 
-void runDeployment(const DeploymentInput &work, const DeploymentOptions &options,
-                   CommandContext &context)
+void runDeployment(const DeploymentInput &work, const RunRequest &request, CommandContext &context)
 {
-    const std::optional<DeploymentResult> result = askNodes(work, options, context);
+    const std::optional<DeploymentResult> result = askNodes(work, request, context);
     if (!result)
         return;
     const auto isConfigured = [](const NodeProgress &node) {
         return node.step >= DeploymentStep::Configured;
     };
-    if (options.kind == DeploymentKind::Deploy && std::ranges::any_of(result->nodes, isConfigured))
+    if (request.kind == DeploymentKind::Deploy && std::ranges::any_of(result->nodes, isConfigured))
         saveSignInOptions(work, context);
-    printResult(*result, options, work, context);
+    printResult(*result, request, work, context);
 }
 
 bool reportFailedNodes(const DeploymentResult &result, CommandContext &context)

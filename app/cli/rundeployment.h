@@ -14,19 +14,17 @@ CommandOption closeEventPortsOption();
 QList<CommandOption> deploymentOptions();
 /// Returns the names of those of deploymentOptions() that do not apply to local folders.
 QStringList optionsThatNeedHosts();
-/// Returns the step that creates the databases, or an empty function with --no-databases.
-DatabasePreparation databasePreparationUnlessDeclined(const CommandContext &context);
 
-/// Calls deploy() with `options`, asks its questions on the terminal, and prints its progress. The
-/// review is printed too, unless `options` has its own callback for it. The SSH settings come from
+/// Calls deploy() with `request`, asks its questions on the terminal, and prints its progress. The
+/// review is printed too, unless `showReview` does that. The SSH settings come from
 /// the plan and the command line. After an error on this computer, the function reports it and
 /// returns std::nullopt.
-std::optional<DeploymentResult> askNodes(DeploymentInput work, DeploymentOptions options,
-                                         CommandContext &context);
+std::optional<DeploymentResult>
+askNodes(DeploymentInput work, RunRequest request, CommandContext &context,
+         const std::function<void(const Review &)> &showReview = {});
 
 /// Calls askNodes(), prints the result, and sets the exit code.
-void runDeployment(const DeploymentInput &work, const DeploymentOptions &options,
-                   CommandContext &context);
+void runDeployment(const DeploymentInput &work, const RunRequest &request, CommandContext &context);
 
 /// For a run that only reads: prints the nodes that have failed. If the run has not reached its
 /// end, sets the exit code to ExitFailure and returns true.

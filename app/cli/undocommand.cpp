@@ -151,10 +151,7 @@ void undoOverSsh(CommandContext &context)
         return context.reportError(ExitUsage, supported.error());
     if (context.hasFlag(u"--list"_s))
         return printHistory(*work, context);
-    runDeployment(*work,
-                  {.kind = DeploymentKind::Undo,
-                   .prepareDatabases = databasePreparationUnlessDeclined(context)},
-                  context);
+    runDeployment(*work, {.kind = DeploymentKind::Undo}, context);
 }
 
 /// Reports an option that the chosen task would ignore. Returns true if it did.

@@ -138,7 +138,7 @@ QStringList lockArguments(DeploymentRun &run, const QString &node)
 /// finishes an interrupted one keeps its records.
 QStringList beginOperationArguments(const DeploymentRun &run, const QString &node)
 {
-    const QString operation = operationName(run.options.kind);
+    const QString operation = operationName(run.request.kind);
     if (operation.isEmpty() || run.schedule.resumesOperation)
         return {};
     const NodeState &state = *run.clusterStateWhenScheduled.find(node);
@@ -322,7 +322,7 @@ void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput
         recordStepFailure(run, step, output);
         return;
     }
-    if (run.options.kind == DeploymentKind::Stop && std::holds_alternative<StopServer>(step.action))
+    if (run.request.kind == DeploymentKind::Stop && std::holds_alternative<StopServer>(step.action))
         progress.step = DeploymentStep::Stopped;
     if (details.progressAfterAction > progress.step && !progress.hasFailed) {
         progress.step = details.progressAfterAction;
@@ -461,7 +461,7 @@ void checkNodesJoinedCluster(DeploymentRun &run, const StepBatch &batch)
         else if (wasJoinCheckCompleted)
             progress.step = std::max(progress.step, DeploymentStep::Joined);
     }
-    if (unjoinedNodes.isEmpty() || run.options.kind != DeploymentKind::Deploy ||
+    if (unjoinedNodes.isEmpty() || run.request.kind != DeploymentKind::Deploy ||
         !std::holds_alternative<RestartServer>(batch.first().action))
         return;
     const QString &node = batch.first().node;
@@ -572,9 +572,9 @@ QStringList deploymentHistoryArguments(const DeploymentRun &run)
 QStringList finishingArguments(const DeploymentRun &run)
 {
     QStringList arguments;
-    if (run.options.kind == DeploymentKind::Deploy || (run.isUndo() && !run.isFilesOnly()))
+    if (run.request.kind == DeploymentKind::Deploy || (run.isUndo() && !run.isFilesOnly()))
         arguments = deploymentHistoryArguments(run);
-    if (const QString operation = operationName(run.options.kind); !operation.isEmpty())
+    if (const QString operation = operationName(run.request.kind); !operation.isEmpty())
         arguments += {u"--operation"_s, u"ended=%1\t%2"_s.arg(operation, run.identity.id())};
     return arguments;
 }
@@ -597,7 +597,7 @@ void rejoinDroppedIndexers(DeploymentRun &run, const QStringList &observerNodes)
         if (indexer.isEmpty())
             break;
         // A start has no permission to stop a server that was running. The diagnosis names it.
-        if (run.options.kind == DeploymentKind::Start &&
+        if (run.request.kind == DeploymentKind::Start &&
             run.clusterStateWhenScheduled.find(indexer)->isRunning())
             break;
         if (run.stopRequest() != StopRequest::None) {

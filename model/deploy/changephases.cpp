@@ -3,6 +3,7 @@
 #include "cluster/logs/clusterverdict.h"
 #include "cluster/logs/knownerrors.h"
 #include "pack/packarchive.h"
+#include "services/preparedatabases.h"
 #include "support/fileio.h"
 #include "support/text.h"
 
@@ -53,14 +54,13 @@ Result<> checkRunningNodesFormOneCluster(DeploymentRun &run)
 Result<> createDatabases(DeploymentRun &run)
 {
     const bool changesPassword = std::ranges::any_of(run.pending, changesDatabasePassword);
-    if (run.schedule.batches.isEmpty() ||
-        (!run.createsDatabases && !(changesPassword && run.options.testDatabasePasswords)))
+    if (run.schedule.batches.isEmpty() || (!run.createsDatabases && !changesPassword))
         return {};
     const QString node = run.schedule.batches.first().first().node;
     run.showActivity({node}, run.createsDatabases ? Text::tr("creating databases and tables")
                                                   : Text::tr("testing the database password"));
-    const DatabasePreparation &prepare =
-        run.createsDatabases ? run.options.prepareDatabases : run.options.testDatabasePasswords;
+    const auto prepare =
+        run.createsDatabases ? createDatabasesForDeployment : testDatabasePasswords;
     const Result<QString> summary =
         prepare(run.work, [&run] { return run.stopRequest() != StopRequest::None; });
     if (!summary)
@@ -94,7 +94,7 @@ Result<> diagnoseCluster(DeploymentRun &run)
     const auto inspectAndDiagnose = [&run] {
         if (!run.schedule.batches.isEmpty())
             run.inspect(run.nodeIds());
-        if (!run.options.skipsHostChecks)
+        if (!run.request.skipsHostChecks)
             run.state.services = run.inspector.observeServices(run.state);
         run.result.diagnosis = diagnose(*run.work.profile, run.work.plan, run.state);
     };
@@ -220,7 +220,7 @@ Result<> judgeDiagnosis(DeploymentRun &run)
     if (std::ranges::any_of(run.result.diagnosis.issues, &ClusterIssue::isError))
         run.result.status = DeploymentResult::Status::NotWorking;
     for (const NodeDiagnosis &node : std::as_const(run.result.diagnosis.nodes)) {
-        if (!node.isWorking() && !run.options.skippedNodes.contains(node.node))
+        if (!node.isWorking() && !run.request.skippedNodes.contains(node.node))
             run.result.status = DeploymentResult::Status::NotWorking;
     }
     return {};

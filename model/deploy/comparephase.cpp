@@ -5,6 +5,7 @@
 #include "change/nodepasswords.h"
 #include "plan/databases.h"
 #include "plan/storedplan.h"
+#include "services/preparedatabases.h"
 #include "support/text.h"
 
 #include <QFileInfo>
@@ -69,9 +70,9 @@ Result<QStringList> findNodesToCopySecretsFrom(const DeploymentRun &run, const C
     QStringList nodesToCopyFrom;
     for (const NodePlan &node : sources.nodes) {
         if (!node.snapshot.isEmpty() || node.templateNodeId.isEmpty() ||
-            run.options.skippedNodes.contains(node.id))
+            run.request.skippedNodes.contains(node.id))
             continue;
-        if (run.options.skippedNodes.contains(node.templateNodeId))
+        if (run.request.skippedNodes.contains(node.templateNodeId))
             return fail(Text::tr("%1 cannot be skipped: a new node takes its settings")
                             .arg(node.templateNodeId));
         if (!run.work.isPreview && !nodesToCopyFrom.contains(node.templateNodeId))
@@ -112,8 +113,8 @@ Result<DeploymentInput> chooseSourceFilesForNodes(DeploymentRun &run, const Depl
 /// Asks for the passwords of `request`, and adds them to those of the run.
 Result<> requestPasswords(DeploymentRun &run, const PasswordRequest &request)
 {
-    if (run.options.requestPasswords)
-        return run.options.requestPasswords(request).map(
+    if (run.callbacks.requestPasswords)
+        return run.callbacks.requestPasswords(request).map(
             [&run](const Secrets &secrets) { run.work.secrets.insert(secrets); });
     if (request.requiredNames.isEmpty())
         return {};
@@ -131,8 +132,7 @@ Result<> requestAdminPasswordLast(DeploymentRun &run, PasswordRequest request)
                             !run.work.newPasswordNames.contains(kAdminPasswordName);
     const bool needsOthers = !(request.requiredNames + request.optionalNames).isEmpty();
     return (needsOthers ? requestPasswords(run, request) : Result<>()).and_then([&]() -> Result<> {
-        const bool hasNoEffect = isFirstUse && run.options.hasOtherAdminPassword &&
-                                 run.options.hasOtherAdminPassword(run.work);
+        const bool hasNoEffect = isFirstUse && hasOtherAdminPasswordInDatabase(run.work);
         if (isMissing)
             return requestPasswords(run, {.requiredNames = {kAdminPasswordName},
                                           .mayGenerateAdminPassword = isFirstUse && !hasNoEffect});
@@ -192,7 +192,7 @@ bool usesNewDatabase(const PendingChanges &pending)
 Result<> decideOnDatabases(DeploymentRun &run, const DeploymentInput &sources)
 {
     const bool hasPassword = sources.secrets.contains(kDatabasePasswordName);
-    run.createsDatabases = run.options.prepareDatabases && !run.work.isPreview &&
+    run.createsDatabases = run.request.createsDatabases && !run.work.isPreview &&
                            (hasPassword || std::ranges::any_of(run.pending, usesNewDatabase));
     PasswordRequest request{.requiredNames = databasePasswordNames(sources.plan)};
     request.requiredNames.removeIf(
@@ -354,9 +354,8 @@ Result<> scheduleChanges(DeploymentRun &run)
         })
         .and_then([&] { return decideOnDatabases(run, *sources); })
         .and_then([&run] {
-            return schedule(
-                run.work.plan, run.state,
-                {run.pending.values(), run.formerNodes, bool(run.options.prepareDatabases)});
+            return schedule(run.work.plan, run.state,
+                            {run.pending.values(), run.formerNodes, run.request.createsDatabases});
         })
         .map([&run](const Schedule &scheduled) { run.schedule = scheduled; });
 }

@@ -89,9 +89,9 @@ QList<Phase> serverPhases()
             {kConfiguring, changeNodes},      {kCheckingCluster, judgeServers}};
 }
 
-QList<Phase> phasesOf(const DeploymentOptions &options)
+QList<Phase> phasesOf(const RunRequest &request)
 {
-    switch (options.kind) {
+    switch (request.kind) {
     case DeploymentKind::Check:
         return {{kInspecting, inspectNodes}, {kCheckingHosts, checkHosts}};
     case DeploymentKind::Compare:
@@ -103,9 +103,9 @@ QList<Phase> phasesOf(const DeploymentOptions &options)
     case DeploymentKind::History:
         return {{kInspecting, readHistory}};
     case DeploymentKind::DryRun:
-        return options.isLocal ? folderDryRunPhases() : dryRunPhases();
+        return request.isLocal ? folderDryRunPhases() : dryRunPhases();
     case DeploymentKind::Undo:
-        return options.isLocal ? folderUndoPhases() : undoPhases();
+        return request.isLocal ? folderUndoPhases() : undoPhases();
     case DeploymentKind::Start:
     case DeploymentKind::Stop:
     case DeploymentKind::Restart:
@@ -113,24 +113,24 @@ QList<Phase> phasesOf(const DeploymentOptions &options)
     case DeploymentKind::Deploy:
         break;
     }
-    return options.isLocal ? folderDeploymentPhases() : deploymentPhases();
+    return request.isLocal ? folderDeploymentPhases() : deploymentPhases();
 }
 
 /// Returns true for a restart that was not interrupted. After a failure, the user corrects
 /// something, and the next restart must include all servers again.
 bool hasRestartEnded(const DeploymentRun &run)
 {
-    return run.options.kind == DeploymentKind::Restart && run.unreachableNodes.isEmpty() &&
+    return run.request.kind == DeploymentKind::Restart && run.unreachableNodes.isEmpty() &&
            run.result.status != DeploymentResult::Status::Stopped;
 }
 
 Result<> runPhases(DeploymentRun &run)
 {
-    for (const Phase &phase : phasesOf(run.options)) {
+    for (const Phase &phase : phasesOf(run.request)) {
         if (!run.canContinue())
             break;
-        if (run.options.reportPhase)
-            run.options.reportPhase(Text::tr(phase.title));
+        if (run.callbacks.reportPhase)
+            run.callbacks.reportPhase(Text::tr(phase.title));
         if (Result<> finished = phase.run(run); !finished)
             return finished;
     }
@@ -139,11 +139,11 @@ Result<> runPhases(DeploymentRun &run)
 
 } // namespace
 
-bool changesOnlyFiles(const DeploymentOptions &options)
+bool changesOnlyFiles(const RunRequest &request)
 {
     using enum DeploymentKind;
-    return options.isLocal && (options.kind == DryRun || options.kind == Deploy ||
-                               options.kind == Undo || options.kind == History);
+    return request.isLocal && (request.kind == DryRun || request.kind == Deploy ||
+                               request.kind == Undo || request.kind == History);
 }
 
 QString DeploymentResult::firstFailureText() const
@@ -155,21 +155,22 @@ QString DeploymentResult::firstFailureText() const
     return node->remedy.isEmpty() ? text : text + u". "_s + node->remedy;
 }
 
-Result<DeploymentResult> deploy(const DeploymentInput &work, const DeploymentOptions &options)
+Result<DeploymentResult> deploy(const DeploymentInput &work, const RunRequest &request,
+                                const RunCallbacks &callbacks)
 {
-    DeploymentRun run(work, options);
-    run.work.isPreview = options.kind != DeploymentKind::Deploy;
+    DeploymentRun run(work, request, callbacks);
+    run.work.isPreview = request.kind != DeploymentKind::Deploy;
     const Result<> finished = run.folder.check().and_then([&run] { return runPhases(run); });
     // A failure to release the locks can be ignored, because the next run from this computer takes
     // over any lock that remains.
     if (!run.hasReleasedLocks)
         unlockNodes(run, hasRestartEnded(run));
-    if (!options.selectedNode.isEmpty()) // The other nodes were only locked and observed.
-        run.result.nodes.removeIf([&options](const NodeProgress &node) {
-            return node.node != options.selectedNode && !node.hasFailed && node.message.isEmpty();
+    if (!request.selectedNode.isEmpty()) // The other nodes were only locked and observed.
+        run.result.nodes.removeIf([&request](const NodeProgress &node) {
+            return node.node != request.selectedNode && !node.hasFailed && node.message.isEmpty();
         });
     run.showActivity({}, {});
-    run.result.outcome = outcomeOf(run.result, options);
+    run.result.outcome = outcomeOf(run.result, request);
     return finished.map([&run] { return run.result; });
 }
 

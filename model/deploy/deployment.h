@@ -20,11 +20,6 @@ enum class StopRequest : quint8 {
     Now,       ///< Returns at once. A restart that is under way finishes on its host.
 };
 
-/// Creates the databases from this computer, and returns a summary for the user. It must return
-/// soon after `isCancelled` becomes true.
-using DatabasePreparation =
-    std::function<Result<QString>(const DeploymentInput &work, const CancelCheck &isCancelled)>;
-
 /// The passwords that a deployment has found to be missing, after it has inspected the nodes.
 struct PasswordRequest {
     QStringList requiredNames = {};
@@ -33,8 +28,8 @@ struct PasswordRequest {
     bool mayGenerateAdminPassword = false;
 };
 
-/// The options of a run. All callbacks are called in the thread that has called deploy().
-struct DeploymentOptions {
+/// What a run is asked to do. The request and the nodes alone decide what the review shows.
+struct RunRequest {
     DeploymentKind kind = DeploymentKind::Deploy;
     SshAccess access = {};
     /// True to use the folders on this computer instead of SSH. A deployment or an undo then only
@@ -48,18 +43,18 @@ struct DeploymentOptions {
     bool restoresEditedFiles = false;
     /// Has the effect of ClusterSettings::closesEventPorts for this run.
     bool closesEventPorts = false;
+    /// True to create missing databases and tables, which also tests the database passwords. It has
+    /// no effect in folders.
+    bool createsDatabases = true;
     /// The IDs of the nodes that the user has excluded from this deployment.
     QStringList skippedNodes = {};
     /// The only node to start, stop or restart. If it is empty, all nodes are meant.
     QString selectedNode = {};
-    /// Creates the databases. If the function is empty, the databases are not touched.
-    DatabasePreparation prepareDatabases = {};
-    /// Tests a changed database password if no databases are created. It returns a warning if the
-    /// password could not be tested, and fails if a server rejects it.
-    DatabasePreparation testDatabasePasswords = {};
-    /// Returns true if the user database has an administrator whose password `work` lacks. A
-    /// generated password would have no effect then.
-    std::function<bool(const DeploymentInput &work)> hasOtherAdminPassword = {};
+};
+
+/// The questions that a run asks its user, and the reports that it gives. The functions are called
+/// in the thread that has called deploy().
+struct RunCallbacks {
     /// Returns the passwords that the run needs and DeploymentInput::secrets lacks. It must fail
     /// unless it has all required ones. If the callback is empty, such a run fails.
     std::function<Result<Secrets>(const PasswordRequest &request)> requestPasswords = {};
@@ -88,8 +83,8 @@ struct DeploymentOptions {
     std::function<StopRequest()> stopRequest = {};
 };
 
-/// Returns true if a run with `options` only changes files in folders on this computer.
-bool changesOnlyFiles(const DeploymentOptions &options);
+/// Returns true if a run with `request` only changes files in folders on this computer.
+bool changesOnlyFiles(const RunRequest &request);
 
 struct DeploymentResult {
     enum class Status : quint8 {
@@ -124,12 +119,13 @@ struct DeploymentResult {
     QString firstFailureText() const;
 };
 
-/// Deploys the plan to the nodes. Depending on `options.kind`, it can instead check the nodes,
+/// Deploys the plan to the nodes. Depending on `request.kind`, it can instead check the nodes,
 /// perform a dry run, undo the last deployment, or start and stop servers. To resume a failed or
 /// stopped run, call it again. The repetition of an undo or a restart only finishes it.
 ///
 /// Problems with a node are reported in the result. The function itself fails for problems on this
 /// computer, such as an unreadable product pack.
-Result<DeploymentResult> deploy(const DeploymentInput &work, const DeploymentOptions &options);
+Result<DeploymentResult> deploy(const DeploymentInput &work, const RunRequest &request,
+                                const RunCallbacks &callbacks = {});
 
 } // namespace das

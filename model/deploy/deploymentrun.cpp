@@ -7,9 +7,11 @@
 
 namespace das {
 
-DeploymentRun::DeploymentRun(DeploymentInput clusterWork, const DeploymentOptions &runOptions)
+DeploymentRun::DeploymentRun(DeploymentInput clusterWork, const RunRequest &runRequest,
+                             const RunCallbacks &runCallbacks)
     : work(std::move(clusterWork)),
-      options(runOptions),
+      request(runRequest),
+      callbacks(runCallbacks),
       inspector(work, nodeAccess()),
       result{.nodes = initialProgress(work.plan)}
 {
@@ -35,12 +37,12 @@ bool DeploymentRun::canContinue()
 
 StopRequest DeploymentRun::stopRequest() const
 {
-    return options.stopRequest ? options.stopRequest() : StopRequest::None;
+    return callbacks.stopRequest ? callbacks.stopRequest() : StopRequest::None;
 }
 
 QStringList DeploymentRun::forceOption() const
 {
-    return options.restoresEditedFiles ? QStringList(u"--force"_s) : QStringList();
+    return request.restoresEditedFiles ? QStringList(u"--force"_s) : QStringList();
 }
 
 NodeProgress &DeploymentRun::progressForNode(const QString &node)
@@ -54,8 +56,8 @@ void DeploymentRun::showActivity(const QStringList &nodes, const QString &activi
 {
     for (NodeProgress &node : result.nodes)
         node.activity = nodes.contains(node.node) ? activity : QString();
-    if (options.reportProgress)
-        options.reportProgress(result.nodes);
+    if (callbacks.reportProgress)
+        callbacks.reportProgress(result.nodes);
 }
 
 std::optional<QString> DeploymentRun::otherLockHolder() const
@@ -76,7 +78,7 @@ bool DeploymentRun::confirmTakeOver()
     const std::optional<QString> holder = otherLockHolder();
     if (m_isTakeOverConfirmed || !holder)
         return true;
-    m_isTakeOverConfirmed = options.confirmTakeOver && options.confirmTakeOver(*holder);
+    m_isTakeOverConfirmed = callbacks.confirmTakeOver && callbacks.confirmTakeOver(*holder);
     if (!m_isTakeOverConfirmed)
         result.status = DeploymentResult::Status::Declined;
     return m_isTakeOverConfirmed;
@@ -147,14 +149,14 @@ NodeAccess DeploymentRun::nodeAccess()
     HostScope scope = isControllingServers() ? HostScope::Servers : HostScope::Host;
     if (isFilesOnly())
         scope = HostScope::Files;
-    return {options.access,    options.isLocal, scope,
-            signInCallbacks(), isCancelled,     options.closesEventPorts};
+    return {request.access,    request.isLocal, scope,
+            signInCallbacks(), isCancelled,     request.closesEventPorts};
 }
 
 SignInCallbacks DeploymentRun::signInCallbacks()
 {
     const auto trustHostKeys = [this](const QList<HostKey> &keys) {
-        if (options.signIn.trustHostKeys && options.signIn.trustHostKeys(keys))
+        if (callbacks.signIn.trustHostKeys && callbacks.signIn.trustHostKeys(keys))
             return true;
         for (const NodePlan &node : std::as_const(work.plan.nodes)) {
             const auto key = std::ranges::find_if(keys, [&node](const HostKey &candidate) {
@@ -167,7 +169,7 @@ SignInCallbacks DeploymentRun::signInCallbacks()
         }
         return false;
     };
-    return {trustHostKeys, options.signIn.askForPassword};
+    return {trustHostKeys, callbacks.signIn.askForPassword};
 }
 
 } // namespace das

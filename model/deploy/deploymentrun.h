@@ -12,18 +12,20 @@
 namespace das {
 
 /// The data that all stages of one deployment share, such as the connections, the nodes' state and
-/// the schedule. The DeploymentOptions must outlive the object.
+/// the schedule. The request and the callbacks must outlive the object.
 struct DeploymentRun {
-    DeploymentRun(DeploymentInput clusterWork, const DeploymentOptions &runOptions);
+    DeploymentRun(DeploymentInput clusterWork, const RunRequest &runRequest,
+                  const RunCallbacks &runCallbacks);
     Q_DISABLE_COPY_MOVE(DeploymentRun)
     ~DeploymentRun() = default;
 
     DeploymentInput work;
-    const DeploymentOptions &options;
+    const RunRequest &request;
+    const RunCallbacks &callbacks;
     RunFolder folder;     ///< The place for the snapshots that are taken during the run.
     RunIdentity identity; ///< Marks the run as active until `inspector` has disconnected.
     ClusterInspector inspector;
-    QStringList skippedNodes = options.skippedNodes; ///< The nodes that take no part in the run.
+    QStringList skippedNodes = request.skippedNodes; ///< The nodes that take no part in the run.
 
     /// The state of the nodes at the time when the deployment's steps were planned.
     ClusterState clusterStateWhenScheduled;
@@ -49,17 +51,17 @@ struct DeploymentRun {
     int batchCount = 0; ///< The number of batches so far, which makes job IDs unique.
     DeploymentResult result;
 
-    bool isUndo() const { return options.kind == DeploymentKind::Undo; }
-    bool isCheckOnly() const { return options.kind == DeploymentKind::Check; }
+    bool isUndo() const { return request.kind == DeploymentKind::Undo; }
+    bool isCheckOnly() const { return request.kind == DeploymentKind::Check; }
     bool isControllingServers() const
     {
-        return options.kind == DeploymentKind::Start || options.kind == DeploymentKind::Stop ||
-               options.kind == DeploymentKind::Restart;
+        return request.kind == DeploymentKind::Start || request.kind == DeploymentKind::Stop ||
+               request.kind == DeploymentKind::Restart;
     }
-    bool isFilesOnly() const { return changesOnlyFiles(options); }
+    bool isFilesOnly() const { return changesOnlyFiles(request); }
     bool mayCloseEventPorts() const
     {
-        return options.closesEventPorts || work.plan.cluster.closesEventPorts;
+        return request.closesEventPorts || work.plan.cluster.closesEventPorts;
     }
     /// Returns true if the schedule has an `Action`, such as RestartServer, for a receiver.
     template <typename Action>

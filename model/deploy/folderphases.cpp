@@ -133,7 +133,7 @@ Result<> recoverInterruptedFolders(DeploymentRun &run)
             run.fail(step.node, {Text::tr("An earlier deployment was interrupted"),
                                  Text::tr("Undo that deployment first")});
     }
-    if (run.options.kind == DeploymentKind::DryRun) {
+    if (run.request.kind == DeploymentKind::DryRun) {
         for (const NodeStep &step : steps)
             run.fail(step.node, {Text::tr("An earlier deployment was interrupted"),
                                  Text::tr("Deploy again, or undo that deployment")});

@@ -97,9 +97,9 @@ Outcome outcomeOfRunningServers(const DeploymentResult &result, DeploymentKind k
     return outcome;
 }
 
-Outcome outcomeOfFinishedRun(const DeploymentResult &result, const DeploymentOptions &options)
+Outcome outcomeOfFinishedRun(const DeploymentResult &result, const RunRequest &request)
 {
-    switch (options.kind) {
+    switch (request.kind) {
     case DeploymentKind::Check:
         return {.headline = Text::tr("%n nodes are ready", nullptr,
                                      countNodesAt(result, DeploymentStep::Reached))};
@@ -117,11 +117,11 @@ Outcome outcomeOfFinishedRun(const DeploymentResult &result, const DeploymentOpt
     case DeploymentKind::Restart:
         break;
     }
-    return changesOnlyFiles(options) ? outcomeInFolders(result)
-                                     : outcomeOfRunningServers(result, options.kind);
+    return changesOnlyFiles(request) ? outcomeInFolders(result)
+                                     : outcomeOfRunningServers(result, request.kind);
 }
 
-Outcome outcomeWithoutWarning(const DeploymentResult &result, const DeploymentOptions &options)
+Outcome outcomeWithoutWarning(const DeploymentResult &result, const RunRequest &request)
 {
     switch (result.status) {
     case DeploymentResult::Status::Declined:
@@ -134,20 +134,20 @@ Outcome outcomeWithoutWarning(const DeploymentResult &result, const DeploymentOp
                 .details = {Text::tr("Running servers keep running. To resume, start the same "
                                      "operation again.")}};
     case DeploymentResult::Status::Failed:
-        return outcomeOfFailure(result, options.kind);
+        return outcomeOfFailure(result, request.kind);
     case DeploymentResult::Status::NotWorking:
-        return outcomeOfBrokenCluster(result.diagnosis, options.kind);
+        return outcomeOfBrokenCluster(result.diagnosis, request.kind);
     case DeploymentResult::Status::Done:
         break;
     }
-    return outcomeOfFinishedRun(result, options);
+    return outcomeOfFinishedRun(result, request);
 }
 
 } // namespace
 
-Outcome outcomeOf(const DeploymentResult &result, const DeploymentOptions &options)
+Outcome outcomeOf(const DeploymentResult &result, const RunRequest &request)
 {
-    Outcome outcome = outcomeWithoutWarning(result, options);
+    Outcome outcome = outcomeWithoutWarning(result, request);
     if (!result.warning.isEmpty()) {
         outcome.severity = std::max(outcome.severity, Outcome::Severity::Warning);
         outcome.details.append(result.warning);

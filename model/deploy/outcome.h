@@ -4,7 +4,7 @@
 
 namespace das {
 
-struct DeploymentOptions;
+struct RunRequest;
 struct DeploymentResult;
 
 /// The result of a run in words. The exit code of the command line and the colour in the window
@@ -27,6 +27,6 @@ struct Outcome {
 };
 
 /// Returns the outcome of a run that has ended.
-Outcome outcomeOf(const DeploymentResult &result, const DeploymentOptions &options);
+Outcome outcomeOf(const DeploymentResult &result, const RunRequest &request);
 
 } // namespace das

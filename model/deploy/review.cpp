@@ -360,7 +360,7 @@ void addRestoredNode(Review &review, const DeploymentRun &run, const NodeStep &s
 
 Review reviewOfRun(const DeploymentRun &run)
 {
-    Review review{.kind = run.options.kind,
+    Review review{.kind = run.request.kind,
                   .isFilesOnly = run.isFilesOnly(),
                   .resumesOperation = run.schedule.resumesOperation,
                   .observedAt = run.state.nodes.value(0, {}).observedAt,

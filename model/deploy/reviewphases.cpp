@@ -46,7 +46,7 @@ void checkPrerequisites(DeploymentRun &run, const NodePlan &node,
     if (state.needsProductUnpacked && !QFileInfo(run.work.source).isFile())
         return run.fail(node.id, {Text::tr("%1 does not contain the product").arg(node.home),
                                   Text::tr("Unpack the product pack there, or choose its zip")});
-    if (state.isRunning() || !node.templateNodeId.isEmpty() || run.options.allowsMissingDriver)
+    if (state.isRunning() || !node.templateNodeId.isEmpty() || run.request.allowsMissingDriver)
         return;
     QStringList jarNames = state.isInstalled ? state.jarNames : productPackJarNames;
     for (const FileChange &file : run.pending.value(node.id).bundle.files)
@@ -77,7 +77,7 @@ NodeCommandLine hostCheckCommand(const DeploymentRun &run, const QString &node)
                           QString::number(requiredFreeMegabytes)};
     // Skip the check of the host's prerequisites if the user has turned it off. A deployment also
     // skips it for a server that is already running. A check-only run does not.
-    if (run.options.skipsHostChecks || (state.isRunning() && !run.isCheckOnly()))
+    if (run.request.skipsHostChecks || (state.isRunning() && !run.isCheckOnly()))
         arguments.append(u"--no-host-check"_s);
     return {node, arguments};
 }
@@ -204,9 +204,9 @@ Result<> inspectFormerNodes(DeploymentRun &run)
             namesFromOneHost.append(node.displayName());
     }
     if (!namesFromOneHost.isEmpty()) {
-        if (run.options.confirmSignIn && run.options.confirmSignIn(namesFromOneHost))
+        if (run.callbacks.confirmSignIn && run.callbacks.confirmSignIn(namesFromOneHost))
             names += namesFromOneHost;
-        else if (run.options.kind == DeploymentKind::Deploy)
+        else if (run.request.kind == DeploymentKind::Deploy)
             run.result.status = DeploymentResult::Status::Declined;
     }
     for (const NodeState &state : run.inspector.inspect(names))
@@ -233,7 +233,7 @@ Result<> scheduleUndoOfLastDeployment(DeploymentRun &run)
         return fail(Text::tr("Nothing was undone, because these nodes of the cluster are not in "
                              "the plan: %1. Get the current plan, or import it from the nodes")
                         .arg(missing.join(u", "_s)));
-    run.schedule = scheduleUndo(run.work.plan, run.state, bool(run.options.prepareDatabases),
+    run.schedule = scheduleUndo(run.work.plan, run.state, run.request.createsDatabases,
                                 findInterruptedOperation(run.state, DeploymentKind::Undo));
     return {};
 }
@@ -295,7 +295,7 @@ Result<> checkHosts(DeploymentRun &run)
 
 Result<> checkFirewalls(DeploymentRun &run)
 {
-    if (!run.mayCloseEventPorts() || run.options.kind == DeploymentKind::Stop ||
+    if (!run.mayCloseEventPorts() || run.request.kind == DeploymentKind::Stop ||
         run.schedule.batches.isEmpty())
         return {};
     QList<NodeCommandLine> checks;
@@ -318,22 +318,24 @@ Result<> reviewChanges(DeploymentRun &run)
     applyPlannedActions(run.result.nodes, run.schedule.plannedActionMessages);
     run.clusterStateWhenScheduled = run.state;
     run.showActivity({}, {});
-    const DeploymentOptions &options = run.options;
+    const RunRequest &request = run.request;
+    const RunCallbacks &callbacks = run.callbacks;
     const bool isOnlyShown =
-        options.kind == DeploymentKind::DryRun || options.kind == DeploymentKind::Compare;
+        request.kind == DeploymentKind::DryRun || request.kind == DeploymentKind::Compare;
     if (const std::optional<QString> holder = run.otherLockHolder(); holder && isOnlyShown)
         run.notes.prepend(
             Text::tr("Another deployment has not finished (%1), so the nodes may still change.")
                 .arg(*holder));
     const Review &review = run.result.review.emplace(reviewOfRun(run));
-    if (options.reportReview)
-        options.reportReview(review);
+    if (callbacks.reportReview)
+        callbacks.reportReview(review);
     if (isOnlyShown)
         return {};
     if (!run.confirmTakeOver() ||
-        (!review.risks.isEmpty() && !(options.acceptRisks && options.acceptRisks(review.risks))) ||
-        (!run.schedule.batches.isEmpty() && options.confirmChanges &&
-         !options.confirmChanges(review)))
+        (!review.risks.isEmpty() &&
+         !(callbacks.acceptRisks && callbacks.acceptRisks(review.risks))) ||
+        (!run.schedule.batches.isEmpty() && callbacks.confirmChanges &&
+         !callbacks.confirmChanges(review)))
         run.result.status = DeploymentResult::Status::Declined;
     return {};
 }

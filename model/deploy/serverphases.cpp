@@ -12,8 +12,8 @@ namespace {
 /// Returns the nodes whose servers the user wants to start, stop or restart.
 QStringList selectedNodes(const DeploymentRun &run)
 {
-    return run.options.selectedNode.isEmpty() ? run.nodeIds()
-                                              : QStringList(run.options.selectedNode);
+    return run.request.selectedNode.isEmpty() ? run.nodeIds()
+                                              : QStringList(run.request.selectedNode);
 }
 
 /// Returns true for a stopped node that was removed from a deployed cluster, or not yet added. Its
@@ -62,23 +62,23 @@ Result<> inspectServers(DeploymentRun &run)
 Result<> scheduleServers(DeploymentRun &run)
 {
     if (const QStringList missing = deployedNodesMissingFromPlan(run.work.plan, run.state);
-        !missing.isEmpty() && run.options.selectedNode.isEmpty())
+        !missing.isEmpty() && run.request.selectedNode.isEmpty())
         run.notes.append(
             Text::tr("These nodes of the cluster are not in the plan, and stay as they are: %1.")
                 .arg(missing.join(u", "_s)));
     QStringList nodes = selectedNodes(run);
     for (const QString &node : selectedNodes(run)) {
-        if (run.options.kind == DeploymentKind::Stop || !lacksClusterSettings(run, node))
+        if (run.request.kind == DeploymentKind::Stop || !lacksClusterSettings(run, node))
             continue;
         nodes.removeOne(node);
         run.progressForNode(node).fail({Text::tr("It does not have the settings of the cluster"),
                                         Text::tr("Deploy the plan first")});
     }
-    if (run.options.kind == DeploymentKind::Restart)
+    if (run.request.kind == DeploymentKind::Restart)
         return scheduleRestart(run.work.plan, run.state, nodes,
                                findInterruptedOperation(run.state, DeploymentKind::Restart))
             .map([&run](const Schedule &scheduled) { run.schedule = scheduled; });
-    run.schedule = run.options.kind == DeploymentKind::Start
+    run.schedule = run.request.kind == DeploymentKind::Start
                        ? scheduleStart(run.work.plan, run.state, nodes)
                        : scheduleStop(run.work.plan, run.state, nodes);
     return {};
@@ -90,7 +90,7 @@ Result<> judgeServers(DeploymentRun &run)
         run.result.status = DeploymentResult::Status::Failed;
         return {};
     }
-    if (run.options.kind == DeploymentKind::Stop || !run.options.selectedNode.isEmpty())
+    if (run.request.kind == DeploymentKind::Stop || !run.request.selectedNode.isEmpty())
         return {};
     return diagnoseCluster(run).and_then([&run] { return judgeDiagnosis(run); });
 }

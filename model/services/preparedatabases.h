@@ -26,12 +26,12 @@ bool hasTableScripts(const DeploymentInput &work);
 Result<PreparedDatabases> prepareDatabases(const DeploymentInput &work,
                                            const CancelCheck &isCancelled = {});
 
-/// Calls prepareDatabases() as DeploymentOptions::prepareDatabases, and returns a summary for the
+/// Calls prepareDatabases() for a deployment, and returns a summary for the
 /// user. Also fails if an administrator must create some of the databases.
 Result<QString> createDatabasesForDeployment(const DeploymentInput &work,
                                              const CancelCheck &isCancelled);
 
-/// Signs in to the database servers as DeploymentOptions::testDatabasePasswords. Fails if a server
+/// Signs in to the database servers with the passwords of a deployment. Fails if a server
 /// refuses that. Returns a warning if a server could not be asked, and otherwise an empty string.
 Result<QString> testDatabasePasswords(const DeploymentInput &work, const CancelCheck &isCancelled);
 

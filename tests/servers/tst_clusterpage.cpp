@@ -326,15 +326,13 @@ private slots:
         QVERIFY(QDir().mkpath(lock));
         QVERIFY(writeFile(lock + u"/0123456789abcdef"_s, "alice@laptop\n", kPrivateFileMode));
         QString holder;
-        const Result<DeploymentResult> result =
-            deploy({m_plan, {}, {}, profileById(m_plan.product)},
-                   {.kind = DeploymentKind::Restart,
-                    .isLocal = true,
-                    .selectedNode = m_plan.nodes[0].id,
-                    .confirmTakeOver = [&holder](const QString &name) {
-                        holder = name;
-                        return false;
-                    }});
+        const Result<DeploymentResult> result = deploy(
+            {m_plan, {}, {}, profileById(m_plan.product)},
+            {.kind = DeploymentKind::Restart, .isLocal = true, .selectedNode = m_plan.nodes[0].id},
+            {.confirmTakeOver = [&holder](const QString &name) {
+                holder = name;
+                return false;
+            }});
         QVERIFY(QDir(lock).removeRecursively());
         QVERIFY(result && result->status == DeploymentResult::Status::Declined);
         QCOMPARE(holder, u"alice@laptop"_s);

@@ -162,16 +162,16 @@ private:
                                    m_cluster.path(u"sample/wso2das-3.0.0-sample.zip"_s),
                                    profileById(m_cluster.plan.product)};
         bool hasServerStartBegun = false;
-        const Result<DeploymentResult> result = deploy(
-            work, {.access = sshAccessFromPlan(m_cluster.plan),
-                   .reportProgress =
-                       [&hasServerStartBegun](const QList<NodeProgress> &nodes) {
-                           hasServerStartBegun |= nodes.first().activity.startsWith("starts"_L1);
-                       },
-                   .stopRequest =
-                       [&hasServerStartBegun] {
-                           return hasServerStartBegun ? StopRequest::AfterStep : StopRequest::None;
-                       }});
+        const Result<DeploymentResult> result =
+            deploy(work, {.access = sshAccessFromPlan(m_cluster.plan), .createsDatabases = false},
+                   {.reportProgress =
+                        [&hasServerStartBegun](const QList<NodeProgress> &nodes) {
+                            hasServerStartBegun |= nodes.first().activity.startsWith("starts"_L1);
+                        },
+                    .stopRequest =
+                        [&hasServerStartBegun] {
+                            return hasServerStartBegun ? StopRequest::AfterStep : StopRequest::None;
+                        }});
         QVERIFY_OK(result);
         QCOMPARE(result->status, DeploymentResult::Status::Stopped);
         QVERIFY(std::ranges::none_of(result->nodes, &NodeProgress::isBusy));

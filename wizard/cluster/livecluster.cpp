@@ -91,21 +91,22 @@ void LiveCluster::controlServers(const ServerCommand &command)
     };
     m_tasks.start([this, command, finish](ClusterTask &task, const DeploymentInput &work,
                                           const NodeAccess &access) {
-        DeploymentOptions options{.kind = command.kind,
-                                  .access = access.access,
-                                  .isLocal = access.isLocal,
-                                  .selectedNode = command.node,
-                                  .signIn = access.signIn};
-        options.confirmChanges = [this, &task](const Review &review) {
+        const RunRequest request{.kind = command.kind,
+                                 .access = access.access,
+                                 .isLocal = access.isLocal,
+                                 .selectedNode = command.node};
+        RunCallbacks callbacks{.signIn = access.signIn};
+        callbacks.confirmChanges = [this, &task](const Review &review) {
             return task.ask<bool>(
                 [this, review](const auto &answer) { confirmCommand(review, answer); });
         };
-        options.stopRequest = [this, &task] {
+        callbacks.stopRequest = [this, &task] {
             if (task.isCancelled())
                 return StopRequest::Now;
             return m_isCommandCancelled ? StopRequest::AfterStep : StopRequest::None;
         };
-        const Outcome outcome = InteractiveRun(m_tasks, task).deploy(work, options).outcome;
+        const Outcome outcome =
+            InteractiveRun(m_tasks, task).deploy(work, request, callbacks).outcome;
         task.postToGuiThread([finish, outcome] { finish(outcome); });
     });
     emit changed();

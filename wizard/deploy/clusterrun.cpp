@@ -13,7 +13,7 @@ ClusterRun::ClusterRun(PlanSession &session, PlanPage &page)
 {
 }
 
-void ClusterRun::start(const DeploymentOptions &options, const QList<Risk> &acceptedRisks,
+void ClusterRun::start(const RunRequest &request, const QList<Risk> &acceptedRisks,
                        const std::optional<Review> &confirmedReview)
 {
     m_nodes.clear();
@@ -24,15 +24,16 @@ void ClusterRun::start(const DeploymentOptions &options, const QList<Risk> &acce
     m_tasks.start([=, this, work = deploymentInputFromSession(m_tasks.session())](
                       ClusterTask &task, const DeploymentInput & /*inputWithoutPasswords*/,
                       const NodeAccess &access) {
-        DeploymentOptions runOptions = options;
-        runOptions.access = options.isLocal ? SshAccess() : access.access;
-        runOptions.signIn = access.signIn;
-        runOptions.stopRequest = [this, &task] {
+        RunRequest signedInRequest = request;
+        signedInRequest.access = request.isLocal ? SshAccess() : access.access;
+        RunCallbacks callbacks{.signIn = access.signIn};
+        callbacks.stopRequest = [this, &task] {
             return m_isStopping || task.isCancelled() ? StopRequest::AfterStep : StopRequest::None;
         };
-        reportProgressTo(task, runOptions);
+        reportProgressTo(task, callbacks);
         const DeploymentResult result =
-            InteractiveRun(m_tasks, task, acceptedRisks, confirmedReview).deploy(work, runOptions);
+            InteractiveRun(m_tasks, task, acceptedRisks, confirmedReview)
+                .deploy(work, signedInRequest, callbacks);
         task.postToGuiThread([this, result] { finish(result); });
     });
     emit progressChanged();
@@ -63,15 +64,15 @@ QString ClusterRun::headline() const
                            : tr("Starting group %1 of %2").arg(busyNode->group).arg(groupCount);
 }
 
-void ClusterRun::reportProgressTo(ClusterTask &task, DeploymentOptions &options)
+void ClusterRun::reportProgressTo(ClusterTask &task, RunCallbacks &callbacks)
 {
-    options.reportProgress = [this, &task](const QList<NodeProgress> &nodes) {
+    callbacks.reportProgress = [this, &task](const QList<NodeProgress> &nodes) {
         task.postToGuiThread([this, nodes] {
             m_nodes = nodes;
             emit progressChanged();
         });
     };
-    options.reportPhase = [this, &task](const QString &title) {
+    callbacks.reportPhase = [this, &task](const QString &title) {
         task.postToGuiThread([this, title] {
             m_phaseTitle = title;
             emit progressChanged();

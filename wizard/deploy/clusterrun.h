@@ -18,9 +18,9 @@ class ClusterRun : public QObject {
 public:
     ClusterRun(PlanSession &session, PlanPage &page);
 
-    /// Starts a run with the open plan, and adds the sign-in to `options`. The run asks neither
+    /// Starts a run with the open plan, and adds the sign-in to `request`. The run asks neither
     /// about `acceptedRisks` nor about a review that equals `confirmedReview`.
-    void start(const DeploymentOptions &options, const QList<Risk> &acceptedRisks = {},
+    void start(const RunRequest &request, const QList<Risk> &acceptedRisks = {},
                const std::optional<Review> &confirmedReview = {});
     /// Ends the run after its current step.
     void stop();
@@ -37,7 +37,7 @@ signals:
     void finished(const das::DeploymentResult &result);
 
 private:
-    void reportProgressTo(ClusterTask &task, DeploymentOptions &options);
+    void reportProgressTo(ClusterTask &task, RunCallbacks &callbacks);
     void finish(const DeploymentResult &result);
 
     QList<NodeProgress> m_nodes;

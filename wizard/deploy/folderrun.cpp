@@ -12,20 +12,21 @@ FolderRun::FolderRun(PlanSession &session, const PlanPage &page, QObject *parent
 {
 }
 
-void FolderRun::start(const DeploymentInput &work, const DeploymentOptions &options)
+void FolderRun::start(const DeploymentInput &work, const QStringList &skippedNodes,
+                      const RunCallbacks &pageCallbacks)
 {
-    m_tasks.start([this, work, options](ClusterTask &task, const DeploymentInput & /*sessionInput*/,
-                                        const NodeAccess & /*access*/) {
+    m_tasks.start([=, this](ClusterTask &task, const DeploymentInput & /*sessionInput*/,
+                            const NodeAccess & /*access*/) {
         bool isAsReviewed = true;
-        DeploymentOptions runOptions = options;
-        runOptions.isLocal = true;
-        runOptions.confirmChanges = [&](const Review &review) {
-            isAsReviewed = options.confirmChanges(review);
+        RunCallbacks callbacks = pageCallbacks;
+        callbacks.confirmChanges = [&](const Review &review) {
+            isAsReviewed = pageCallbacks.confirmChanges(review);
             return isAsReviewed && confirmRunningServers(task, review.unmanagedServers) &&
                    confirmOverwrittenEdits(task, review);
         };
         DeploymentResult result =
-            InteractiveRun(m_tasks, task, risksOfPlan(work.plan)).deploy(work, runOptions);
+            InteractiveRun(m_tasks, task, risksOfPlan(work.plan))
+                .deploy(work, {.isLocal = true, .skippedNodes = skippedNodes}, callbacks);
         if (!isAsReviewed) {
             result.outcome.severity = Outcome::Severity::Error;
             result.outcome.cause = tr("The folders have changed since they were read, so the files "

@@ -13,10 +13,11 @@ class FolderRun : public QObject {
 public:
     FolderRun(PlanSession &session, const PlanPage &page, QObject *parent);
 
-    /// Starts the run. `options.confirmChanges` is called in the worker thread. It must return
-    /// whether the run would do what the user has seen. The page must have asked about the risks
-    /// of the plan. The run itself asks about risks that it finds in the folders.
-    void start(const DeploymentInput &work, const DeploymentOptions &options);
+    /// Starts the run. `pageCallbacks.confirmChanges` is called in the worker thread. It must
+    /// return whether the run would do what the user has seen. The page must have asked about the
+    /// risks of the plan. The run itself asks about risks that it finds in the folders.
+    void start(const DeploymentInput &work, const QStringList &skippedNodes,
+               const RunCallbacks &pageCallbacks);
 
 signals:
     void finished(const das::DeploymentResult &result);

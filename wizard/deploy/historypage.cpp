@@ -4,7 +4,6 @@
 #include "deploy/clusterrun.h"
 #include "deploy/deploypanel.h"
 #include "review/interactiverun.h"
-#include "services/preparedatabases.h"
 #include "session/deploymentstate.h"
 #include "widgets/controls.h"
 #include "widgets/secondarylabel.h"
@@ -61,7 +60,7 @@ HistoryPage::HistoryPage(PlanSession &session)
     body()->addStretch(1);
 
     connect(m_undoButton, &QPushButton::clicked, this,
-            [this] { m_undo->start(createOptions(DeploymentKind::Undo)); });
+            [this] { m_undo->start(createRequest(DeploymentKind::Undo)); });
     connect(m_placeTabs, &QTabBar::currentChanged, this, &HistoryPage::showChosenPlace);
     connect(m_panel, &DeployPanel::fixButtonClicked, this, [this] { readHistory(); });
     connect(m_panel, &DeployPanel::stopRequested, m_undo, &ClusterRun::stop);
@@ -103,7 +102,7 @@ void HistoryPage::load(const ClusterPlan &plan)
 void HistoryPage::showChosenPlace()
 {
     m_tasks.cancelAll();
-    if (createOptions(DeploymentKind::History).isLocal && session().profile() != nullptr)
+    if (createRequest(DeploymentKind::History).isLocal && session().profile() != nullptr)
         return readHistory();
     if (!m_tasks.canConnect())
         return showHistory({}, {u"todo"_s, tr("The nodes were not asked yet"),
@@ -138,22 +137,22 @@ QStringList HistoryPage::nodesWithoutFolder() const
     return nodes;
 }
 
-DeploymentOptions HistoryPage::createOptions(DeploymentKind kind) const
+RunRequest HistoryPage::createRequest(DeploymentKind kind) const
 {
     if (m_placeTabs->currentIndex() == kFoldersTab)
         return {.kind = kind,
                 .isLocal = true,
                 .restoresEditedFiles = m_restoreEditedCheckBox->isChecked(),
                 .skippedNodes = nodesWithoutFolder()};
-    return {.kind = kind, .prepareDatabases = createDatabasesForDeployment};
+    return {.kind = kind};
 }
 
 /// Starts reading the list. `resultOfUndo` stays on the page in place of the usual messages.
 void HistoryPage::readHistory(const std::optional<DeployMessage> &resultOfUndo)
 {
-    const DeploymentOptions options = createOptions(DeploymentKind::History);
+    const RunRequest request = createRequest(DeploymentKind::History);
     const auto finish = [this, resultOfUndo,
-                         isLocal = options.isLocal](const DeploymentResult &result) {
+                         isLocal = request.isLocal](const DeploymentResult &result) {
         DeploymentState &state = DeploymentState::of(session());
         if (std::ranges::any_of(result.nodes, &NodeProgress::isUnreachable))
             state.forgetPasswords(); // One of them may be mistyped.
@@ -167,13 +166,13 @@ void HistoryPage::readHistory(const std::optional<DeployMessage> &resultOfUndo)
         m_restoreEditedCheckBox->setVisible(isLocal && m_undoButton->isEnabled());
     };
     m_tasks.cancelAll();
-    m_tasks.start([this, options, finish](ClusterTask &task, const DeploymentInput &work,
+    m_tasks.start([this, request, finish](ClusterTask &task, const DeploymentInput &work,
                                           const NodeAccess &access) {
-        DeploymentOptions runOptions = options;
-        runOptions.access = options.isLocal ? SshAccess() : access.access;
-        runOptions.signIn = access.signIn;
+        RunRequest signedInRequest = request;
+        signedInRequest.access = request.isLocal ? SshAccess() : access.access;
         task.postToGuiThread(
-            std::bind_front(finish, InteractiveRun(m_tasks, task).deploy(work, runOptions)));
+            std::bind_front(finish, InteractiveRun(m_tasks, task)
+                                        .deploy(work, signedInRequest, {.signIn = access.signIn})));
     });
     showHistory({}, resultOfUndo.value_or(DeployMessage{u"running"_s, tr("Reading the backups")}));
 }
@@ -188,7 +187,7 @@ DeployMessage HistoryPage::messageForHistory(const DeploymentResult &result) con
             result.history.isEmpty()
                 ? tr("No deployment to undo")
                 : tr("%n deployments can be undone", nullptr, int(result.history.size())),
-            createOptions(DeploymentKind::History).isLocal
+            createRequest(DeploymentKind::History).isLocal
                 ? tr("The list was read from the installation folders on this computer.")
                 : tr("The list was read from the nodes.")};
 }

@@ -35,7 +35,7 @@ protected:
 private:
     QStringList nodesWithoutFolder() const;
     void showChosenPlace();
-    DeploymentOptions createOptions(DeploymentKind kind) const;
+    RunRequest createRequest(DeploymentKind kind) const;
     void readHistory(const std::optional<DeployMessage> &resultOfUndo = {});
     DeployMessage messageForHistory(const DeploymentResult &result) const;
     void showHistory(const QList<PastDeployment> &history, const DeployMessage &message);

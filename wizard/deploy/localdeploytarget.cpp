@@ -255,15 +255,14 @@ void LocalDeployTarget::start()
     m_deploymentInProgressMarker.begin(session().filePath());
     DeploymentInput work = deploymentInputFromSession(session());
     work.secrets = changes().preview().passwords.secrets;
-    m_run->start(work, {.skippedNodes = m_nodesWithoutFolder,
-                        .confirmChanges =
-                            [preview = changes().preview()](const Review &review) {
-                                return matchesPreview(review, preview);
-                            },
-                        .stopRequest =
-                            [isStopped = resetStopAndCreateCancelCheck()] {
-                                return isStopped() ? StopRequest::AfterStep : StopRequest::None;
-                            }});
+    m_run->start(
+        work, m_nodesWithoutFolder,
+        {.confirmChanges = [preview = changes().preview()](
+                               const Review &review) { return matchesPreview(review, preview); },
+         .stopRequest =
+             [isStopped = resetStopAndCreateCancelCheck()] {
+                 return isStopped() ? StopRequest::AfterStep : StopRequest::None;
+             }});
 }
 
 QString LocalDeployTarget::showProgress(int /*completedCount*/)

@@ -11,7 +11,6 @@
 #include "plan/planvalues.h"
 #include "product/jardownloadbox.h"
 #include "review/nodecheck.h"
-#include "services/preparedatabases.h"
 #include "session/clusterkeys.h"
 #include "session/deploymentstate.h"
 #include "support/text.h"
@@ -109,7 +108,7 @@ void SshDeployTarget::refresh()
     if (m_nodeCheck.state() == NodeCheck::State::NotAsked && m_nodeCheck.canConnect() &&
         checkSshDeploymentSupport(plan()) && countIssues(session().issues()).errors == 0 &&
         ClusterKeys::of(session()).reasonNotReady().isEmpty())
-        m_nodeCheck.start(createOptions(DeploymentKind::DryRun));
+        m_nodeCheck.start(createRequest(DeploymentKind::DryRun));
 }
 
 QString SshDeployTarget::reasonNotReady() const
@@ -174,16 +173,13 @@ QString SshDeployTarget::nextButtonText() const
                                       : tr("&Resume from %1").arg(m_resumeAtNodeId);
 }
 
-DeploymentOptions SshDeployTarget::createOptions(DeploymentKind kind) const
+RunRequest SshDeployTarget::createRequest(DeploymentKind kind) const
 {
-    DeploymentOptions options{
-        .kind = kind, .skipsHostChecks = m_skipsHostChecks, .skippedNodes = m_skippedNodeIds};
-    if (m_createDatabasesCheckBox->isChecked())
-        options.prepareDatabases = createDatabasesForDeployment;
-    options.allowsMissingDriver = kind == DeploymentKind::DryRun && m_jarDownload.isDownloadDue();
-    options.hasOtherAdminPassword = hasOtherAdminPasswordInDatabase;
-    options.testDatabasePasswords = testDatabasePasswords;
-    return options;
+    return {.kind = kind,
+            .skipsHostChecks = m_skipsHostChecks,
+            .allowsMissingDriver = kind == DeploymentKind::DryRun && m_jarDownload.isDownloadDue(),
+            .createsDatabases = m_createDatabasesCheckBox->isChecked(),
+            .skippedNodes = m_skippedNodeIds};
 }
 
 void SshDeployTarget::start()
@@ -191,7 +187,7 @@ void SshDeployTarget::start()
     if (std::exchange(m_resumeAtNodeId, {}).isEmpty())
         m_confirmedReview = review();
     m_failedNode.reset();
-    m_run->start(createOptions(DeploymentKind::Deploy), m_confirmedReview.risks, m_confirmedReview);
+    m_run->start(createRequest(DeploymentKind::Deploy), m_confirmedReview.risks, m_confirmedReview);
 }
 
 void SshDeployTarget::stop()

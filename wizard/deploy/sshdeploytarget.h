@@ -45,7 +45,7 @@ public:
 
 private:
     void addFields();
-    DeploymentOptions createOptions(DeploymentKind kind) const;
+    RunRequest createRequest(DeploymentKind kind) const;
     void showNodeProgress();
     void finish(const DeploymentResult &result);
 

@@ -43,27 +43,28 @@ InteractiveRun::InteractiveRun(const ClusterTasks &tasks, ClusterTask &task,
 {
 }
 
-DeploymentResult InteractiveRun::deploy(const DeploymentInput &work, DeploymentOptions options)
+DeploymentResult InteractiveRun::deploy(const DeploymentInput &work, const RunRequest &request,
+                                        RunCallbacks callbacks)
 {
-    if (options.kind == DeploymentKind::Deploy)
-        options.confirmSignIn = [this](const QStringList &nodes) { return confirmSignIn(nodes); };
-    options.confirmTakeOver = [this](const QString &holder) { return confirmTakeOver(holder); };
-    options.requestPasswords = [this, &work](const PasswordRequest &request) {
-        return requestPasswords(request, work.plan);
+    if (request.kind == DeploymentKind::Deploy)
+        callbacks.confirmSignIn = [this](const QStringList &nodes) { return confirmSignIn(nodes); };
+    callbacks.confirmTakeOver = [this](const QString &holder) { return confirmTakeOver(holder); };
+    callbacks.requestPasswords = [this, &work](const PasswordRequest &passwords) {
+        return requestPasswords(passwords, work.plan);
     };
-    options.reportReview = [this](const Review &review) { m_review = review; };
-    options.acceptRisks = [this](const QList<Risk> &risks) { return acceptRisks(risks); };
-    if (!options.confirmChanges)
-        options.confirmChanges = [this](const Review &review) {
+    callbacks.reportReview = [this](const Review &review) { m_review = review; };
+    callbacks.acceptRisks = [this](const QList<Risk> &risks) { return acceptRisks(risks); };
+    if (!callbacks.confirmChanges)
+        callbacks.confirmChanges = [this](const Review &review) {
             const bool mustAsk = needsConfirmation(review) &&
                                  !(m_confirmedReview && review.isCoveredBy(*m_confirmedReview));
             return m_isReviewConfirmed || !mustAsk || showReview({});
         };
-    if (!options.stopRequest)
-        options.stopRequest = [this] {
+    if (!callbacks.stopRequest)
+        callbacks.stopRequest = [this] {
             return m_task.isCancelled() ? StopRequest::Now : StopRequest::None;
         };
-    const Result<DeploymentResult> result = das::deploy(work, options);
+    const Result<DeploymentResult> result = das::deploy(work, request, callbacks);
     if (result)
         return *result;
     return {.status = DeploymentResult::Status::Failed,

@@ -20,11 +20,12 @@ public:
                    std::optional<Review> confirmedReview = {});
 
     /// Calls deploy(), and asks about sign-ins to former nodes, another deployment, passwords and
-    /// risks. It also shows the review, unless `options.confirmChanges` is set. Without
-    /// `options.stopRequest`, the run stops when its task is cancelled.
+    /// risks. It also shows the review, unless `callbacks.confirmChanges` is set. Without
+    /// `callbacks.stopRequest`, the run stops when its task is cancelled.
     ///
     /// A problem on this computer is returned as a failed result, so there is always an outcome.
-    DeploymentResult deploy(const DeploymentInput &work, DeploymentOptions options);
+    DeploymentResult deploy(const DeploymentInput &work, const RunRequest &request,
+                            RunCallbacks callbacks);
 
 private:
     bool confirmSignIn(const QStringList &nodes) const;

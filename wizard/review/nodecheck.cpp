@@ -39,24 +39,26 @@ bool NodeCheck::canConnect() const
     return m_tasks.canConnect() && !hasOnlySampleNodes(m_session.plan());
 }
 
-void NodeCheck::start(const DeploymentOptions &options)
+void NodeCheck::start(const RunRequest &request)
 {
     m_tasks.cancelAll();
     m_state = State::Running;
     m_result = {};
-    m_tasks.start([this, options, trustedKeys = m_trustedHostKeys,
+    m_tasks.start([this, request, trustedKeys = m_trustedHostKeys,
                    work = deploymentInputFromSession(m_session)](
                       ClusterTask &task, const DeploymentInput & /*inputWithoutPasswords*/,
                       const NodeAccess &access) {
-        DeploymentOptions runOptions = options;
-        runOptions.access = access.access;
-        runOptions.signIn.askForPassword = access.signIn.askForPassword;
-        runOptions.signIn.trustHostKeys = [&trustedKeys](const QList<HostKey> &keys) {
+        RunRequest signedInRequest = request;
+        signedInRequest.access = access.access;
+        RunCallbacks callbacks;
+        callbacks.signIn.askForPassword = access.signIn.askForPassword;
+        callbacks.signIn.trustHostKeys = [&trustedKeys](const QList<HostKey> &keys) {
             return std::ranges::all_of(keys, [&trustedKeys](const HostKey &key) {
                 return trustedKeys.contains(key.fingerprint);
             });
         };
-        const DeploymentResult result = InteractiveRun(m_tasks, task).deploy(work, runOptions);
+        const DeploymentResult result =
+            InteractiveRun(m_tasks, task).deploy(work, signedInRequest, callbacks);
         task.postToGuiThread(
             [this, result, preview = previewOfReview(result.review.value_or(Review()))] {
                 finish(result, preview);

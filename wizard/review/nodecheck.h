@@ -32,9 +32,9 @@ public:
 
     /// Returns true if the plan says how to reach its nodes.
     bool canConnect() const;
-    /// Starts a run of the kind Check or DryRun, and adds the sign-in to `options`. A host whose
+    /// Starts a run of the kind Check or DryRun, and adds the sign-in to `request`. A host whose
     /// key is unknown gets no credentials before applyRemedy() was called.
-    void start(const DeploymentOptions &options);
+    void start(const RunRequest &request);
     void invalidate();
     /// Trusts the unknown host keys or enters the proposed JDK in the plan, if that is what the
     /// result asks for. The result is discarded in any case.
