@@ -112,4 +112,12 @@ Result<QString> currentJsonValue(const SourceText &source, const EditOp &op)
     return findJsonLeaf(source, op.location).value_or(JsonLeaf()).text;
 }
 
+Result<std::optional<DocumentEntry>> findJsonEntry(const SourceText &source, const EditOp &op)
+{
+    const std::optional<JsonLeaf> leaf = findJsonLeaf(source, op.location);
+    if (!leaf)
+        return std::nullopt;
+    return DocumentEntry{leaf->span, {leaf->span, quotedJsonString({})}};
+}
+
 } // namespace das

@@ -26,4 +26,7 @@ Result<QList<TextEdit>> planJsonEdit(const SourceText &source, const EditOp &op)
 /// Returns the value at `op.location`, or an empty string if it is missing. Never fails.
 Result<QString> currentJsonValue(const SourceText &source, const EditOp &op);
 
+/// Returns the value at `op.location`, if there is one. Its removal leaves an empty string.
+Result<std::optional<DocumentEntry>> findJsonEntry(const SourceText &source, const EditOp &op);
+
 } // namespace das

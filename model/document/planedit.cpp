@@ -19,19 +19,41 @@ struct FileFormatHandler {
     Result<SourceText> (*decode)(const QByteArray &bytes, const QString &file);
     Result<QList<TextEdit>> (*planEdit)(const SourceText &source, const EditOp &op);
     Result<QString> (*readValue)(const SourceText &source, const EditOp &op);
+    Result<std::optional<DocumentEntry>> (*findEntry)(const SourceText &source, const EditOp &op);
 };
 
 constexpr std::array kFileFormatHandlers{
-    FileFormatHandler{decodeXml, planXmlEdit, currentXmlValue},
-    FileFormatHandler{decodeProperties, planPropertiesEdit, currentPropertiesValue},
-    FileFormatHandler{decodeShell, planShellEdit, currentShellValue},
-    FileFormatHandler{decodeProperties, planCipherTextEdit, currentCipherText},
-    FileFormatHandler{decodeJsonDocument, planJsonEdit, currentJsonValue},
+    FileFormatHandler{decodeXml, planXmlEdit, currentXmlValue, findXmlEntry},
+    FileFormatHandler{decodeProperties, planPropertiesEdit, currentPropertiesValue, findPropertiesEntry},
+    FileFormatHandler{decodeShell, planShellEdit, currentShellValue, findShellEntry},
+    FileFormatHandler{decodeProperties, planCipherTextEdit, currentCipherText, findPropertiesEntry},
+    FileFormatHandler{decodeJsonDocument, planJsonEdit, currentJsonValue, findJsonEntry},
 };
 
 const FileFormatHandler &handlerForFormat(DocumentKind kind)
 {
     return kFileFormatHandlers.at(static_cast<std::size_t>(kind));
+}
+
+QString textAt(const SourceText &source, TextSpan span)
+{
+    return source.text().sliced(span.begin, span.end - span.begin).toString();
+}
+
+/// Returns the comment that `edits` replace, if they apply `op` by uncommenting an entry.
+QString uncommentedText(const SourceText &source, const EditOp &op, const QList<TextEdit> &edits)
+{
+    return op.verb == EditVerb::Uncomment && edits.size() == 1 &&
+                   !edits.first().replacement.contains(u'\n')
+               ? textAt(source, edits.first().span)
+               : QString();
+}
+
+Result<QList<TextEdit>> planValue(DocumentKind kind, const SourceText &source, EditOp op,
+                                  const QString &value)
+{
+    op.value = value;
+    return planEdit(kind, source, op);
 }
 
 } // namespace
@@ -64,6 +86,37 @@ Result<QList<TextEdit>> planEdit(DocumentKind kind, const SourceText &source, co
 Result<QString> currentValue(DocumentKind kind, const SourceText &source, const EditOp &op)
 {
     return handlerForFormat(kind).readValue(source, op);
+}
+
+QString entryText(DocumentKind kind, const SourceText &source, const EditOp &op)
+{
+    const std::optional<DocumentEntry> entry =
+        handlerForFormat(kind).findEntry(source, op).value_or(std::nullopt);
+    return entry ? textAt(source, entry->span) : QString();
+}
+
+Result<QList<TextEdit>> planRestore(DocumentKind kind, const SourceText &source,
+                                    const SourceText &original, const EditOp &op)
+{
+    const Result<std::optional<DocumentEntry>> found = handlerForFormat(kind).findEntry(source, op);
+    if (!found || !*found)
+        return found.map([](const auto & /*none*/) { return QList<TextEdit>(); });
+    const DocumentEntry &entry = **found;
+
+    // The edit fails on the original if another edit has added the surrounding element.
+    const QList<TextEdit> firstEdits = planEdit(kind, original, op).value_or(QList<TextEdit>());
+    if (firstEdits.isEmpty() && !op.unsetValue)
+        return QList<TextEdit>();
+    if (firstEdits.isEmpty())
+        return op.unsetValue->isEmpty() ? QList<TextEdit>{entry.removal}
+                                        : planValue(kind, source, op, *op.unsetValue);
+
+    const QString text = entryText(kind, original, op);
+    // The heap size is set as a value, so that it is checked against the script's -Xms.
+    if (op.location == kMaxHeapJavaOption && !text.isEmpty())
+        return planValue(kind, source, op, text);
+    const QString restored = text.isEmpty() ? uncommentedText(original, op, firstEdits) : text;
+    return QList<TextEdit>{restored.isEmpty() ? entry.removal : TextEdit{entry.span, restored}};
 }
 
 } // namespace das

@@ -50,6 +50,9 @@ enum class EditEffect : quint8 {
     SplitsCluster,
 };
 
+/// Marks the edits that belong to a secret which a deployed node may keep.
+enum class EditSubject : quint8 { Other, Key, AdminPassword };
+
 /// Java's option for the maximum heap size. Its value follows directly, without an equals sign.
 inline constexpr QLatin1StringView kMaxHeapJavaOption{"-Xmx"};
 
@@ -79,8 +82,18 @@ struct EditOp {
     /// The untranslated explanation that the user sees next to the change.
     QString reason;
     EditEffect effect = EditEffect::NeedsRestart;
+    EditSubject subject = EditSubject::Other;
+    /// For an optional setting, the value that the product pack has. It is an empty string if the
+    /// pack lacks the entry. planRestore() uses it if no earlier value is known.
+    std::optional<QString> unsetValue;
 
     bool operator==(const EditOp &) const = default;
+};
+
+/// The text of one setting in a file, such as an XML element, an attribute or a Java option.
+struct DocumentEntry {
+    TextSpan span;
+    TextEdit removal; ///< Removes the entry, together with a line that has nothing else.
 };
 
 /// The size limit for an editable file, in bytes. The configuration files of the WSO2 products are
@@ -106,6 +119,21 @@ Result<QList<TextEdit>> planEdit(DocumentKind kind, const SourceText &source, co
 ///
 /// Fails if an XML or shell location is invalid or ambiguous, or if the java command is missing.
 Result<QString> currentValue(DocumentKind kind, const SourceText &source, const EditOp &op);
+
+/// Returns the text of the entry at `op.location` as it is written, or a null string if the entry
+/// is missing or ambiguous.
+QString entryText(DocumentKind kind, const SourceText &source, const EditOp &op);
+
+/// Returns the text replacements that take `op` back in `source`. `original` is the file as it was
+/// before `op` was first applied.
+///
+/// The entry gets its original text again, even if that was a comment, or is removed if `op` has
+/// added it. If `original` already had the value of `op`, the entry gets EditOp::unsetValue, and
+/// stays as it is if there is none.
+///
+/// Fails if the entry is ambiguous, or if its original value is no longer possible.
+Result<QList<TextEdit>> planRestore(DocumentKind kind, const SourceText &source,
+                                    const SourceText &original, const EditOp &op);
 
 /// Escapes `value` for use as element text or as a double-quoted attribute in an XML fragment.
 QString escapedForXmlFragment(const QString &value);

@@ -356,4 +356,16 @@ QList<Property> parseProperties(const SourceText &source)
     return properties;
 }
 
+Result<std::optional<DocumentEntry>> findPropertiesEntry(const SourceText &source, const EditOp &op)
+{
+    const QList<Property> matches = propertiesWithKey(parseProperties(source), op.location);
+    if (matches.size() > 1)
+        return duplicateKeyError(source, matches);
+    if (matches.isEmpty())
+        return std::nullopt;
+    const TextSpan span{matches.first().begin, matches.first().valueSpan.end};
+    const QStringView text = source.text();
+    return DocumentEntry{span, {{lineBegin(text, span.begin), nextLineBegin(text, span.end)}, {}}};
+}
+
 } // namespace das

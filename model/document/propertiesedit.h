@@ -27,4 +27,8 @@ Result<QString> currentPropertiesValue(const SourceText &source, const EditOp &o
 /// Returns all entries of the properties file in file order.
 QList<Property> parseProperties(const SourceText &source);
 
+/// Returns the entry with the key `op.location`, if there is one. Fails if the key is duplicated.
+Result<std::optional<DocumentEntry>> findPropertiesEntry(const SourceText &source,
+                                                         const EditOp &op);
+
 } // namespace das

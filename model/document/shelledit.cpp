@@ -207,6 +207,15 @@ TextEdit javaOptionInsertionEdit(const SourceText &source, const JavaCommand &co
             (indentation.isEmpty() ? u"    "_s : indentation.toString()) + option + u" \\\n"_s};
 }
 
+/// Returns the edit that removes a word of a command, and its line if nothing else is on that line.
+TextEdit removalOfWord(const SourceText &source, TextSpan word)
+{
+    const QStringView text = source.text();
+    if (startsLine(text, word.begin) && text.sliced(word.end).startsWith(" \\\n"_L1))
+        return {{lineBegin(text, word.begin), nextLineBegin(text, word.end)}, {}};
+    return {{word.begin, word.end + (text.sliced(word.end).startsWith(u' ') ? 1 : 0)}, {}};
+}
+
 /// Returns the variables that contain the Java option `option`. Each has the offsets behind that
 /// option in its assignments.
 QHash<QString, QList<qsizetype>> findOptionInVariables(const QString &text, const QString &option)
@@ -389,6 +398,30 @@ Result<QString> currentShellValue(const SourceText &source, const EditOp &op)
     if (op.location == kMaxHeapJavaOption)
         return spanTextOrEmpty(source, findHeapSizeSpan(source, *command, op.location));
     return findJavaOption(source, *command, op.location).map(settingTextOrEmpty);
+}
+
+Result<std::optional<DocumentEntry>> findShellEntry(const SourceText &source, const EditOp &op)
+{
+    using Entry = std::optional<DocumentEntry>;
+    if (op.verb != EditVerb::JavaOption)
+        return findVariableAssignment(source, op.location).map([](const auto &setting) {
+            return setting ? DocumentEntry{setting->valueSpan, {setting->valueSpan, {}}} : Entry();
+        });
+    const Result<JavaCommand> command = findJavaCommand(source);
+    if (!command)
+        return tl::unexpected(command.error());
+    if (op.location == kMaxHeapJavaOption) {
+        const std::optional<TextSpan> size = findHeapSizeSpan(source, *command, op.location);
+        if (!size)
+            return std::nullopt;
+        return DocumentEntry{*size,
+                             removalOfWord(source, {size->begin - op.location.size(), size->end})};
+    }
+    return findJavaOption(source, *command, op.location).map([&source](const auto &setting) {
+        return setting
+                   ? DocumentEntry{setting->value.span, removalOfWord(source, setting->value.span)}
+                   : Entry();
+    });
 }
 
 } // namespace das

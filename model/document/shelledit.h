@@ -16,4 +16,8 @@ Result<QList<TextEdit>> planShellEdit(const SourceText &source, const EditOp &op
 /// Fails if the entry is duplicated, the variable name is invalid or the java command is missing.
 Result<QString> currentShellValue(const SourceText &source, const EditOp &op);
 
+/// Returns the value of a variable, the maximum heap size or a whole Java option, if the script has
+/// it. Fails in the same cases as currentShellValue().
+Result<std::optional<DocumentEntry>> findShellEntry(const SourceText &source, const EditOp &op);
+
 } // namespace das

@@ -363,4 +363,30 @@ Result<QString> currentXmlValue(const SourceText &source, const EditOp &op)
     return element.children.isEmpty() ? element.text : QString();
 }
 
+Result<std::optional<DocumentEntry>> findXmlEntry(const SourceText &source, const EditOp &op)
+{
+    const Result<XmlPath> path = parseEditLocation(source, op);
+    Result<XmlIndex> index =
+        path.and_then([&source](const XmlPath &) { return XmlIndex::build(source); });
+    if (!index)
+        return tl::unexpected(index.error());
+    const XmlFile file{source, *std::move(index)};
+    if (file.index.find(*path).isEmpty())
+        return std::nullopt;
+    return findUniqueElement(file, *path).map([&](int id) -> std::optional<DocumentEntry> {
+        if (path->attribute.isEmpty()) {
+            if (path->steps.size() > 1 && path->steps.last().name == "value"_L1)
+                id = file.index.element(id).parent;
+            return DocumentEntry{file.index.element(id).span(), removeElement(file, id)};
+        }
+        const XmlAttribute *attribute = file.index.element(id).attribute(path->attribute);
+        if (attribute == nullptr)
+            return std::nullopt;
+        TextSpan removed = attribute->span;
+        while (source.text()[removed.begin - 1].isSpace())
+            --removed.begin;
+        return DocumentEntry{attribute->span, {removed, {}}};
+    });
+}
+
 } // namespace das

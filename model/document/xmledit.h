@@ -14,4 +14,8 @@ Result<QList<TextEdit>> planXmlEdit(const SourceText &source, const EditOp &op);
 /// is missing or the element has child elements. Fails if the path is invalid or ambiguous.
 Result<QString> currentXmlValue(const SourceText &source, const EditOp &op);
 
+/// Returns the attribute or the element at `op.location`, if there is one. The <value> of a Hadoop
+/// property stands for the whole <property>. Fails if the path is invalid or ambiguous.
+Result<std::optional<DocumentEntry>> findXmlEntry(const SourceText &source, const EditOp &op);
+
 } // namespace das

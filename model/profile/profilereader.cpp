@@ -26,6 +26,9 @@ constexpr std::array kEditVerbKeywords{
 constexpr std::array kEditEffectKeywords{Keyword{EditEffect::NextStart, "next-start"_L1},
                                          Keyword{EditEffect::SplitsCluster, "splits-cluster"_L1}};
 
+constexpr std::array kEditSubjectKeywords{Keyword{EditSubject::Key, "key"_L1},
+                                          Keyword{EditSubject::AdminPassword, "admin-password"_L1}};
+
 /// The optional XML attributes that every rule accepts, whether it edits or only reads a setting.
 const QStringList kOptionalRuleAttributeNames{u"secret"_s, u"default"_s, u"trimmed"_s,
                                               u"stock"_s,  u"issue"_s,   u"what"_s};
@@ -277,16 +280,20 @@ private:
         if (!takesXmlFragment)
             requiredAttributes.append(u"value"_s);
         m_xml.checkAttributes(element, requiredAttributes,
-                              kOptionalRuleAttributeNames + QStringList{u"after"_s, u"when"_s,
-                                                                        u"for-each"_s, u"once"_s,
-                                                                        u"effect"_s});
+                              kOptionalRuleAttributeNames +
+                                  QStringList{u"after"_s, u"when"_s, u"for-each"_s, u"once"_s,
+                                              u"effect"_s, u"subject"_s, u"unset"_s});
         EditRule edit = readCommonRuleAttributes(element);
         edit.op.verb = verb;
         edit.op.value = takesXmlFragment ? m_xml.readCdata(element) : element.attribute(u"value"_s);
         edit.op.precedingSiblingPath = element.attribute(u"after"_s);
         edit.op.insertsOnlyIfMissing = m_xml.readBoolAttribute(element, u"once"_s);
         edit.op.reason = element.attribute(u"why"_s);
-        edit.op.effect = readEditEffect(element);
+        edit.op.effect = readKeyword(element, u"effect"_s, kEditEffectKeywords);
+        edit.op.subject = readKeyword(element, u"subject"_s, kEditSubjectKeywords);
+        edit.op.unsetValue = optionalAttribute(element, u"unset"_s);
+        if (edit.op.unsetValue)
+            edit.op.unsetValue->replace(u"${product.heapSize}"_s, m_profile.traits.heapSize);
         edit.path = file.path;
         edit.kind = file.kind;
         edit.isOptional = file.optional;
@@ -300,18 +307,19 @@ private:
         m_profile.settingRules.emplaceBack(edit).condition.append(u' ' + file.condition);
     }
 
-    /// Parses the XML attribute "effect", which says how an edit affects a running server. Records
-    /// an error if its value is unknown.
-    EditEffect readEditEffect(const QDomElement &element)
+    /// Returns the value of `keywords` that `attribute` names, or the enum's first value if the
+    /// attribute is missing. Records an error for an unknown keyword.
+    template <typename Enum, std::size_t Count>
+    Enum readKeyword(const QDomElement &element, const QString &attribute,
+                     const std::array<Keyword<Enum>, Count> &keywords)
     {
-        const QString name = element.attribute(u"effect"_s);
-        const auto *effect =
-            std::ranges::find(kEditEffectKeywords, name, &Keyword<EditEffect>::word);
-        if (effect != kEditEffectKeywords.end())
-            return effect->value;
-        if (element.hasAttribute(u"effect"_s))
-            m_xml.recordError(element, u"there is no effect \"%1\""_s.arg(name));
-        return EditEffect::NeedsRestart;
+        const QString name = element.attribute(attribute);
+        const auto *keyword = std::ranges::find(keywords, name, &Keyword<Enum>::word);
+        if (keyword != keywords.end())
+            return keyword->value;
+        if (element.hasAttribute(attribute))
+            m_xml.recordError(element, u"there is no %1 \"%2\""_s.arg(attribute, name));
+        return {};
     }
 
     /// Returns the attribute "id", and records an error if the profile or an included file has

@@ -6,7 +6,7 @@
     <file path="${product.configuration}/bps-analytics.xml" kind="xml" optional="true">
         <set id="bpmn.url" at="/BPSAnalytics/AnalyticServer/DASServerUrl" value="https://localhost:${node.httpsPort}"
              when="node.servesOwnBpmnDashboards" effect="next-start" why="The BPMN dashboards call their own server"/>
-        <set id="bpmn.password" at="/BPSAnalytics/AnalyticServer/Password" value="${admin.password}" secret="true"
+        <set id="bpmn.password" subject="admin-password" at="/BPSAnalytics/AnalyticServer/Password" value="${admin.password}" secret="true"
              when="admin.setsPassword admin.isUsedByBpmnDashboards" effect="next-start"
              why="The BPMN dashboards sign in as the administrator"/>
     </file>
@@ -18,7 +18,7 @@
     </file>
     <file path="${product.configuration}/security/cipher-text.properties" kind="cipher-text"
           when="vault.isOn !vault.isEncrypted admin.setsPassword admin.isUsedByBpmnDashboards">
-        <uncomment id="vault.text.bpmn" at="PC.Analytics.Password" value="${admin.password}" secret="true"
+        <uncomment id="vault.text.bpmn" subject="admin-password" at="PC.Analytics.Password" value="${admin.password}" secret="true"
                    effect="next-start" why="The password, before ciphertool.sh encrypts it"/>
     </file>
 </part>

@@ -36,7 +36,7 @@
          product pack contains this file, so it is created if necessary. The default value 0 means
          that the plan sets no timeout. -->
     <file path="${product.configuration}/hazelcast.properties" kind="properties" when="cluster.failoverSeconds !cluster.isStandalone" create="true">
-        <uncomment id="clustering.failover" at="hazelcast.max.no.heartbeat.seconds" value="${cluster.failoverSeconds}" default="0"
+        <uncomment id="clustering.failover" unset="" at="hazelcast.max.no.heartbeat.seconds" value="${cluster.failoverSeconds}" default="0"
              why="The other nodes take over from a silent node after this time" trimmed="true" issue="import.failover" what="the failover time"/>
     </file>
 </part>

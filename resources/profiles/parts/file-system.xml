@@ -56,7 +56,8 @@
              why="The index data is in a database"/>
         <set id="fileSystem.mysql.dataSource" at="/analytics-dataservice-configuration/analytics-file-system/properties/property[@name='datasource']"
              value="WSO2_ANALYTICS_FS_DB" when="eventStore.isDatabase eventStore.isPlanned fileSystem.isOpen" why="The index data's datasource"/>
-        <set id="fileSystem.innoDb" at="/analytics-dataservice-configuration/analytics-file-system/properties/property[@name='category']"
+        <set id="fileSystem.innoDb" unset="large_dataset_optimized"
+             at="/analytics-dataservice-configuration/analytics-file-system/properties/property[@name='category']"
              value="limited_dataset_optimized" when="eventStore.innoDb eventStore.isDatabase fileSystem.isOpen" why="The store creates InnoDB tables"/>
     </file>
 </part>

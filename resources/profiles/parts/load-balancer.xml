@@ -3,7 +3,7 @@
      name). -->
 <part>
     <file path="${product.configuration}/tomcat/catalina-server.xml" kind="xml" when="balancer.configuresNode" optional="true">
-        <set id="balancer.port" at="/Server/Service/Connector[@SSLEnabled='true']/@proxyPort" value="${balancer.port}"
+        <set id="balancer.port" unset="" at="/Server/Service/Connector[@SSLEnabled='true']/@proxyPort" value="${balancer.port}"
              why="Links use the port of the load balancer"/>
     </file>
 </part>

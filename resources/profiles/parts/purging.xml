@@ -2,7 +2,7 @@
      the files purged-tables-*.xml. An existing schedule is kept (facts: event store, purging). -->
 <part>
     <file path="${product.configuration}/analytics/analytics-config.xml" kind="xml" when="eventStore.keepDays">
-        <uncomment id="purging.enabled" at="/analytics-dataservice-configuration/analytics-data-purging/purging-enable"
+        <uncomment id="purging.enabled" unset="false" at="/analytics-dataservice-configuration/analytics-data-purging/purging-enable"
                    value="true" default="false" trimmed="true" why="Deletes old events"/>
         <ensure id="purging.schedule" at="/analytics-dataservice-configuration/analytics-data-purging/cron-expression"
                 once="true" why="Deletes old events at midnight">

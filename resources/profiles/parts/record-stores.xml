@@ -110,11 +110,14 @@
         <!-- Makes the record stores create InnoDB tables on MySQL. A store's `category` property
              selects the SQL statements with which it creates tables
              (facts: databases, kinds of table). -->
-        <set id="store.eventsWo.innoDb" at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE_WO']/properties/property[@name='category']"
+        <set id="store.eventsWo.innoDb" unset="write_optimized"
+             at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE_WO']/properties/property[@name='category']"
              value="read_write_optimized" when="eventStore.innoDb eventsWo.isOpen eventStore.isDatabase product.hasWriteOptimizedStore" why="The store creates InnoDB tables"/>
-        <set id="store.events.innoDb" at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE']/properties/property[@name='category']"
+        <set id="store.events.innoDb" unset="large_dataset_optimized"
+             at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE']/properties/property[@name='category']"
              value="limited_dataset_optimized" when="eventStore.innoDb eventStore.isDatabase !product.hasWriteOptimizedStore" why="The store creates InnoDB tables"/>
-        <set id="store.processed.innoDb" at="/analytics-dataservice-configuration/analytics-record-store[@name='PROCESSED_DATA_STORE']/properties/property[@name='category']"
+        <set id="store.processed.innoDb" unset="large_dataset_optimized"
+             at="/analytics-dataservice-configuration/analytics-record-store[@name='PROCESSED_DATA_STORE']/properties/property[@name='category']"
              value="limited_dataset_optimized" when="eventStore.innoDb !product.hasWriteOptimizedStore" why="The store creates InnoDB tables"/>
     </file>
 </part>

@@ -202,7 +202,7 @@
 </mount>
 ]]>
         </ensure>
-        <set id="registry.mount.governance.kind" at="/wso2registry/mount[@path='/_system/governance']/@overwrite"
+        <set id="registry.mount.governance.kind" unset="virtual" at="/wso2registry/mount[@path='/_system/governance']/@overwrite"
              value="${mount.overwrite}" when="registry.isPlanned registry.hasMountKind" why="How the local governance registry is replaced"
              stock="" effect="next-start"/>
         <ensure id="registry.mount.config" at="/wso2registry/mount[@path='/_system/config']"
@@ -217,10 +217,10 @@
         </ensure>
         <set id="registry.mount.config.instance" at="/wso2registry/mount[@path='/_system/config']/instanceId"
              value="${configMount.instance}" when="registry.isPlanned" why="The database of the config registry"/>
-        <set id="registry.mount.config.target" at="/wso2registry/mount[@path='/_system/config']/targetPath"
+        <set id="registry.mount.config.target" unset="/_system/config" at="/wso2registry/mount[@path='/_system/config']/targetPath"
              value="${configMount.target}" when="registry.isPlanned registry.hasConfigPath" why="The path of the config registry"
              issue="import.mount.target" what="the target of the mount"/>
-        <set id="registry.mount.config.kind" at="/wso2registry/mount[@path='/_system/config']/@overwrite"
+        <set id="registry.mount.config.kind" unset="virtual" at="/wso2registry/mount[@path='/_system/config']/@overwrite"
              value="${mount.overwrite}" when="registry.isPlanned registry.hasMountKind" why="How the local config registry is replaced"
              stock="" effect="next-start"/>
     </file>

@@ -24,9 +24,10 @@
         <uncomment id="sync.appendTenantId" at="/Server/DeploymentSynchronizer/SvnUrlAppendTenantId"
              value="${deploymentSync.appendTenantId}" default="true" when="sync.isSvn" why="Separate folder for each tenant"
                    issue="import.sync.tenant" what="the use of a folder for each tenant"/>
-        <uncomment id="server.hostName" at="/Server/HostName" value="${node.hostName}" when="node.hostName"
+        <uncomment id="server.hostName" unset="" at="/Server/HostName" value="${node.hostName}" when="node.hostName"
                    why="Host name for users and clients" stock=""/>
-        <uncomment id="server.managementHostName" at="/Server/MgtHostName" value="${node.managementHostName}" when="node.managementHostName"
+        <uncomment id="server.managementHostName" unset=""
+                   at="/Server/MgtHostName" value="${node.managementHostName}" when="node.managementHostName"
                    after="/Server/HostName" why="Host name of the management console" stock=""/>
     </file>
     <!-- Updates an existing -DportOffset option in the start script, because that option overrides

@@ -6,7 +6,7 @@
         <set id="spark.masterCount" at="carbon.spark.master.count" value="${spark.masterCount}" default="2"
              why="Spark starts when this many masters are running"
              trimmed="true" issue="import.spark.master-count" what="the number of Spark masters"/>
-        <uncomment id="spark.symbolicLink" at="carbon.das.symbolic.link" value="${spark.symbolicLink}"
+        <uncomment id="spark.symbolicLink" unset="" at="carbon.das.symbolic.link" value="${spark.symbolicLink}"
                    when="spark.symbolicLink" why="Same path to the installation folder on every node"
                    stock="" issue="import.spark.link" what="the symbolic link"/>
     </file>
