@@ -73,11 +73,13 @@ set(sources
     pack/packinspection.cpp
     pack/packproduct.cpp
     pack/packsource.cpp
-    pack/previoushome.cpp
+    pack/partialhome.cpp
     pack/snapshot.cpp
     pack/unpack.cpp
     pack/ziparchive.cpp
     pack/zippack.cpp
+    node/nodehistory.cpp
+    node/previoushome.cpp
     change/adminpassword.cpp
     change/cipheraliases.cpp
     change/clusterkey.cpp
@@ -132,7 +134,7 @@ set(sources
     bundle/connections.cpp
     bundle/databasescript.cpp
     bundle/databasesql.cpp
-    bundle/nodefiles.cpp
+    bundle/nodebundles.cpp
     bundle/nodereadme.cpp
     bundle/nodescript.cpp
     bundle/report.cpp
@@ -169,7 +171,6 @@ set(sources
     import/homesettings.cpp
     import/importedhome.cpp
     import/importhomes.cpp
-    import/partialhome.cpp
     import/peercomparison.cpp
     import/remainingchanges.cpp
     import/remoteimport.cpp
@@ -183,7 +184,6 @@ set(sources
     cluster/diagnosismarks.cpp
     cluster/eventclient.cpp
     cluster/hostchecks.cpp
-    cluster/nodehistory.cpp
     cluster/nodekeystore.cpp
     cluster/remotelog.cpp
     cluster/serverconnection.cpp

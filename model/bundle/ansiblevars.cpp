@@ -1,6 +1,6 @@
 #include "bundle/ansiblevars.h"
 
-#include "bundle/nodefiles.h"
+#include "bundle/nodebundles.h"
 #include "change/computechanges.h"
 #include "plan/databases.h"
 #include "plan/secretsfile.h"

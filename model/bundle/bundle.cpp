@@ -5,7 +5,7 @@
 #include "bundle/wholepack.h"
 #include "bundle/zipcopy.h"
 #include "bundle/zipwriter.h"
-#include "pack/previoushome.h"
+#include "node/previoushome.h"
 #include "support/fileio.h"
 #include "support/text.h"
 

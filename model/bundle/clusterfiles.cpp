@@ -3,7 +3,7 @@
 #include "bundle/connections.h"
 #include "bundle/databasescript.h"
 #include "bundle/databasesql.h"
-#include "bundle/nodefiles.h"
+#include "bundle/nodebundles.h"
 #include "bundle/report.h"
 #include "bundle/runbook.h"
 #include "drawing/topologylayout.h"

@@ -1,10 +1,10 @@
 #include "bundle/nodereadme.h"
 
 #include "bundle/databasesql.h"
-#include "bundle/nodefiles.h"
+#include "bundle/nodebundles.h"
 #include "bundle/runbooksteps.h"
 #include "bundle/vaultsteps.h"
-#include "pack/previoushome.h"
+#include "node/previoushome.h"
 #include "plan/databaseservers.h"
 #include "profile/ports.h"
 #include "profile/startline.h"

@@ -2,7 +2,7 @@
 
 #include "bundle/clientsteps.h"
 #include "bundle/databasescript.h"
-#include "bundle/nodefiles.h"
+#include "bundle/nodebundles.h"
 #include "bundle/vaultsteps.h"
 #include "plan/databaseservers.h"
 #include "plan/sparklinks.h"

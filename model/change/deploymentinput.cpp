@@ -2,11 +2,11 @@
 
 #include "change/adminpassword.h"
 #include "change/homechanges.h"
+#include "node/previoushome.h"
 #include "pack/backups.h"
 #include "pack/deployedfiles.h"
 #include "pack/packinspection.h"
 #include "pack/packproduct.h"
-#include "pack/previoushome.h"
 #include "pack/snapshot.h"
 #include "support/text.h"
 

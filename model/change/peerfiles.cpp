@@ -2,9 +2,9 @@
 
 #include "change/computechanges.h"
 #include "document/secretvalues.h"
+#include "node/previoushome.h"
 #include "pack/applications.h"
 #include "pack/packfiles.h"
-#include "pack/previoushome.h"
 #include "pack/snapshot.h"
 #include "support/fileio.h"
 #include "support/text.h"

@@ -5,8 +5,8 @@
 /// and the deployment schedule are computed from this data alone, without contacting a host again.
 
 #include "cluster/logs/logfacts.h"
-#include "cluster/nodehistory.h"
 #include "cluster/workingcopy.h"
+#include "node/nodehistory.h"
 #include "pack/keystore.h"
 #include "pack/snapshot.h"
 #include "plan/clusterplan.h"

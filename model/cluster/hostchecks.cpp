@@ -100,7 +100,7 @@ void checkCertificate(const ServerCertificate &certificate, const QDateTime &now
 void checkForManuallyEditedFiles(const NodeState &state, QList<Issue> &issues)
 {
     QMap<QString, QString> deployedHashes;
-    for (const AppliedBackup &backup : state.history.backups) {
+    for (const Backup &backup : state.history.backups) {
         for (const BackupFileRecord &file : backup.files)
             deployedHashes.insert(file.path, file.after);
     }

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "cluster/logs/nodelog.h"
-#include "cluster/nodehistory.h"
+#include "node/nodehistory.h"
 
 namespace das {
 

@@ -297,8 +297,7 @@ void recordMessages(const QList<KeyValueLine> &lines, NodeProgress &progress)
 
 bool hasEverMoved(const NodeState &node)
 {
-    return !std::ranges::all_of(node.history.backups, &QString::isEmpty,
-                                &AppliedBackup::previousHome);
+    return !std::ranges::all_of(node.history.backups, &QString::isEmpty, &Backup::previousHome);
 }
 
 void recordStepFailure(DeploymentRun &run, const NodeStep &step, const NodeOutput &output)

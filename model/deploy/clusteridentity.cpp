@@ -20,7 +20,7 @@ QString deployedDomain(const NodeState &node)
 /// Returns true if the node has stored a plan with every deployment, and none contains `known`.
 bool doStoredPlansLack(const NodeHistory &history, const KnownNode &known)
 {
-    const auto lacksNode = [&known](const AppliedBackup &backup) {
+    const auto lacksNode = [&known](const Backup &backup) {
         const std::optional<ClusterPlan> plan = readStoredPlan(backup.plan);
         return plan && std::ranges::count(plan->nodes, known.address, &NodePlan::ip) == 0;
     };
@@ -86,7 +86,7 @@ QStringList separateOtherClusters(ClusterState &state, const QString &clusterId)
         }
         // A backup without an ID belongs to the same cluster as the backup before it.
         bool isOfOtherCluster = foreignNodes.contains(node.node);
-        for (AppliedBackup &backup : node.history.backups) {
+        for (Backup &backup : node.history.backups) {
             if (!backup.clusterId.isEmpty())
                 isOfOtherCluster = backup.clusterId != clusterId;
             backup.belongsToOtherCluster |= isOfOtherCluster;
@@ -103,7 +103,7 @@ QStringList separateOtherClustersWithoutId(ClusterState &state, const ClusterPla
             continue;
         foreignNodes.append(node.node);
         node.history = {.backups = node.history.backups};
-        for (AppliedBackup &backup : node.history.backups)
+        for (Backup &backup : node.history.backups)
             backup.belongsToOtherCluster = true;
     }
     return foreignNodes;

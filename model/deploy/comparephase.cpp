@@ -289,7 +289,7 @@ QString adviceOnKeptValues(const ClusterPlan &plan)
 QStringList filesWithValuesOfEarlierPlans(const NodeState &node, const DeploymentInput &work)
 {
     QStringList paths;
-    for (const AppliedBackup &backup : node.history.backups) {
+    for (const Backup &backup : node.history.backups) {
         if (const std::optional<ClusterPlan> plan = node.history.storedPlan(backup.name);
             plan && node.snapshot)
             paths += filesThatKeepWithdrawnSettings(*work.profile, *plan, work.plan, node.node,

@@ -11,7 +11,7 @@ namespace {
 /// Returns the backup's place in the order of all deployments, which the backups of one deployment
 /// share. IDs and backup names both begin with a time. Bundles have no ID, so a bundle joins the
 /// newest other one with the same plan. `bundleKeys` remembers those places, by plan.
-QString sortKeyOf(const AppliedBackup &backup, const QHash<QByteArray, QString> &bundleKeys)
+QString sortKeyOf(const Backup &backup, const QHash<QByteArray, QString> &bundleKeys)
 {
     return backup.deployment.isEmpty() ? bundleKeys.value(backup.plan, backup.name)
                                        : backup.deployment;
@@ -21,7 +21,7 @@ QHash<QByteArray, QString> newestBundleBackupByPlan(const ClusterState &state)
 {
     QHash<QByteArray, QString> names;
     for (const NodeState &node : state.nodes) {
-        for (const AppliedBackup &backup : node.history.backups) {
+        for (const Backup &backup : node.history.backups) {
             if (backup.deployment.isEmpty() && !backup.plan.isEmpty())
                 names[backup.plan] = std::max(names[backup.plan], backup.name);
         }
@@ -29,7 +29,7 @@ QHash<QByteArray, QString> newestBundleBackupByPlan(const ClusterState &state)
     return names;
 }
 
-void addBackupTo(PastDeployment &deployment, const QString &node, const AppliedBackup &backup)
+void addBackupTo(PastDeployment &deployment, const QString &node, const Backup &backup)
 {
     const QDateTime time =
         QDateTime::fromString(backup.name.section(u'-', 0, 0), u"yyyyMMdd'T'HHmmsst"_s);
@@ -72,7 +72,7 @@ QList<PastDeployment> deploymentHistory(const ClusterState &state)
     const QHash<QByteArray, QString> bundleKeys = newestBundleBackupByPlan(state);
     QMap<QString, PastDeployment> deployments;
     for (const NodeState &node : state.nodes) {
-        for (const AppliedBackup &backup : node.history.backups) {
+        for (const Backup &backup : node.history.backups) {
             if (!backup.belongsToOtherCluster)
                 addBackupTo(deployments[sortKeyOf(backup, bundleKeys)], node.node, backup);
         }

@@ -42,7 +42,7 @@ StepBatch stepsAfterInterruption(const ClusterState &state)
 {
     StepBatch steps;
     for (const NodeState &node : state.nodes) {
-        const QList<AppliedBackup> &backups = node.history.backups;
+        const QList<Backup> &backups = node.history.backups;
         if (!backups.isEmpty() && backups.last().isInterrupted)
             steps.append(
                 {node.node,
@@ -234,7 +234,7 @@ Result<> scheduleFolderUndo(DeploymentRun &run)
         if (restoreTo.isEmpty())
             continue;
         QStringList &paths = run.progressForNode(step.node).details;
-        for (const AppliedBackup &backup : run.state.find(step.node)->history.backups) {
+        for (const Backup &backup : run.state.find(step.node)->history.backups) {
             for (const BackupFileRecord &file :
                  backup.name > restoreTo ? backup.files : QList<BackupFileRecord>())
                 paths.append(folderOfNode(run, step.node) + u'/' + file.path);

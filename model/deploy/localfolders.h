@@ -4,7 +4,7 @@
 /// Prepares the input for a run of deploy() in installation folders on this computer.
 
 #include "change/deploymentinput.h"
-#include "pack/previoushome.h"
+#include "node/previoushome.h"
 
 namespace das {
 

@@ -6,7 +6,7 @@
 
 #include "change/deploymentinput.h"
 #include "deploy/startcommand.h"
-#include "pack/previoushome.h"
+#include "node/previoushome.h"
 #include "plan/storedplan.h"
 
 namespace das {

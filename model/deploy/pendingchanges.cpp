@@ -28,7 +28,7 @@ struct FileHashHistory {
 QHash<QString, FileHashHistory> revisionsByPath(const NodeHistory &history)
 {
     QHash<QString, FileHashHistory> revisions;
-    for (const AppliedBackup &backup : history.backups) {
+    for (const Backup &backup : history.backups) {
         for (const BackupFileRecord &file : backup.files) {
             FileHashHistory &hashHistory = revisions[file.path];
             if (hashHistory.deployed.isEmpty() || hashHistory.deployed.last() != file.before)
@@ -259,7 +259,7 @@ bool isDeployed(const NodePlan &node, const ClusterState &state)
 std::optional<ClusterPlan> planOfDeployedFiles(const NodeHistory &history)
 {
     QString lastBackupWithFiles;
-    for (const AppliedBackup &backup : history.backups) {
+    for (const Backup &backup : history.backups) {
         if (!backup.files.isEmpty())
             lastBackupWithFiles = backup.name;
     }

@@ -3,7 +3,7 @@
 #include "change/deploymentinput.h"
 #include "cluster/clusterstate.h"
 #include "deploy/startcommand.h"
-#include "pack/previoushome.h"
+#include "node/previoushome.h"
 
 namespace das {
 

@@ -72,9 +72,8 @@ bool restoresKeystore(const DeploymentRun &run, const NodeStep &step)
     const QString restoreTo = backupNameToRestoreTo(step.action);
     if (restoreTo.isEmpty() || restoreTo == "-"_L1)
         return false;
-    QList<AppliedBackup> restored = run.state.find(step.node)->history.backups;
-    restored.removeIf(
-        [&restoreTo](const AppliedBackup &backup) { return backup.name <= restoreTo; });
+    QList<Backup> restored = run.state.find(step.node)->history.backups;
+    restored.removeIf([&restoreTo](const Backup &backup) { return backup.name <= restoreTo; });
     return hasDeployedKeystore(restored);
 }
 
@@ -168,7 +167,7 @@ QList<Risk> risksOfRun(const DeploymentRun &run, const QMap<QString, NodeReview>
 QStringList findEditedPaths(const NodeState &node)
 {
     QMap<QString, QString> deployedHashes;
-    for (const AppliedBackup &backup : node.history.backups) {
+    for (const Backup &backup : node.history.backups) {
         for (const BackupFileRecord &file : backup.files)
             deployedHashes[file.path] = file.after;
         if (backup.isInterrupted)
@@ -344,8 +343,8 @@ void addRestoredNode(Review &review, const DeploymentRun &run, const NodeStep &s
         if (deployment.backups.value(step.node) == node.restoredBackup)
             review.lastDeployment = deployment;
     }
-    const auto kept = std::ranges::find(state.history.backups, backupNameToRestoreTo(step.action),
-                                        &AppliedBackup::name);
+    const auto kept =
+        std::ranges::find(state.history.backups, backupNameToRestoreTo(step.action), &Backup::name);
     if (kept != state.history.backups.end() && !kept->startCommand.isEmpty() &&
         kept->startCommand != state.history.startCommand())
         node.startCommand = {oneLine(state.history.startCommand()), oneLine(kept->startCommand)};

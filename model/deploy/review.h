@@ -11,7 +11,7 @@
 #include "deploy/nodeprogress.h"
 #include "deploy/risk.h"
 #include "deploy/startcommand.h"
-#include "pack/previoushome.h"
+#include "node/previoushome.h"
 
 namespace das {
 

@@ -145,7 +145,7 @@ QList<NodeOutput> runHostChecksWithTimestamp(DeploymentRun &run,
 QMap<QString, QString> previousVersionsOfFiles(const NodeHistory &history, const QString &restoreTo)
 {
     QMap<QString, QString> versions;
-    for (const AppliedBackup &backup : history.backups) {
+    for (const Backup &backup : history.backups) {
         for (const BackupFileRecord &file : backup.files) {
             if (backup.name > restoreTo && !versions.contains(file.path))
                 versions.insert(file.path,

@@ -32,7 +32,7 @@ void assignDeploymentId(Schedule &schedule, const ClusterState &state)
 /// not been restarted since.
 bool isRestartOverdue(const NodeState &state)
 {
-    return std::ranges::any_of(state.history.backups, [&state](const AppliedBackup &backup) {
+    return std::ranges::any_of(state.history.backups, [&state](const Backup &backup) {
         return backup.needsRestart() && backup.previousServerProcessId == state.server;
     });
 }
@@ -41,7 +41,7 @@ bool isRestartOverdue(const NodeState &state)
 /// replaced, and cannot form a cluster with servers that use the new ones.
 bool runsWithReplacedMembership(const NodeState &state)
 {
-    return std::ranges::any_of(state.history.backups, [&state](const AppliedBackup &backup) {
+    return std::ranges::any_of(state.history.backups, [&state](const Backup &backup) {
         return backup.splitsCluster() && backup.previousServerProcessId == state.server;
     });
 }
@@ -112,7 +112,7 @@ NodesByAction groupNodesByAction(ScheduleBuilder &builder,
                 std::ranges::any_of(pending.files, &PendingFileChange::replacesPassword) ||
                 (isRestartOverdue(state) && state.history.lastDeploymentChangedPassword);
         } else if (!pending.files.isEmpty() || pending.changesStoredPlan || !state.isHostPrepared ||
-                   std::ranges::any_of(state.history.backups, &AppliedBackup::isInterrupted)) {
+                   std::ranges::any_of(state.history.backups, &Backup::isInterrupted)) {
             nodes.nodesToUpdateWithoutRestart.append(node);
         }
     }

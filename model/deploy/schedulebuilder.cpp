@@ -212,7 +212,7 @@ QString lastAppliedDeployment(const ClusterState &state)
 {
     QString last;
     for (const NodeState &node : state.nodes) {
-        for (const AppliedBackup &backup : node.history.backups) {
+        for (const Backup &backup : node.history.backups) {
             if (!backup.belongsToOtherCluster)
                 last = std::max(last, backup.deployment);
         }

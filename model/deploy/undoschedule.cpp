@@ -11,16 +11,16 @@ namespace {
 /// Returns, for each node, the backups that a new undo restores, oldest first. These are
 /// normally the backups made by the last deployment. If an administrator has installed a bundle by
 /// hand since then, the result has only the newest backup of each such node.
-QHash<QString, QList<AppliedBackup>> newestBackups(const ClusterState &state)
+QHash<QString, QList<Backup>> newestBackups(const ClusterState &state)
 {
     const QString deployment = lastAppliedDeployment(state);
-    QHash<QString, QList<AppliedBackup>> deploymentBackups;
-    QHash<QString, QList<AppliedBackup>> manualBackupsByNode;
+    QHash<QString, QList<Backup>> deploymentBackups;
+    QHash<QString, QList<Backup>> manualBackupsByNode;
     for (const NodeState &node : state.nodes) {
-        const QList<AppliedBackup> &backups = node.history.backups;
+        const QList<Backup> &backups = node.history.backups;
         if (backups.isEmpty() || backups.last().belongsToOtherCluster)
             continue;
-        const auto first = std::ranges::find(backups, deployment, &AppliedBackup::deployment);
+        const auto first = std::ranges::find(backups, deployment, &Backup::deployment);
         const bool hasBackupOfLastDeployment = !deployment.isEmpty() && first != backups.end();
         if (backups.last().deployment.isEmpty() &&
             (hasBackupOfLastDeployment || backups.last().name > deployment))
@@ -31,7 +31,7 @@ QHash<QString, QList<AppliedBackup>> newestBackups(const ClusterState &state)
     // The backups that version 2.0 made in local folders have no record, but one name for each
     // deployment.
     QString newestName;
-    for (const QList<AppliedBackup> &backups : std::as_const(manualBackupsByNode))
+    for (const QList<Backup> &backups : std::as_const(manualBackupsByNode))
         newestName = std::max(newestName, backups.last().name);
     manualBackupsByNode.removeIf([&newestName](decltype(manualBackupsByNode)::iterator entry) {
         return entry->last().startCommand.isEmpty() && entry->last().name != newestName;
@@ -41,14 +41,14 @@ QHash<QString, QList<AppliedBackup>> newestBackups(const ClusterState &state)
 
 /// Returns, for each node, the backups that the undo of `interrupted` has yet to restore, or else
 /// those of a new undo.
-QHash<QString, QList<AppliedBackup>> backupsToRestore(const ClusterState &state,
-                                                      const OperationRecords &interrupted)
+QHash<QString, QList<Backup>> backupsToRestore(const ClusterState &state,
+                                               const OperationRecords &interrupted)
 {
     if (interrupted.isEmpty())
         return newestBackups(state);
-    QHash<QString, QList<AppliedBackup>> backupsByNode;
+    QHash<QString, QList<Backup>> backupsByNode;
     for (const auto &[node, record] : interrupted.asKeyValueRange()) {
-        for (const AppliedBackup &backup : state.find(node)->history.backups) {
+        for (const Backup &backup : state.find(node)->history.backups) {
             if (!record.restoreTo.isEmpty() && backup.name > record.restoreTo)
                 backupsByNode[node].append(backup);
         }
@@ -57,19 +57,18 @@ QHash<QString, QList<AppliedBackup>> backupsToRestore(const ClusterState &state,
 }
 
 /// Returns the name of the backup before `backups`, which are the newest of the node, or "-".
-QString backupBefore(const QList<AppliedBackup> &backups, const NodeState &node)
+QString backupBefore(const QList<Backup> &backups, const NodeState &node)
 {
-    const QList<AppliedBackup> &allBackups = node.history.backups;
+    const QList<Backup> &allBackups = node.history.backups;
     return allBackups.size() > backups.size()
                ? allBackups[allBackups.size() - backups.size() - 1].name
                : u"-"_s;
 }
 
 /// Returns the folder from which `backups` have moved their node, or an empty string.
-QString folderBefore(const QList<AppliedBackup> &backups)
+QString folderBefore(const QList<Backup> &backups)
 {
-    const auto moved =
-        std::ranges::find_if_not(backups, &QString::isEmpty, &AppliedBackup::previousHome);
+    const auto moved = std::ranges::find_if_not(backups, &QString::isEmpty, &Backup::previousHome);
     return moved == backups.end() ? QString() : moved->previousHome;
 }
 
@@ -131,7 +130,7 @@ void addRemainingWork(ScheduleBuilder &builder, const NodeState &node,
 NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState &state,
                                     const OperationRecords &interrupted)
 {
-    const QHash<QString, QList<AppliedBackup>> backupsToRestoreByNode =
+    const QHash<QString, QList<Backup>> backupsToRestoreByNode =
         backupsToRestore(state, interrupted);
     // An undo that was killed while it deleted a folder is finished first, even if its records were
     // in that folder. Nothing else is undone.
@@ -139,7 +138,7 @@ NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState
         interrupted.isEmpty() && std::ranges::any_of(state.nodes, &NodeState::isHalfDeleted);
     NodesByUndoAction nodes;
     for (const QString &node : builder.nodesInStartOrder()) {
-        const QList<AppliedBackup> backups = backupsToRestoreByNode.value(node);
+        const QList<Backup> backups = backupsToRestoreByNode.value(node);
         if (builder.nodeStateByName(node).isHalfDeleted) {
             nodes.restoreTo[node] = u"-"_s;
             nodes.nodesToStop.append(node);
@@ -162,10 +161,9 @@ NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState
             if (nodes.restoreTo[node] == "-"_L1 && !nodes.previousHomes.contains(node) &&
                 builder.indexOwners().mustReleaseShards(node))
                 nodes.indexersToStop.append(node);
-        } else if (!nodeState.isRunning() ||
-                   std::ranges::any_of(backups, &AppliedBackup::needsRestart)) {
+        } else if (!nodeState.isRunning() || std::ranges::any_of(backups, &Backup::needsRestart)) {
             nodes.nodesToRestart.append(node);
-            nodes.splitsCluster |= std::ranges::any_of(backups, &AppliedBackup::splitsCluster);
+            nodes.splitsCluster |= std::ranges::any_of(backups, &Backup::splitsCluster);
             nodes.restoresDatabasePassword =
                 nodes.restoresDatabasePassword || nodeState.history.lastDeploymentChangedPassword;
         } else {
@@ -267,14 +265,14 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
 
 Schedule scheduleFileUndo(const ClusterState &state, const OperationRecords &interrupted)
 {
-    const QHash<QString, QList<AppliedBackup>> backupsByNode = backupsToRestore(state, interrupted);
+    const QHash<QString, QList<Backup>> backupsByNode = backupsToRestore(state, interrupted);
     Schedule result{.resumesOperation = !interrupted.isEmpty()};
     StepBatch locks;
     StepBatch steps;
     for (const NodeState &node : state.nodes) {
         if (node.history.isDeployed() || interrupted.contains(node.node))
             locks.append({node.node, LockNode{}});
-        const QList<AppliedBackup> backups = backupsByNode.value(node.node);
+        const QList<Backup> backups = backupsByNode.value(node.node);
         QString description = Text::tr("does not change");
         if (!backups.isEmpty()) {
             steps.append({node.node, RestoreFiles{backupBefore(backups, node)}});

@@ -1,8 +1,8 @@
 #include "import/importhomes.h"
 
 #include "import/importedhome.h"
-#include "import/partialhome.h"
 #include "pack/packproduct.h"
+#include "pack/partialhome.h"
 #include "profile/profilecatalog.h"
 #include "rules/validate.h"
 #include "support/text.h"

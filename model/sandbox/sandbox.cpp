@@ -1,6 +1,6 @@
 #include "sandbox/sandbox.h"
 
-#include "bundle/nodefiles.h"
+#include "bundle/nodebundles.h"
 #include "bundle/samplepackzip.h"
 #include "pack/jardownloads.h"
 #include "pack/packproduct.h"

@@ -1,7 +1,7 @@
 #include "sandbox/sandboxnodes.h"
 
 #include "bundle/nodescript.h"
-#include "cluster/nodehistory.h"
+#include "node/nodehistory.h"
 #include "sandbox/localserver.h"
 #include "support/fileio.h"
 #include "support/text.h"

@@ -7,7 +7,7 @@
 #     removed=ID ADDRESS HOME     a node that has left the cluster
 #     index=ID INDEX-ID           the index node ID of a node
 #     finished=DEPLOYMENT         a deployment that has reached its end on all nodes
-# An undo or a restart adds these lines without "own=". model/cluster/nodehistory.h explains the fields, under OperationRecord:
+# An undo or a restart adds these lines without "own=". model/node/nodehistory.h explains the fields, under OperationRecord:
 #     begun=OPERATION ID BACKUP SERVER RESTORE-TO GOAL
 #     ended=OPERATION RUN
 

@@ -9,7 +9,7 @@
 #     replaced/PATH     a file that a move has replaced or removed
 #     update-notes.txt  the differences that the administrator should review
 
-# The following functions find the node's current installation folder. model/pack/previoushome.cpp follows the same rules.
+# The following functions find the node's current installation folder. model/node/previoushome.cpp follows the same rules.
 # `run_marker_files` lists the files that show that a server has run in a folder. `usage_marker_files` adds those of a deployment.
 
 run_marker_files="$log ${analytics_folder:-.}/wso2carbon.pid $index_id_files"

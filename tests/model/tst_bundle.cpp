@@ -1,6 +1,6 @@
 #include "bundle/bundle.h"
 #include "bundle/databasesql.h"
-#include "bundle/nodefiles.h"
+#include "bundle/nodebundles.h"
 #include "bundle/nodereadme.h"
 #include "bundle/runbook.h"
 #include "bundle/samplepackzip.h"

@@ -1,6 +1,6 @@
 #include "bundle/ansiblevars.h"
 #include "bundle/bundle.h"
-#include "bundle/nodefiles.h"
+#include "bundle/nodebundles.h"
 #include "change/computechanges.h"
 #include "document/planedit.h"
 #include "profile/profilecatalog.h"

@@ -1,4 +1,4 @@
-#include "bundle/nodefiles.h"
+#include "bundle/nodebundles.h"
 #include "support/editedhomes.h"
 #include "support/guideplan.h"
 #include "support/resultmacros.h"

@@ -1,4 +1,4 @@
-#include "bundle/nodefiles.h"
+#include "bundle/nodebundles.h"
 #include "bundle/nodescript.h"
 #include "pack/packsource.h"
 #include "plan/clusterplan.h"

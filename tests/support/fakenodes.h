@@ -1,7 +1,7 @@
 #pragma once
 
 #include "change/deploymentinput.h"
-#include "cluster/nodehistory.h"
+#include "node/nodehistory.h"
 
 #include <QTemporaryDir>
 

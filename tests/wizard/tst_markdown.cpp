@@ -1,4 +1,4 @@
-#include "bundle/nodefiles.h"
+#include "bundle/nodebundles.h"
 #include "bundle/nodereadme.h"
 #include "bundle/runbook.h"
 #include "pack/packsource.h"

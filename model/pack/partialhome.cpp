@@ -1,4 +1,4 @@
-#include "import/partialhome.h"
+#include "pack/partialhome.h"
 
 #include <QFileInfo>
 

@@ -54,7 +54,7 @@ enum class RestartNeed : quint8 {
 
 /// Describes a deployment that is still in effect on a node, and the backup of the files that it
 /// replaced.
-struct AppliedBackup {
+struct Backup {
     QString name; ///< The folder name, such as "20261122T101500Z-101".
     QList<BackupFileRecord> files = {};
     /// The ID of the deployment, which sorts by time. Empty if the backup was made by hand.
@@ -80,11 +80,11 @@ struct AppliedBackup {
 
     bool needsRestart() const { return restartNeed != RestartNeed::None; }
     bool splitsCluster() const { return restartNeed == RestartNeed::AllServersTogether; }
-    bool operator==(const AppliedBackup &) const = default;
+    bool operator==(const Backup &) const = default;
 };
 
 /// Returns true if one of the deployments that made `backups` has installed a keystore.
-bool hasDeployedKeystore(const QList<AppliedBackup> &backups);
+bool hasDeployedKeystore(const QList<Backup> &backups);
 
 /// The record that an undo or a restart writes on a node before changing it. The node's files do
 /// not show how far an interrupted operation has come, so the next run reads this record.
@@ -108,8 +108,8 @@ struct OperationRecord {
 /// The history of earlier deployments, as stored on one node. The file format is documented in
 /// resources/node/history.sh.
 struct NodeHistory {
-    QList<AppliedBackup> backups = {}; ///< The backups that have not been restored, oldest first.
-    QList<KnownNode> nodes = {};       ///< The nodes that may be part of the cluster.
+    QList<Backup> backups = {};  ///< The backups that have not been restored, oldest first.
+    QList<KnownNode> nodes = {}; ///< The nodes that may be part of the cluster.
     /// The nodes that each deployment has removed, by deployment ID.
     QHash<QString, QList<KnownNode>> removedNodes = {};
     /// Maps each node name to the ID under which the node owns search index shards. A replacement

@@ -1,4 +1,4 @@
-#include "cluster/nodehistory.h"
+#include "node/nodehistory.h"
 
 #include "plan/storedplan.h"
 
@@ -124,7 +124,7 @@ void addOperationLine(const KeyValueLine &line, NodeHistory &history)
 
 /// A backup as listed in the output of `node.sh inspect`.
 struct BackupFromStatusOutput {
-    AppliedBackup backup;
+    Backup backup;
     /// True if the backup has a file that describes its deployment, even an empty one.
     bool hasDeploymentRecord = false;
     Record record = {}; ///< The fields of the file that describes the deployment.
@@ -176,7 +176,7 @@ void addBackup(const BackupFromStatusOutput &reported, const NodeIdentity &ident
                NodeHistory &history)
 {
     const Record &record = reported.record;
-    AppliedBackup backup = reported.backup;
+    Backup backup = reported.backup;
     backup.deployment = recordValue(record, "id"_L1);
     backup.startCommand = recordValue(record, "start"_L1);
     backup.previousServerProcessId = recordValue(record, "server"_L1);
@@ -214,12 +214,12 @@ QString OperationRecord::toHistoryRecord() const
         .join(u'\t');
 }
 
-bool hasDeployedKeystore(const QList<AppliedBackup> &backups)
+bool hasDeployedKeystore(const QList<Backup> &backups)
 {
     const auto isKeystore = [](const BackupFileRecord &file) {
         return file.path.endsWith("/wso2carbon.jks"_L1);
     };
-    return std::ranges::any_of(backups, [&isKeystore](const AppliedBackup &backup) {
+    return std::ranges::any_of(backups, [&isKeystore](const Backup &backup) {
         return std::ranges::any_of(backup.files, isKeystore);
     });
 }
@@ -232,7 +232,7 @@ QString NodeHistory::lastBackupName() const
 QString NodeHistory::clusterId() const
 {
     QString id;
-    for (const AppliedBackup &backup : backups) {
+    for (const Backup &backup : backups) {
         if (!backup.belongsToOtherCluster && !backup.clusterId.isEmpty())
             id = backup.clusterId;
     }
@@ -242,7 +242,7 @@ QString NodeHistory::clusterId() const
 std::optional<ClusterPlan> NodeHistory::storedPlan(const QString &lastBackup) const
 {
     QByteArray json;
-    for (const AppliedBackup &backup : backups) {
+    for (const Backup &backup : backups) {
         if (!backup.belongsToOtherCluster && !backup.plan.isEmpty() &&
             (lastBackup.isEmpty() || backup.name <= lastBackup))
             json = backup.plan;
@@ -291,7 +291,7 @@ NodeHistory readNodeHistory(const QList<KeyValueLine> &lines, const NodeIdentity
     for (const BackupFromStatusOutput &reported : parseBackupsFromStatusOutput(lines))
         addBackup(reported, identity, history);
     const QHash<QString, QByteArray> plans = parseStoredPlans(lines);
-    for (AppliedBackup &backup : history.backups)
+    for (Backup &backup : history.backups)
         backup.plan = plans.value(backup.name);
     history.lastDeploymentChangedPassword =
         !valuesForKey(lines, "backup_changes_password"_L1).isEmpty();

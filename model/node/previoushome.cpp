@@ -1,4 +1,4 @@
-#include "pack/previoushome.h"
+#include "node/previoushome.h"
 
 #include "pack/packfiles.h"
 #include "pack/packproduct.h"

@@ -1,4 +1,4 @@
-#include "bundle/nodefiles.h"
+#include "bundle/nodebundles.h"
 
 #include "bundle/bundle.h"
 #include "bundle/nodereadme.h"
