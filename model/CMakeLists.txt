@@ -58,9 +58,6 @@ set(sources
     profile/strictxmlreader.cpp
     profile/templatevariables.cpp
     pack/applications.cpp
-    pack/backups.cpp
-    pack/deployedfiles.cpp
-    pack/folderownerscope.cpp
     pack/home.cpp
     pack/jardownloads.cpp
     pack/jars.cpp
@@ -78,24 +75,27 @@ set(sources
     pack/unpack.cpp
     pack/ziparchive.cpp
     pack/zippack.cpp
+    node/nodefiles.cpp
     node/nodehistory.cpp
     node/previoushome.cpp
     change/adminpassword.cpp
+    change/baseline.cpp
+    change/changecalculator.cpp
     change/cipheraliases.cpp
     change/clusterkey.cpp
     change/computechanges.cpp
-    change/deploymentinput.cpp
     change/fileeditor.cpp
     change/fileedits.cpp
-    change/homechanges.cpp
     change/keptsnapshots.cpp
     change/keypair.cpp
-    change/lastdeployment.cpp
     change/leftbehind.cpp
     change/linediff.cpp
-    change/nodepasswords.cpp
+    change/ownfiles.cpp
     change/peerfiles.cpp
     change/planpaths.cpp
+    change/secretchoice.cpp
+    change/settingeffects.cpp
+    change/withdrawal.cpp
     rules/clusterrules.cpp
     rules/connectionrules.cpp
     rules/databaserules.cpp
@@ -208,7 +208,6 @@ set(sources
     cluster/logs/startchecks.cpp
     deploy/batches.cpp
     deploy/changephases.cpp
-    deploy/offlinecomparison.cpp
     deploy/clusteridentity.cpp
     deploy/comparephase.cpp
     deploy/deployment.cpp
@@ -218,6 +217,7 @@ set(sources
     deploy/indexowners.cpp
     deploy/localfolders.cpp
     deploy/nodeprogress.cpp
+    deploy/offlinereview.cpp
     deploy/outcome.cpp
     deploy/pendingchanges.cpp
     deploy/progressmarks.cpp

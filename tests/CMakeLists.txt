@@ -49,7 +49,6 @@ add_library(das_testpacks STATIC
     support/hostilevalues.cpp
     support/knownpacks.cpp
     support/logcluster.cpp
-    support/overlaypack.cpp
     support/packzip.cpp
     support/randomplans.cpp
     support/samplehomes.cpp
@@ -270,12 +269,14 @@ das_add_test(cli_tests cli/tst_hostileinput EXHAUSTIVE)
 das_add_test(cli_tests cli/tst_importcommand EXHAUSTIVE broad)
 das_add_test(cli_tests cli/tst_importedplans broad)
 das_add_test(cli_tests cli/tst_importedroles)
+das_add_test(cli_tests cli/tst_importlaw EXHAUSTIVE)
 das_add_test(cli_tests cli/tst_keyscommand EXHAUSTIVE)
 das_add_test(cli_tests cli/tst_othersystems)
 das_add_test(cli_tests cli/tst_packupdate)
 das_add_test(cli_tests cli/tst_program)
 das_add_test(cli_tests cli/tst_reportcommand)
 das_add_test(cli_tests cli/tst_usedserver)
+das_add_test(cli_tests cli/tst_withdrawnsettings)
 das_add_test(cli_tests cli/tst_secretsource)
 das_add_test(cli_tests cli/tst_skippedlist)
 das_add_test(cli_tests cli/tst_snapshots EXHAUSTIVE)
@@ -344,6 +345,7 @@ das_add_test(server_tests servers/tst_keyring)
 das_add_test(server_tests servers/tst_keyringpasswords)
 das_add_test(server_tests servers/tst_mysqlprobe)
 das_add_test(server_tests servers/tst_mysqlsession threads)
+das_add_test(server_tests servers/tst_planlaw EXHAUSTIVE)
 das_add_test(server_tests servers/tst_postgresprobe)
 das_add_test(server_tests servers/tst_probecommand)
 das_add_test(server_tests servers/tst_probefaults threads)

@@ -9693,16 +9693,8 @@
         <translation>تحتاج عملية النشر إلى كلمات المرور هذه: %1.</translation>
     </message>
     <message>
-        <source>The nodes keep their administrator&apos;s password, which is not the one that this computer remembers.</source>
-        <translation>تحتفظ العقد بكلمة مرور المسؤول الخاصة بها، وهي غير التي يتذكرها هذا الحاسوب.</translation>
-    </message>
-    <message>
         <source>%1 gets the settings, the passwords, the key and the jars of %2.</source>
         <translation>تحصل %1 على الإعدادات وكلمات المرور والمفتاح وملفات jar من %2.</translation>
-    </message>
-    <message>
-        <source>The previous deployment has not stored its plan. Values that only that plan has set stay in effect.</source>
-        <translation>لم تحفظ عملية النشر السابقة خطتها. تبقى القيم التي عيّنتها تلك الخطة وحدها سارية.</translation>
     </message>
     <message>
         <source>%1, from a bundle, by %2</source>
@@ -11187,14 +11179,6 @@
         <translation>لنقلها، اتبع صفحة &quot;From one server to a cluster&quot; في الدليل</translation>
     </message>
     <message>
-        <source>Only a deployment with the product pack, the keystore and all passwords can restore them, and only if no file was edited.</source>
-        <translation>لا تستعيد أصلها إلا عملية نشر بحزمة المنتج ومخزن المفاتيح وكل كلمات المرور، وبشرط ألا يكون أي ملف قد عُدِّل.</translation>
-    </message>
-    <message>
-        <source>To restore them, undo the deployment that has set them, or edit these files on the nodes.</source>
-        <translation>لاستعادة أصلها، تراجع عن عملية النشر التي عيّنتها، أو عدّل هذه الملفات على العقد.</translation>
-    </message>
-    <message>
         <source>This plan lacks a change that a deployment has made. If that is not intended, get the current plan, or import it from the nodes.</source>
         <translation>ينقص هذه الخطة تغيير أجرته إحدى عمليات النشر. إن لم يكن ذلك مقصودًا، فاحصل على الخطة الحالية، أو استوردها من العقد.</translation>
     </message>
@@ -11217,14 +11201,6 @@
     <message>
         <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
         <translation>انسخ الملف إلى هنا، أو شغّل `das-setup keys --from-nodes`</translation>
-    </message>
-    <message>
-        <source>%1: this computer has no deployment in %2</source>
-        <translation>%1: لا توجد على هذا الحاسوب عملية نشر في %2</translation>
-    </message>
-    <message>
-        <source>For folders on this computer: shows what the last deployment changed, and what was edited since</source>
-        <translation>للمجلدات على هذا الحاسوب: يعرض ما غيّرته آخر عملية نشر، وما عُدّل بعدها</translation>
     </message>
     <message>
         <source>locked by a deployment: %1</source>
@@ -11325,10 +11301,6 @@
     <message>
         <source>That includes the results of your Spark scripts, unless analytics-config.xml has its own list of tables.</source>
         <translation>يشمل ذلك نتائج برامج Spark النصية، ما لم تكن في analytics-config.xml قائمة جداول خاصة.</translation>
-    </message>
-    <message>
-        <source>The values that the plan no longer sets stay in effect, at least in these files: %1.</source>
-        <translation>تبقى القيم التي لم تعد الخطة تعيّنها سارية في هذه الملفات على الأقل: %1.</translation>
     </message>
     <message>
         <source>Shows only the diffs of this node</source>
@@ -11473,6 +11445,70 @@
     <message>
         <source>The next undo only finishes this one. If the previous settings cannot work, deploy a plan that does.</source>
         <translation>سيكتفي التراجع التالي بإكمال هذا التراجع. إذا تعذّر عمل الإعدادات السابقة، فانشر خطة تعمل.</translation>
+    </message>
+    <message>
+        <source>It starts from the product pack, so it lacks what was changed by hand on %1, in: %2</source>
+        <translation>تبدأ من حزمة المنتج، لذا ينقصها ما غُيّر يدويًا على %1، في: %2</translation>
+    </message>
+    <message>
+        <source>No backup has the embedded database of %1; enter it in %2 by hand</source>
+        <translation>لا توجد نسخة احتياطية فيها قاعدة البيانات المضمّنة لـ %1؛ أدخلها يدويًا في %2</translation>
+    </message>
+    <message>
+        <source>Secure Vault has encrypted the passwords of %1, so it cannot be turned off. Turn it on again, or run `das-setup undo --force`</source>
+        <translation>شفّر Secure Vault كلمات مرور %1، لذا لا يمكن إيقافه. شغّله من جديد، أو نفّذ `das-setup undo --force`</translation>
+    </message>
+    <message>
+        <source>It gets these passwords, which its snapshot does not show: %1</source>
+        <translation>تتلقى كلمات المرور التالية التي لا تُظهرها لقطتها: %1</translation>
+    </message>
+    <message>
+        <source>Only the files in its folder were compared</source>
+        <translation>قورنت الملفات الموجودة في مجلدها فقط</translation>
+    </message>
+    <message>
+        <source>The plan no longer has this setting</source>
+        <translation>لم تعد الخطة تتضمن هذا الإعداد</translation>
+    </message>
+    <message>
+        <source>These files still differ from the plan: %1</source>
+        <translation>ما زالت هذه الملفات تختلف عن الخطة: %1</translation>
+    </message>
+    <message>
+        <source>Find out what has changed them, and deploy again</source>
+        <translation>اعرف ما الذي غيّرها، ثم انشر من جديد</translation>
+    </message>
+    <message>
+        <source>The previous deployment has not stored its plan. A database or a role that only that plan had can stay in the files.</source>
+        <translation>لم تخزّن عملية النشر السابقة خطتها. قد تبقى في الملفات قاعدة بيانات أو دور لم يكن إلا في تلك الخطة.</translation>
+    </message>
+    <message>
+        <source>%1 in %2 is no longer set.</source>
+        <translation>لم يعد %1 مضبوطًا في %2.</translation>
+    </message>
+    <message>
+        <source>%1 in %2 returns to %3.</source>
+        <translation>يعود %1 في %2 إلى %3.</translation>
+    </message>
+    <message>
+        <source>The nodes have another administrator&apos;s password than this computer, and keep theirs.</source>
+        <translation>لدى العقد كلمة مرور مسؤول غير التي على هذا الحاسوب، وتحتفظ بها.</translation>
+    </message>
+    <message>
+        <source>The nodes have another Subversion password than this computer, and keep theirs.</source>
+        <translation>لدى العقد كلمة مرور Subversion غير التي على هذا الحاسوب، وتحتفظ بها.</translation>
+    </message>
+    <message>
+        <source>The nodes have another database password than this computer, and keep theirs.</source>
+        <translation>لدى العقد كلمة مرور لقاعدة البيانات غير التي على هذا الحاسوب، وتحتفظ بها.</translation>
+    </message>
+    <message>
+        <source>The plan differs from the nodes</source>
+        <translation>تختلف الخطة عن العقد</translation>
+    </message>
+    <message>
+        <source>The imported files are not on this computer, so it starts from the product pack, and lacks what was changed in them by hand</source>
+        <translation>الملفات المستوردة ليست على هذا الحاسوب، لذا تبدأ من حزمة المنتج وينقصها ما غُيّر فيها يدويًا</translation>
     </message>
 </context>
 <context>
@@ -11723,10 +11759,6 @@
         <translation>تحصل العقد على كلمة مرور %1 الجديدة.</translation>
     </message>
     <message>
-        <source>The nodes have another %1 password than you entered.</source>
-        <translation>كلمة مرور %1 على العقد تختلف عن التي أدخلتها.</translation>
-    </message>
-    <message>
         <source>The nodes keep their passwords.</source>
         <translation>تحتفظ العقد بكلمات مرورها.</translation>
     </message>
@@ -11740,10 +11772,6 @@
             <numerusform>يطلب النشر %n كلمة مرور.</numerusform>
             <numerusform>يطلب النشر %n كلمة مرور.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The plan differs from the nodes</source>
-        <translation>تختلف الخطة عن العقد</translation>
     </message>
     <message>
         <source>Compared with the nodes at %1.</source>

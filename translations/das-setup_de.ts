@@ -9589,16 +9589,8 @@
         <translation>Die Bereitstellung benötigt diese Passwörter: %1.</translation>
     </message>
     <message>
-        <source>The nodes keep their administrator&apos;s password, which is not the one that this computer remembers.</source>
-        <translation>Die Knoten behalten ihr Administratorpasswort, das nicht dem auf diesem Computer gespeicherten entspricht.</translation>
-    </message>
-    <message>
         <source>%1 gets the settings, the passwords, the key and the jars of %2.</source>
         <translation>%1 erhält die Einstellungen, die Passwörter, den Schlüssel und die JAR-Dateien von %2.</translation>
-    </message>
-    <message>
-        <source>The previous deployment has not stored its plan. Values that only that plan has set stay in effect.</source>
-        <translation>Die vorherige Bereitstellung hat ihren Plan nicht gespeichert. Werte, die nur jener Plan festgelegt hat, bleiben wirksam.</translation>
     </message>
     <message>
         <source>%1, from a bundle, by %2</source>
@@ -11035,14 +11027,6 @@
         <translation>Um sie mitzunehmen, folgen Sie der Seite „From one server to a cluster“ der Anleitung</translation>
     </message>
     <message>
-        <source>Only a deployment with the product pack, the keystore and all passwords can restore them, and only if no file was edited.</source>
-        <translation>Nur eine Bereitstellung mit dem Produktpaket, dem Keystore und allen Passwörtern kann sie zurücksetzen, und nur, wenn keine Datei bearbeitet wurde.</translation>
-    </message>
-    <message>
-        <source>To restore them, undo the deployment that has set them, or edit these files on the nodes.</source>
-        <translation>Um sie zurückzusetzen, machen Sie die Bereitstellung rückgängig, die sie gesetzt hat, oder bearbeiten Sie diese Dateien auf den Knoten.</translation>
-    </message>
-    <message>
         <source>This plan lacks a change that a deployment has made. If that is not intended, get the current plan, or import it from the nodes.</source>
         <translation>Diesem Plan fehlt eine Änderung, die eine Bereitstellung vorgenommen hat. Falls das nicht beabsichtigt ist, besorgen Sie sich den aktuellen Plan oder importieren Sie ihn von den Knoten.</translation>
     </message>
@@ -11065,14 +11049,6 @@
     <message>
         <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
         <translation>Kopieren Sie die Datei hierher oder führen Sie `das-setup keys --from-nodes` aus</translation>
-    </message>
-    <message>
-        <source>%1: this computer has no deployment in %2</source>
-        <translation>%1: Auf diesem Computer gibt es keine Bereitstellung in %2</translation>
-    </message>
-    <message>
-        <source>For folders on this computer: shows what the last deployment changed, and what was edited since</source>
-        <translation>Für Ordner auf diesem Computer: Zeigt, was die letzte Bereitstellung geändert hat und was seitdem bearbeitet wurde</translation>
     </message>
     <message>
         <source>locked by a deployment: %1</source>
@@ -11173,10 +11149,6 @@
     <message>
         <source>That includes the results of your Spark scripts, unless analytics-config.xml has its own list of tables.</source>
         <translation>Das schließt die Ergebnisse Ihrer Spark-Skripte ein, sofern analytics-config.xml keine eigene Liste von Tabellen enthält.</translation>
-    </message>
-    <message>
-        <source>The values that the plan no longer sets stay in effect, at least in these files: %1.</source>
-        <translation>Die Werte, die der Plan nicht mehr festlegt, bleiben mindestens in diesen Dateien wirksam: %1.</translation>
     </message>
     <message>
         <source>Shows only the diffs of this node</source>
@@ -11321,6 +11293,70 @@
     <message>
         <source>The next undo only finishes this one. If the previous settings cannot work, deploy a plan that does.</source>
         <translation>Das nächste Rückgängigmachen schließt nur dieses ab. Wenn die vorherigen Einstellungen nicht funktionieren können, stellen Sie einen Plan bereit, der funktioniert.</translation>
+    </message>
+    <message>
+        <source>It starts from the product pack, so it lacks what was changed by hand on %1, in: %2</source>
+        <translation>Er geht vom Produktpaket aus. Daher fehlt ihm, was auf %1 von Hand geändert wurde, in: %2</translation>
+    </message>
+    <message>
+        <source>No backup has the embedded database of %1; enter it in %2 by hand</source>
+        <translation>Keine Sicherung enthält die eingebettete Datenbank von %1; tragen Sie sie von Hand in %2 ein</translation>
+    </message>
+    <message>
+        <source>Secure Vault has encrypted the passwords of %1, so it cannot be turned off. Turn it on again, or run `das-setup undo --force`</source>
+        <translation>Secure Vault hat die Passwörter von %1 verschlüsselt und kann daher nicht ausgeschaltet werden. Schalten Sie es wieder ein, oder führen Sie `das-setup undo --force` aus</translation>
+    </message>
+    <message>
+        <source>It gets these passwords, which its snapshot does not show: %1</source>
+        <translation>Er erhält diese Passwörter, die sein Snapshot nicht zeigt: %1</translation>
+    </message>
+    <message>
+        <source>Only the files in its folder were compared</source>
+        <translation>Nur die Dateien in seinem Ordner wurden verglichen</translation>
+    </message>
+    <message>
+        <source>The plan no longer has this setting</source>
+        <translation>Der Plan enthält diese Einstellung nicht mehr</translation>
+    </message>
+    <message>
+        <source>These files still differ from the plan: %1</source>
+        <translation>Diese Dateien weichen weiterhin vom Plan ab: %1</translation>
+    </message>
+    <message>
+        <source>Find out what has changed them, and deploy again</source>
+        <translation>Finden Sie heraus, was sie geändert hat, und stellen Sie erneut bereit</translation>
+    </message>
+    <message>
+        <source>The previous deployment has not stored its plan. A database or a role that only that plan had can stay in the files.</source>
+        <translation>Die vorige Bereitstellung hat ihren Plan nicht gespeichert. Eine Datenbank oder Rolle, die nur jener Plan hatte, kann in den Dateien bleiben.</translation>
+    </message>
+    <message>
+        <source>%1 in %2 is no longer set.</source>
+        <translation>%1 in %2 ist nicht mehr gesetzt.</translation>
+    </message>
+    <message>
+        <source>%1 in %2 returns to %3.</source>
+        <translation>%1 in %2 wird wieder %3.</translation>
+    </message>
+    <message>
+        <source>The nodes have another administrator&apos;s password than this computer, and keep theirs.</source>
+        <translation>Die Knoten haben ein anderes Administratorpasswort als dieser Computer und behalten ihres.</translation>
+    </message>
+    <message>
+        <source>The nodes have another Subversion password than this computer, and keep theirs.</source>
+        <translation>Die Knoten haben ein anderes Subversion-Passwort als dieser Computer und behalten ihres.</translation>
+    </message>
+    <message>
+        <source>The nodes have another database password than this computer, and keep theirs.</source>
+        <translation>Die Knoten haben ein anderes Datenbankpasswort als dieser Computer und behalten ihres.</translation>
+    </message>
+    <message>
+        <source>The plan differs from the nodes</source>
+        <translation>Der Plan weicht von den Knoten ab</translation>
+    </message>
+    <message>
+        <source>The imported files are not on this computer, so it starts from the product pack, and lacks what was changed in them by hand</source>
+        <translation>Die importierten Dateien sind nicht auf diesem Computer. Daher geht er vom Produktpaket aus, und ihm fehlt, was darin von Hand geändert wurde</translation>
     </message>
 </context>
 <context>
@@ -11551,10 +11587,6 @@
         <translation>Die Knoten erhalten das neue %1-Passwort.</translation>
     </message>
     <message>
-        <source>The nodes have another %1 password than you entered.</source>
-        <translation>Die Knoten haben ein anderes %1-Passwort als das eingegebene.</translation>
-    </message>
-    <message>
         <source>The nodes keep their passwords.</source>
         <translation>Die Knoten behalten ihre Passwörter.</translation>
     </message>
@@ -11564,10 +11596,6 @@
             <numerusform>Die Bereitstellung fragt %n Passwort ab.</numerusform>
             <numerusform>Die Bereitstellung fragt %n Passwörter ab.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The plan differs from the nodes</source>
-        <translation>Der Plan weicht von den Knoten ab</translation>
     </message>
     <message>
         <source>Compared with the nodes at %1.</source>

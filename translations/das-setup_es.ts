@@ -9589,16 +9589,8 @@
         <translation>El despliegue necesita estas contraseñas: %1.</translation>
     </message>
     <message>
-        <source>The nodes keep their administrator&apos;s password, which is not the one that this computer remembers.</source>
-        <translation>Los nodos conservan su contraseña del administrador, que no es la que recuerda este equipo.</translation>
-    </message>
-    <message>
         <source>%1 gets the settings, the passwords, the key and the jars of %2.</source>
         <translation>%1 recibe los ajustes, las contraseñas, la clave y los jars de %2.</translation>
-    </message>
-    <message>
-        <source>The previous deployment has not stored its plan. Values that only that plan has set stay in effect.</source>
-        <translation>El despliegue anterior no guardó su plan. Los valores que solo estableció ese plan siguen vigentes.</translation>
     </message>
     <message>
         <source>%1, from a bundle, by %2</source>
@@ -11035,14 +11027,6 @@
         <translation>Para conservarlos, siga la página «From one server to a cluster» de la guía</translation>
     </message>
     <message>
-        <source>Only a deployment with the product pack, the keystore and all passwords can restore them, and only if no file was edited.</source>
-        <translation>Solo un despliegue con la distribución del producto, el keystore y todas las contraseñas puede restaurarlos, y solo si no se editó ningún archivo.</translation>
-    </message>
-    <message>
-        <source>To restore them, undo the deployment that has set them, or edit these files on the nodes.</source>
-        <translation>Para restaurarlos, deshaga el despliegue que los estableció o edite estos archivos en los nodos.</translation>
-    </message>
-    <message>
         <source>This plan lacks a change that a deployment has made. If that is not intended, get the current plan, or import it from the nodes.</source>
         <translation>A este plan le falta un cambio que hizo un despliegue. Si no es lo que desea, obtenga el plan actual o impórtelo desde los nodos.</translation>
     </message>
@@ -11065,14 +11049,6 @@
     <message>
         <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
         <translation>Copie el archivo aquí o ejecute `das-setup keys --from-nodes`</translation>
-    </message>
-    <message>
-        <source>%1: this computer has no deployment in %2</source>
-        <translation>%1: este equipo no tiene ningún despliegue en %2</translation>
-    </message>
-    <message>
-        <source>For folders on this computer: shows what the last deployment changed, and what was edited since</source>
-        <translation>Para carpetas de este equipo: muestra qué cambió el último despliegue y qué se editó desde entonces</translation>
     </message>
     <message>
         <source>locked by a deployment: %1</source>
@@ -11173,10 +11149,6 @@
     <message>
         <source>That includes the results of your Spark scripts, unless analytics-config.xml has its own list of tables.</source>
         <translation>Eso incluye los resultados de sus scripts de Spark, salvo que analytics-config.xml tenga su propia lista de tablas.</translation>
-    </message>
-    <message>
-        <source>The values that the plan no longer sets stay in effect, at least in these files: %1.</source>
-        <translation>Los valores que el plan ya no establece siguen vigentes al menos en estos archivos: %1.</translation>
     </message>
     <message>
         <source>Shows only the diffs of this node</source>
@@ -11321,6 +11293,70 @@
     <message>
         <source>The next undo only finishes this one. If the previous settings cannot work, deploy a plan that does.</source>
         <translation>La próxima reversión solo terminará esta. Si los ajustes anteriores no pueden funcionar, despliegue un plan que funcione.</translation>
+    </message>
+    <message>
+        <source>It starts from the product pack, so it lacks what was changed by hand on %1, in: %2</source>
+        <translation>Parte del paquete del producto, por lo que le falta lo que se cambió a mano en %1, en: %2</translation>
+    </message>
+    <message>
+        <source>No backup has the embedded database of %1; enter it in %2 by hand</source>
+        <translation>Ninguna copia de seguridad tiene la base de datos integrada de %1; introdúzcala a mano en %2</translation>
+    </message>
+    <message>
+        <source>Secure Vault has encrypted the passwords of %1, so it cannot be turned off. Turn it on again, or run `das-setup undo --force`</source>
+        <translation>Secure Vault ha cifrado las contraseñas de %1, por lo que no se puede desactivar. Vuelva a activarlo o ejecute `das-setup undo --force`</translation>
+    </message>
+    <message>
+        <source>It gets these passwords, which its snapshot does not show: %1</source>
+        <translation>Recibe estas contraseñas, que su instantánea no muestra: %1</translation>
+    </message>
+    <message>
+        <source>Only the files in its folder were compared</source>
+        <translation>Solo se compararon los archivos de su carpeta</translation>
+    </message>
+    <message>
+        <source>The plan no longer has this setting</source>
+        <translation>El plan ya no tiene este ajuste</translation>
+    </message>
+    <message>
+        <source>These files still differ from the plan: %1</source>
+        <translation>Estos archivos siguen siendo distintos del plan: %1</translation>
+    </message>
+    <message>
+        <source>Find out what has changed them, and deploy again</source>
+        <translation>Averigüe qué los ha cambiado y vuelva a desplegar</translation>
+    </message>
+    <message>
+        <source>The previous deployment has not stored its plan. A database or a role that only that plan had can stay in the files.</source>
+        <translation>El despliegue anterior no guardó su plan. Una base de datos o un rol que solo tenía ese plan puede quedar en los archivos.</translation>
+    </message>
+    <message>
+        <source>%1 in %2 is no longer set.</source>
+        <translation>%1 en %2 deja de estar definido.</translation>
+    </message>
+    <message>
+        <source>%1 in %2 returns to %3.</source>
+        <translation>%1 en %2 vuelve a %3.</translation>
+    </message>
+    <message>
+        <source>The nodes have another administrator&apos;s password than this computer, and keep theirs.</source>
+        <translation>Los nodos tienen otra contraseña del administrador que este equipo y conservan la suya.</translation>
+    </message>
+    <message>
+        <source>The nodes have another Subversion password than this computer, and keep theirs.</source>
+        <translation>Los nodos tienen otra contraseña de Subversion que este equipo y conservan la suya.</translation>
+    </message>
+    <message>
+        <source>The nodes have another database password than this computer, and keep theirs.</source>
+        <translation>Los nodos tienen otra contraseña de la base de datos que este equipo y conservan la suya.</translation>
+    </message>
+    <message>
+        <source>The plan differs from the nodes</source>
+        <translation>El plan difiere de los nodos</translation>
+    </message>
+    <message>
+        <source>The imported files are not on this computer, so it starts from the product pack, and lacks what was changed in them by hand</source>
+        <translation>Los archivos importados no están en este equipo, por lo que parte del paquete del producto y le falta lo que se cambió a mano en ellos</translation>
     </message>
 </context>
 <context>
@@ -11551,10 +11587,6 @@
         <translation>Los nodos reciben la nueva contraseña de %1.</translation>
     </message>
     <message>
-        <source>The nodes have another %1 password than you entered.</source>
-        <translation>Los nodos tienen una contraseña de %1 distinta de la que usted introdujo.</translation>
-    </message>
-    <message>
         <source>The nodes keep their passwords.</source>
         <translation>Los nodos conservan sus contraseñas.</translation>
     </message>
@@ -11564,10 +11596,6 @@
             <numerusform>La página Despliegue pedirá %n contraseña.</numerusform>
             <numerusform>La página Despliegue pedirá %n contraseñas.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The plan differs from the nodes</source>
-        <translation>El plan difiere de los nodos</translation>
     </message>
     <message>
         <source>Compared with the nodes at %1.</source>

@@ -9589,16 +9589,8 @@
         <translation>A implantação precisa destas senhas: %1.</translation>
     </message>
     <message>
-        <source>The nodes keep their administrator&apos;s password, which is not the one that this computer remembers.</source>
-        <translation>Os nós mantêm a senha do administrador, que não é a que está memorizada neste computador.</translation>
-    </message>
-    <message>
         <source>%1 gets the settings, the passwords, the key and the jars of %2.</source>
         <translation>%1 recebe as configurações, as senhas, a chave e os jars de %2.</translation>
-    </message>
-    <message>
-        <source>The previous deployment has not stored its plan. Values that only that plan has set stay in effect.</source>
-        <translation>A implantação anterior não armazenou seu plano. Os valores definidos apenas por aquele plano continuam em vigor.</translation>
     </message>
     <message>
         <source>%1, from a bundle, by %2</source>
@@ -11035,14 +11027,6 @@
         <translation>Para levá-los junto, siga a página “From one server to a cluster” do guia</translation>
     </message>
     <message>
-        <source>Only a deployment with the product pack, the keystore and all passwords can restore them, and only if no file was edited.</source>
-        <translation>Somente uma implantação com o pacote do produto, o keystore e todas as senhas pode restaurá-los, e apenas se nenhum arquivo tiver sido editado.</translation>
-    </message>
-    <message>
-        <source>To restore them, undo the deployment that has set them, or edit these files on the nodes.</source>
-        <translation>Para restaurá-los, desfaça a implantação que os definiu ou edite esses arquivos nos nós.</translation>
-    </message>
-    <message>
         <source>This plan lacks a change that a deployment has made. If that is not intended, get the current plan, or import it from the nodes.</source>
         <translation>Falta neste plano uma alteração feita por uma implantação. Se essa não for a intenção, obtenha o plano atual ou importe-o dos nós.</translation>
     </message>
@@ -11065,14 +11049,6 @@
     <message>
         <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
         <translation>Copie o arquivo para cá ou execute `das-setup keys --from-nodes`</translation>
-    </message>
-    <message>
-        <source>%1: this computer has no deployment in %2</source>
-        <translation>%1: este computador não tem nenhuma implantação em %2</translation>
-    </message>
-    <message>
-        <source>For folders on this computer: shows what the last deployment changed, and what was edited since</source>
-        <translation>Para pastas neste computador: mostra o que a última implantação alterou e o que foi editado desde então</translation>
     </message>
     <message>
         <source>locked by a deployment: %1</source>
@@ -11173,10 +11149,6 @@
     <message>
         <source>That includes the results of your Spark scripts, unless analytics-config.xml has its own list of tables.</source>
         <translation>Isso inclui os resultados dos seus scripts do Spark, a menos que analytics-config.xml tenha sua própria lista de tabelas.</translation>
-    </message>
-    <message>
-        <source>The values that the plan no longer sets stay in effect, at least in these files: %1.</source>
-        <translation>Os valores que o plano não define mais continuam em vigor pelo menos nestes arquivos: %1.</translation>
     </message>
     <message>
         <source>Shows only the diffs of this node</source>
@@ -11321,6 +11293,70 @@
     <message>
         <source>The next undo only finishes this one. If the previous settings cannot work, deploy a plan that does.</source>
         <translation>A próxima reversão apenas concluirá esta. Se as configurações anteriores não puderem funcionar, implante um plano que funcione.</translation>
+    </message>
+    <message>
+        <source>It starts from the product pack, so it lacks what was changed by hand on %1, in: %2</source>
+        <translation>Ele parte do pacote do produto, por isso não tem o que foi alterado manualmente em %1, em: %2</translation>
+    </message>
+    <message>
+        <source>No backup has the embedded database of %1; enter it in %2 by hand</source>
+        <translation>Nenhum backup tem o banco de dados embutido de %1; informe-o manualmente em %2</translation>
+    </message>
+    <message>
+        <source>Secure Vault has encrypted the passwords of %1, so it cannot be turned off. Turn it on again, or run `das-setup undo --force`</source>
+        <translation>O Secure Vault criptografou as senhas de %1, por isso não pode ser desativado. Ative-o de novo ou execute `das-setup undo --force`</translation>
+    </message>
+    <message>
+        <source>It gets these passwords, which its snapshot does not show: %1</source>
+        <translation>Ele recebe estas senhas, que seu snapshot não mostra: %1</translation>
+    </message>
+    <message>
+        <source>Only the files in its folder were compared</source>
+        <translation>Somente os arquivos da sua pasta foram comparados</translation>
+    </message>
+    <message>
+        <source>The plan no longer has this setting</source>
+        <translation>O plano não tem mais esta configuração</translation>
+    </message>
+    <message>
+        <source>These files still differ from the plan: %1</source>
+        <translation>Estes arquivos ainda diferem do plano: %1</translation>
+    </message>
+    <message>
+        <source>Find out what has changed them, and deploy again</source>
+        <translation>Descubra o que os alterou e implante de novo</translation>
+    </message>
+    <message>
+        <source>The previous deployment has not stored its plan. A database or a role that only that plan had can stay in the files.</source>
+        <translation>A implantação anterior não armazenou seu plano. Um banco de dados ou uma função que só aquele plano tinha pode permanecer nos arquivos.</translation>
+    </message>
+    <message>
+        <source>%1 in %2 is no longer set.</source>
+        <translation>%1 em %2 deixa de estar definido.</translation>
+    </message>
+    <message>
+        <source>%1 in %2 returns to %3.</source>
+        <translation>%1 em %2 volta a %3.</translation>
+    </message>
+    <message>
+        <source>The nodes have another administrator&apos;s password than this computer, and keep theirs.</source>
+        <translation>Os nós têm uma senha do administrador diferente da deste computador e mantêm a deles.</translation>
+    </message>
+    <message>
+        <source>The nodes have another Subversion password than this computer, and keep theirs.</source>
+        <translation>Os nós têm uma senha do Subversion diferente da deste computador e mantêm a deles.</translation>
+    </message>
+    <message>
+        <source>The nodes have another database password than this computer, and keep theirs.</source>
+        <translation>Os nós têm uma senha do banco de dados diferente da deste computador e mantêm a deles.</translation>
+    </message>
+    <message>
+        <source>The plan differs from the nodes</source>
+        <translation>O plano difere dos nós</translation>
+    </message>
+    <message>
+        <source>The imported files are not on this computer, so it starts from the product pack, and lacks what was changed in them by hand</source>
+        <translation>Os arquivos importados não estão neste computador, por isso ele parte do pacote do produto e não tem o que foi alterado manualmente neles</translation>
     </message>
 </context>
 <context>
@@ -11551,10 +11587,6 @@
         <translation>Os nós recebem a nova senha do %1.</translation>
     </message>
     <message>
-        <source>The nodes have another %1 password than you entered.</source>
-        <translation>Os nós têm uma senha do %1 diferente da que você informou.</translation>
-    </message>
-    <message>
         <source>The nodes keep their passwords.</source>
         <translation>Os nós mantêm suas senhas.</translation>
     </message>
@@ -11564,10 +11596,6 @@
             <numerusform>A página Implantação pedirá %n senha.</numerusform>
             <numerusform>A página Implantação pedirá %n senhas.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The plan differs from the nodes</source>
-        <translation>O plano difere dos nós</translation>
     </message>
     <message>
         <source>Compared with the nodes at %1.</source>

@@ -9563,16 +9563,8 @@
         <translation>部署需要以下密码：%1。</translation>
     </message>
     <message>
-        <source>The nodes keep their administrator&apos;s password, which is not the one that this computer remembers.</source>
-        <translation>节点会保留其管理员密码，该密码与本机记住的不同。</translation>
-    </message>
-    <message>
         <source>%1 gets the settings, the passwords, the key and the jars of %2.</source>
         <translation>%1 将获得 %2 的设置、密码、密钥和 jar。</translation>
-    </message>
-    <message>
-        <source>The previous deployment has not stored its plan. Values that only that plan has set stay in effect.</source>
-        <translation>上一次部署未保存其方案。仅由该方案设置的值仍然有效。</translation>
     </message>
     <message>
         <source>%1, from a bundle, by %2</source>
@@ -10997,14 +10989,6 @@
         <translation>要保留它们，请参阅指南中的“From one server to a cluster”页面</translation>
     </message>
     <message>
-        <source>Only a deployment with the product pack, the keystore and all passwords can restore them, and only if no file was edited.</source>
-        <translation>只有提供产品包、密钥库和所有密码的部署才能将其还原，且前提是没有文件被编辑过。</translation>
-    </message>
-    <message>
-        <source>To restore them, undo the deployment that has set them, or edit these files on the nodes.</source>
-        <translation>要将其还原，请撤销设置这些值的部署，或在节点上编辑这些文件。</translation>
-    </message>
-    <message>
         <source>This plan lacks a change that a deployment has made. If that is not intended, get the current plan, or import it from the nodes.</source>
         <translation>此方案缺少某次部署所做的更改。如果这不是您的本意，请获取最新的方案，或从节点导入。</translation>
     </message>
@@ -11027,14 +11011,6 @@
     <message>
         <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
         <translation>请将该文件复制到此处，或运行 `das-setup keys --from-nodes`</translation>
-    </message>
-    <message>
-        <source>%1: this computer has no deployment in %2</source>
-        <translation>%1：此计算机的 %2 中没有部署</translation>
-    </message>
-    <message>
-        <source>For folders on this computer: shows what the last deployment changed, and what was edited since</source>
-        <translation>用于此计算机上的文件夹：显示上次部署更改的内容，以及此后被编辑的内容</translation>
     </message>
     <message>
         <source>locked by a deployment: %1</source>
@@ -11135,10 +11111,6 @@
     <message>
         <source>That includes the results of your Spark scripts, unless analytics-config.xml has its own list of tables.</source>
         <translation>其中也包括 Spark 脚本的结果，除非 analytics-config.xml 有自己的表列表。</translation>
-    </message>
-    <message>
-        <source>The values that the plan no longer sets stay in effect, at least in these files: %1.</source>
-        <translation>方案不再设置的值至少在以下文件中仍然有效：%1。</translation>
     </message>
     <message>
         <source>Shows only the diffs of this node</source>
@@ -11283,6 +11255,70 @@
     <message>
         <source>The next undo only finishes this one. If the previous settings cannot work, deploy a plan that does.</source>
         <translation>下一次撤销只会完成本次撤销。如果之前的设置无法正常工作，请部署一个可用的方案。</translation>
+    </message>
+    <message>
+        <source>It starts from the product pack, so it lacks what was changed by hand on %1, in: %2</source>
+        <translation>它以产品包为起点，因此缺少在 %1 上手动更改的内容，涉及：%2</translation>
+    </message>
+    <message>
+        <source>No backup has the embedded database of %1; enter it in %2 by hand</source>
+        <translation>没有任何备份包含 %1 的嵌入式数据库；请在 %2 中手动填写</translation>
+    </message>
+    <message>
+        <source>Secure Vault has encrypted the passwords of %1, so it cannot be turned off. Turn it on again, or run `das-setup undo --force`</source>
+        <translation>Secure Vault 已加密 %1 的密码，因此无法关闭。请重新开启，或运行 `das-setup undo --force`</translation>
+    </message>
+    <message>
+        <source>It gets these passwords, which its snapshot does not show: %1</source>
+        <translation>它将获得以下密码（其快照中看不到这些密码）：%1</translation>
+    </message>
+    <message>
+        <source>Only the files in its folder were compared</source>
+        <translation>仅比较了其目录中的文件</translation>
+    </message>
+    <message>
+        <source>The plan no longer has this setting</source>
+        <translation>方案中已不再有此设置</translation>
+    </message>
+    <message>
+        <source>These files still differ from the plan: %1</source>
+        <translation>以下文件仍与方案不一致：%1</translation>
+    </message>
+    <message>
+        <source>Find out what has changed them, and deploy again</source>
+        <translation>请查明是什么更改了它们，然后重新部署</translation>
+    </message>
+    <message>
+        <source>The previous deployment has not stored its plan. A database or a role that only that plan had can stay in the files.</source>
+        <translation>上一次部署没有保存其方案。仅存在于该方案中的数据库或角色可能会留在文件中。</translation>
+    </message>
+    <message>
+        <source>%1 in %2 is no longer set.</source>
+        <translation>%2 中的 %1 将不再设置。</translation>
+    </message>
+    <message>
+        <source>%1 in %2 returns to %3.</source>
+        <translation>%2 中的 %1 将恢复为 %3。</translation>
+    </message>
+    <message>
+        <source>The nodes have another administrator&apos;s password than this computer, and keep theirs.</source>
+        <translation>节点的管理员密码与本机不同，节点将保留自己的密码。</translation>
+    </message>
+    <message>
+        <source>The nodes have another Subversion password than this computer, and keep theirs.</source>
+        <translation>节点的 Subversion 密码与本机不同，节点将保留自己的密码。</translation>
+    </message>
+    <message>
+        <source>The nodes have another database password than this computer, and keep theirs.</source>
+        <translation>节点的数据库密码与本机不同，节点将保留自己的密码。</translation>
+    </message>
+    <message>
+        <source>The plan differs from the nodes</source>
+        <translation>方案与节点不一致</translation>
+    </message>
+    <message>
+        <source>The imported files are not on this computer, so it starts from the product pack, and lacks what was changed in them by hand</source>
+        <translation>导入的文件不在本机上，因此它以产品包为起点，缺少在这些文件中手动更改的内容</translation>
     </message>
 </context>
 <context>
@@ -11508,10 +11544,6 @@
         <translation>节点将使用新的 %1 密码。</translation>
     </message>
     <message>
-        <source>The nodes have another %1 password than you entered.</source>
-        <translation>节点上的 %1 密码与您输入的不同。</translation>
-    </message>
-    <message>
         <source>The nodes keep their passwords.</source>
         <translation>节点保留现有密码。</translation>
     </message>
@@ -11520,10 +11552,6 @@
         <translation>
             <numerusform>部署时需要输入 %n 个密码。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The plan differs from the nodes</source>
-        <translation>方案与节点不一致</translation>
     </message>
     <message>
         <source>Compared with the nodes at %1.</source>

@@ -66,7 +66,6 @@ add_library(das_wizard STATIC
     product/packchoice.cpp
     product/packinspection.cpp
     product/packview.cpp
-    review/changesjob.cpp
     review/changesummary.cpp
     review/changesview.cpp
     review/changetexts.cpp
@@ -78,6 +77,7 @@ add_library(das_wizard STATIC
     review/passwordchange.cpp
     review/plannedchanges.cpp
     review/reviewdialog.cpp
+    review/reviewdiffs.cpp
     review/reviewsummaryview.cpp
     review/reviewview.cpp
     review/worddiff.cpp

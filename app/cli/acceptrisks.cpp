@@ -1,5 +1,6 @@
 #include "cli/acceptrisks.h"
 
+#include "change/changecalculator.h"
 #include "support/text.h"
 
 namespace das {

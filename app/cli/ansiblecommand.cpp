@@ -16,7 +16,7 @@ void runAnsible(CommandContext &context)
     if (const Result<> deployable = checkSshDeploymentSupport(work->plan); !deployable)
         return context.reportError(ExitUsage, deployable.error());
     const std::optional<PackInspectionResults> packs =
-        inspectNodeSources(nodeSourcesForBundles(*work), *work, context);
+        inspectBaselines(bundleBaselines(*work), *work, context);
     if (!packs || !fetchMissingJars(*work, context))
         return;
     printPackWarnings(*work, *packs, context);

@@ -7,6 +7,7 @@
 #include "cli/fetchjars.h"
 #include "cli/interruption.h"
 #include "cli/secretsource.h"
+#include "deploy/offlinereview.h"
 #include "support/text.h"
 
 #include <QDir>
@@ -15,28 +16,56 @@ namespace das {
 
 namespace {
 
+/// Prints the review of the bundles, and asks about its risks and for the passwords that `work`
+/// lacks. Returns false after an error, or if the user declines.
+bool reviewBundles(DeploymentInput &work, CommandContext &context)
+{
+    Result<OfflineReview> offline = reviewOffline(work, bundleBaselines(work));
+    if (!offline) {
+        context.reportError(offline.error());
+        return false;
+    }
+    Review &review = offline->review;
+    review.passwords.missingNames.clear(); // They are asked for at once.
+    for (const QString &line : review.summary())
+        context.printMessage(line);
+    if (review.hasRefusedNodes())
+        context.exitCode = ExitUsage;
+    if (context.exitCode != ExitDone || !acceptRisks(review.risks, context))
+        return false;
+    work.replacesKey =
+        review.risks.contains(Risk::KeyChange) || isRiskAccepted(Risk::KeyChange, context);
+
+    const Result<Secrets> passwords =
+        requestPasswords(offline->missingPasswords, work.plan, true, context);
+    if (passwords)
+        addRequestedPasswords(work, offline->missingPasswords, *passwords);
+    else
+        context.reportError(ExitUsage, passwords.error());
+    return passwords.has_value();
+}
+
 void runBundle(CommandContext &context)
 {
     std::optional<DeploymentInput> work = loadValidPlan(context);
     if (!work)
         return;
-    if (!acceptRisks(risksOfPlan(work->plan), context))
-        return;
-    work->replacesKey = isRiskAccepted(Risk::KeyChange, context);
     const bool wantsFullBundles = context.hasFlag(u"--full"_s);
     if (const Result<> packIsZipResult =
             wantsFullBundles ? checkPackIsNotFolder(work->source) : Result<>();
         !packIsZipResult)
         return context.reportError(ExitUsage, packIsZipResult.error());
-    const QList<NodeSource> nodeSources = nodeSourcesForBundles(*work);
-    if (!loadPlanSecrets(*work, allNodesHavePasswords(nodeSources, *work->profile), context))
+    if (!loadStoredSecrets(*work, context))
         return;
     const std::optional<PackInspectionResults> packs =
-        inspectNodeSources(nodeSources, *work, context);
+        inspectBaselines(bundleBaselines(*work), *work, context);
     if (!packs || !fetchMissingJars(*work, context))
         return;
-    const Interruption interruption;
     printPackWarnings(*work, *packs, context);
+    if (!reviewBundles(*work, context))
+        return;
+
+    const Interruption interruption;
     const auto shouldContinue = [&](int /*doneCount*/) { return !interruption.isStopRequested(); };
     const Result<ExportResult> exportResult =
         writeBundles(*work, context.text(u"--out"_s), shouldContinue,
@@ -45,7 +74,7 @@ void runBundle(CommandContext &context)
         return context.reportError(ExitFailure, exportResult.error());
     if (!exportResult)
         return context.reportError(exportResult.error());
-    context.printWrittenPaths(exportResult->paths, exportResult->notes);
+    context.printWrittenPaths(exportResult->paths);
     context.printMessage(
         Text::tr("The bundles are ready. Continue with %1")
             .arg(QDir(context.text(u"--out"_s)).filePath(u"cluster/RUNBOOK.md"_s)));

@@ -2,6 +2,7 @@
 
 #include "change/planpaths.h"
 #include "pack/jardownloads.h"
+#include "pack/partialhome.h"
 #include "plan/planjson.h"
 #include "profile/profilecatalog.h"
 #include "rules/validate.h"
@@ -159,11 +160,26 @@ std::optional<DeploymentInput> loadSupportedPlan(const QString &file, CommandCon
     return work;
 }
 
+QList<Issue> findPlanErrors(const DeploymentInput &work)
+{
+    QList<Issue> errors = validate(work.plan, work.profile);
+    errors.removeIf([](const Issue &issue) { return issue.severity != Severity::Error; });
+    if (errors.isEmpty())
+        return errors;
+    QStringList folders;
+    for (const NodePlan &node : work.plan.nodes)
+        folders.append(node.currentConfigurationPath());
+    const QList<Issue> issues = validate(
+        work.plan, work.profile, {{}, inspectInstallationFolders(folders, work.plan.product), {}});
+    errors.removeIf([&issues](const Issue &error) {
+        return std::ranges::count(issues, error.id, &Issue::id) == 0;
+    });
+    return errors;
+}
+
 bool requireValidPlan(const DeploymentInput &work, CommandContext &context)
 {
-    for (const Issue &issue : validate(work.plan, work.profile)) {
-        if (issue.severity != Severity::Error)
-            continue;
+    for (const Issue &issue : findPlanErrors(work)) {
         const QString text =
             u"%1: %2 (%3: %4)"_s.arg(issue.where, issue.message, issue.id, issue.fix.label);
         context.reportError(ExitUsage, {text, work.planFile});
@@ -199,14 +215,20 @@ std::unique_ptr<PackSource> openProductPack(const DeploymentInput &work, const Q
     return nullptr;
 }
 
-std::optional<PackInspectionResults> inspectNodeSources(const QList<NodeSource> &nodeSources,
-                                                        const DeploymentInput &work,
-                                                        CommandContext &context)
+std::optional<PackInspectionResults> inspectBaselines(const QList<Baseline> &baselines,
+                                                      const DeploymentInput &work,
+                                                      CommandContext &context)
 {
     PackInspectionResults packs;
-    for (const auto &[node, path] : nodeSources) {
+    for (const Baseline &baseline : baselines) {
+        const NodePlan &node = baseline.node;
+        const QString &path = baseline.path;
         const bool startsFromProductPack =
             path == work.source && path != node.currentConfigurationPath();
+        const bool isPartOfFolder = baseline.kind == BaselineKind::Folder && !openPack(path) &&
+                                    PartialHome::open(path, *work.profile);
+        if (isPartOfFolder)
+            continue;
         if (startsFromProductPack ? packs.source.has_value() : packs.homes.contains(path))
             continue;
         const std::unique_ptr<PackSource> pack = openProductPack(work, path, context);
@@ -221,7 +243,9 @@ std::optional<PackInspectionResults> inspectNodeSources(const QList<NodeSource> 
     // With Membership::KeepExisting, validation needs each node's current Hazelcast settings. If
     // the loop above read the product zip for a node, those settings are still unknown. Read them
     // from the node's installation folder.
-    for (const auto &[node, path] : nodeSources) {
+    for (const Baseline &baseline : baselines) {
+        const NodePlan &node = baseline.node;
+        const QString &path = baseline.path;
         if (work.plan.cluster.membership == Membership::KeepExisting && path == work.source)
             packs.homes.insert(
                 inspectInstallationFolders({node.folderOnThisComputer()}, work.plan.product));

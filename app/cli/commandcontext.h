@@ -3,7 +3,7 @@
 /// \file
 /// Provides the helpers that all subcommands of das-setup share: access to the parsed arguments,
 /// output, error reporting, and loading of the plan file.
-#include "change/deploymentinput.h"
+#include "change/baseline.h"
 #include "cli/cli.h"
 #include "pack/packinspection.h"
 #include "pack/packsource.h"
@@ -82,6 +82,10 @@ std::optional<DeploymentInput> loadPlan(const QString &file, CommandContext &con
 /// added to the loaded plan.
 std::optional<DeploymentInput> loadSupportedPlan(const QString &file, CommandContext &context);
 
+/// Returns the errors of the plan itself. A missing value is no error if the nodes' files have
+/// their own, as those of an imported cluster can.
+QList<Issue> findPlanErrors(const DeploymentInput &work);
+
 /// Returns true if the plan has no errors. Otherwise prints them, and sets the exit code to
 /// ExitUsage.
 bool requireValidPlan(const DeploymentInput &work, CommandContext &context);
@@ -100,9 +104,9 @@ std::unique_ptr<PackSource> openProductPack(const DeploymentInput &work, const Q
 
 /// Reads the details that plan validation needs from the product pack (the zip from WSO2) and from
 /// the nodes' installation folders. Returns std::nullopt if the pack or a folder cannot be opened.
-std::optional<PackInspectionResults> inspectNodeSources(const QList<NodeSource> &nodeSources,
-                                                        const DeploymentInput &work,
-                                                        CommandContext &context);
+std::optional<PackInspectionResults> inspectBaselines(const QList<Baseline> &baselines,
+                                                      const DeploymentInput &work,
+                                                      CommandContext &context);
 
 /// Prints the warnings about the product pack and the installation folders to standard error.
 void printPackWarnings(const DeploymentInput &work, const PackInspectionResults &packs,

@@ -5,7 +5,6 @@
 #include "cli/fetchjars.h"
 #include "cli/rundeployment.h"
 #include "cli/secretsource.h"
-#include "deploy/localfolders.h"
 #include "support/text.h"
 
 #include <QFileInfo>
@@ -54,10 +53,12 @@ Result<QStringList> nodesToDeployLocally(const DeploymentInput &work, const QStr
 /// an error.
 bool prepareLocalFolders(DeploymentInput &work, const QStringList &nodes, CommandContext &context)
 {
-    const QList<NodeSource> sources = localNodeSources(work, nodes);
-    if (!loadPlanSecrets(work, allNodesHavePasswords(sources, *work.profile), context))
+    QList<Baseline> baselines = folderBaselines(work);
+    baselines.removeIf(
+        [&nodes](const Baseline &baseline) { return !nodes.contains(baseline.node.id); });
+    if (!loadStoredSecrets(work, context))
         return false;
-    std::optional<PackInspectionResults> packs = inspectNodeSources(sources, work, context);
+    std::optional<PackInspectionResults> packs = inspectBaselines(baselines, work, context);
     if (!packs)
         return false;
     // The deployment warns of a running server itself, but only if that server's files change.

@@ -68,9 +68,8 @@ bool fetchMissingJars(DeploymentInput &work, CommandContext &context)
 {
     if (!context.hasFlag(u"--fetch-jars"_s))
         return true;
-    const std::optional<PackInspectionResults> packs = inspectNodeSources(
-        work.source.isEmpty() ? currentNodeSources(work) : nodeSourcesForBundles(work), work,
-        context);
+    const std::optional<PackInspectionResults> packs = inspectBaselines(
+        work.source.isEmpty() ? knownBaselines(work) : bundleBaselines(work), work, context);
     if (!packs)
         return false;
     if (const Result<> downloadResult = downloadMissingJars(work.plan, *packs, context);

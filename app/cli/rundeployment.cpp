@@ -330,7 +330,7 @@ std::optional<DeploymentResult> askNodes(DeploymentInput work, RunRequest reques
     RunCallbacks callbacks{.reportReview = showReview};
     callbacks.signIn = terminalSignInCallbacks(context);
     callbacks.requestPasswords = [&](const PasswordRequest &passwords) {
-        return requestPasswords(passwords, work.plan, context);
+        return requestPasswords(passwords, work.plan, request.isLocal, context);
     };
     callbacks.confirmSignIn = [&](const QStringList &nodes) {
         return confirmSignIn(nodes, request.kind, context);

@@ -1,7 +1,6 @@
 #include "cli/secretsource.h"
 
 #include "change/computechanges.h"
-#include "change/nodepasswords.h"
 #include "keyring/keyring.h"
 #include "keyring/keyringkeys.h"
 #include "plan/databases.h"
@@ -237,25 +236,6 @@ Result<QString> obtainAdminPassword(bool mayGenerate, const CommandContext &cont
                          QLatin1StringView(kAdminPasswordVariable)));
 }
 
-/// Obtains the administrator's password for nodes that cannot be asked. Only their files on this
-/// computer show whether they have one already. A preview saves no password.
-Result<QString> obtainAdminPasswordOffline(const DeploymentInput &work,
-                                           const CommandContext &context)
-{
-    const bool mayGenerate = std::ranges::none_of(work.plan.nodes, [&work](const NodePlan &node) {
-        return hasOwnAdminPassword(node.currentConfigurationPath(), *work.profile);
-    });
-    if (mayGenerate && (work.isPreview || context.hasFlag(u"--dry-run"_s)))
-        return generatePassword();
-    const Result<QString> password = obtainAdminPassword(mayGenerate, context);
-    if (password && mayGenerate)
-        context.printMessage(
-            Text::tr("This password has no effect if the user database already has an "
-                     "administrator. This command does not connect to it, but `das-setup test` "
-                     "does"));
-    return password;
-}
-
 /// Returns the names of the passwords that the user has passed to this command.
 QStringList passwordNamesOfCommand(const ClusterPlan &plan, const CommandContext &context)
 {
@@ -285,7 +265,7 @@ bool loadStoredSecrets(DeploymentInput &work, CommandContext &context)
 }
 
 Result<Secrets> requestPasswords(const PasswordRequest &request, const ClusterPlan &plan,
-                                 const CommandContext &context)
+                                 bool isOffline, const CommandContext &context)
 {
     QStringList names = request.requiredNames;
     const bool needsAdminPassword = names.removeOne(kAdminPasswordName);
@@ -293,40 +273,15 @@ Result<Secrets> requestPasswords(const PasswordRequest &request, const ClusterPl
     if (!secrets || !needsAdminPassword)
         return secrets;
     return obtainAdminPassword(request.mayGenerateAdminPassword, context)
-        .map([&secrets](const QString &password) {
+        .map([&](const QString &password) {
+            if (isOffline && request.mayGenerateAdminPassword)
+                context.printMessage(Text::tr(
+                    "This password has no effect if the user database already has an "
+                    "administrator. This command does not connect to it, but `das-setup test` "
+                    "does"));
             secrets->insert(kAdminPasswordName, password);
             return *secrets;
         });
-}
-
-bool loadPlanSecrets(DeploymentInput &work, bool arePasswordsOptional, CommandContext &context)
-{
-    QStringList requiredNames;
-    QStringList optionalNames{kAdminPasswordName};
-    for (const QString &name : missingRequiredPasswordNames(work.plan, {})) {
-        const bool isOptional = arePasswordsOptional && !isGeneratedPassword(work.plan, name);
-        if (name != kAdminPasswordName)
-            (isOptional ? optionalNames : requiredNames).append(name);
-    }
-    if (!loadSecrets(work, requiredNames, context, optionalNames + optionalSecretNames(work.plan)))
-        return false;
-    work.newPasswordNames = passwordNamesOfCommand(work.plan, context);
-    if (!work.newPasswordNames.contains(kAdminPasswordName) && canNodesKeepAdminPassword(work)) {
-        work.secrets.remove(kAdminPasswordName);
-        return true;
-    }
-    if (work.secrets.contains(kAdminPasswordName))
-        return true;
-    const std::optional<QString> deployedPassword = deployedAdminPassword(work);
-    if (!deployedPassword && !work.plan.security.hasCustomAdminPassword)
-        return true;
-    const Result<QString> password =
-        deployedPassword ? *deployedPassword : obtainAdminPasswordOffline(work, context);
-    if (password)
-        work.secrets.insert(kAdminPasswordName, *password);
-    else
-        context.reportError(ExitUsage, password.error());
-    return password.has_value();
 }
 
 } // namespace das

@@ -31,22 +31,16 @@ Result<QString> readSshPassword(const ClusterPlan &plan, const CommandContext &c
 bool loadSecrets(DeploymentInput &work, const QStringList &requiredNames, CommandContext &context,
                  const QStringList &optionalPasswordNames = {});
 
-/// Collects all passwords that the plan needs and stores them in `work`. Returns false on failure.
-/// If `arePasswordsOptional` is true, a missing database or Subversion password is not a failure.
-///
-/// If a new cluster needs an administrator's password and none is stored, one is generated. It is
-/// saved in the secrets file beside the plan, except in a preview or a dry run.
-bool loadPlanSecrets(DeploymentInput &work, bool arePasswordsOptional, CommandContext &context);
-
 /// Stores in `work` the passwords of the plan that can be found without a prompt. Those from
 /// --secrets and from the environment count as new passwords, and the others as remembered ones. On
 /// failure, prints the error, sets the exit code to ExitUsage and returns false.
 bool loadStoredSecrets(DeploymentInput &work, CommandContext &context);
 
 /// Prompts for the passwords that a deployment lacks. The administrator's password is generated and
-/// saved instead if `request` allows that. Fails if a required password is not entered.
+/// saved instead if `request` allows that. A command that `isOffline` cannot see whether that has
+/// an effect, and says so. Fails if a required password is not entered.
 Result<Secrets> requestPasswords(const PasswordRequest &request, const ClusterPlan &plan,
-                                 const CommandContext &context);
+                                 bool isOffline, const CommandContext &context);
 
 /// Prompts for a password without echoing it. Returns nothing if there is no terminal or no input.
 std::optional<QString> promptForPassword(const QString &name, const CommandContext &context);

@@ -1,7 +1,6 @@
 #include "cli/commands.h"
 
 #include "bundle/ansible.h"
-#include "change/lastdeployment.h"
 #include "change/linediff.h"
 #include "cli/acceptrisks.h"
 #include "cli/rundeployment.h"
@@ -17,56 +16,52 @@ namespace das {
 
 namespace {
 
-QString backupStateName(BackupState state)
+QString backupStateName(const Backup &backup)
 {
-    switch (state) {
-    case BackupState::Interrupted:
-        return u"interrupted"_s;
-    case BackupState::Applied:
-        return u"applied"_s;
-    case BackupState::Restored:
-        break;
-    }
-    return u"restored"_s;
-}
-
-QJsonObject backupToJson(const BackupSet &backup)
-{
-    QJsonArray files;
-    for (const BackupFileRecord &file : backup.files)
-        files.append(file.path);
-    return {{u"home"_s, backup.home},
-            {u"backup"_s, backup.folder()},
-            {u"state"_s, backupStateName(backup.state)},
-            {u"files"_s, files}};
+    if (backup.isRestored())
+        return u"restored"_s;
+    return backup.isInterrupted ? u"interrupted"_s : u"applied"_s;
 }
 
 void printBackupList(const QStringList &homes, CommandContext &context)
 {
     for (const QString &home : homes) {
-        const Result<QList<BackupSet>> backups = listBackups(home);
+        const Result<QList<Backup>> backups = readBackups(*folderAsPack(home));
         if (!backups)
             return context.reportError(ExitFailure, backups.error());
-        for (const BackupSet &backup : *backups)
+        for (const Backup &backup : *backups) {
+            const QString folder = home + u'/' + kBackupFolderName + u'/' + backup.name;
+            QJsonArray files;
+            for (const BackupFileRecord &file : backup.files)
+                files.append(file.path);
             context.printListItem(Text::tr("%1  %2  %n files", nullptr, int(backup.files.size()))
-                                      .arg(backupStateName(backup.state), backup.folder()),
-                                  backupToJson(backup));
+                                      .arg(backupStateName(backup), folder),
+                                  {{u"home"_s, home},
+                                   {u"backup"_s, folder},
+                                   {u"state"_s, backupStateName(backup)},
+                                   {u"files"_s, files}});
+        }
     }
     context.printJsonItems();
 }
 
-/// Prints what an undo would change in each file that was edited after the last deployment, and how
-/// to restore such files anyway.
+/// Prints what an undo would change in each file that was edited after the last deployment into its
+/// folder, and how to restore such files anyway.
 void printEditedFiles(const QStringList &homes, const CommandContext &context)
 {
     bool hasEditedFiles = false;
-    for (const BackupSet &backup : lastDeployment(homes).value_or(LocalDeployment()).sets) {
-        for (const FileToRestore &file : filesToRestore(backup).value_or(QList<FileToRestore>())) {
-            hasEditedFiles = hasEditedFiles || file.isEdited;
-            if (const Result<FileChange> change = restoredFileChange(backup.home, file);
-                file.isEdited && change)
-                context.printMultilineText(
-                    unifiedDiff(backup.home, *change, PasswordVisibility::Masked).unified);
+    for (const QString &home : homes) {
+        const Result<NodeFiles> files = NodeFiles::read(folderAsPack(home));
+        for (const QString &path : files ? files->editedPaths() : QStringList()) {
+            const QByteArray current = bytesOrEmpty(files->current(), path);
+            const QByteArray restored =
+                bytesOrEmpty(files->before(files->backups().size() - 1), path);
+            hasEditedFiles = hasEditedFiles || current != restored;
+            const bool isBinary = current.contains('\0') || restored.contains('\0');
+            context.printMultilineText(
+                unifiedDiff(home, {path, current, restored, {}, current.isEmpty(), isBinary, {}},
+                            PasswordVisibility::Masked)
+                    .unified);
         }
     }
     if (hasEditedFiles && !context.hasFlag(u"--force"_s))

@@ -4,6 +4,7 @@
 #include "bundle/databasesql.h"
 #include "bundle/stagedfolder.h"
 #include "bundle/zipwriter.h"
+#include "change/changecalculator.h"
 #include "change/computechanges.h"
 #include "change/linediff.h"
 #include "plan/databases.h"
@@ -94,18 +95,21 @@ public:
             if (!work.secrets.contains(name) && !work.isPreview)
                 inputForImportedNodes.secrets.remove(name);
         }
+        inputForImportedNodes.newPasswordNames += inputForImportedNodes.secrets.keys();
         work.secrets = passwordPlaceholders(m_plan);
-        DeploymentChangeCalculator newNodeChangeCalculator(work);
-        DeploymentChangeCalculator importedNodeChangeCalculator(inputForImportedNodes);
-        const QList<NodeSource> nodeSources = nodeSourcesForBundles(work);
+        ChangeCalculator newNodeChangeCalculator(work, {});
+        ChangeCalculator importedNodeChangeCalculator(inputForImportedNodes);
+        const QList<Baseline> baselines = bundleBaselines(work);
         for (qsizetype i = 0; i < m_inventoryHostNames.size() && m_stagedOutput.check(); ++i) {
             const NodePlan &node = m_plan.nodes[i];
             if (progress && !progress(int(i)))
                 return fail(Text::tr("stopped; nothing was changed"));
-            Result<NodeChanges> changes = (node.snapshot.isEmpty() && node.templateNodeId.isEmpty()
-                                               ? newNodeChangeCalculator
-                                               : importedNodeChangeCalculator)
-                                              .changesFor(nodeSources[i]);
+            Result<NodeChanges> changes =
+                (!node.wasImported() && node.templateNodeId.isEmpty() &&
+                         m_plan.cluster.membership != Membership::KeepExisting
+                     ? newNodeChangeCalculator
+                     : importedNodeChangeCalculator)
+                    .changesFor(baselines[i]);
             if (!changes)
                 return tl::unexpected(changes.error());
             if (Result<> staged = stageNode(node, m_inventoryHostNames[i], *changes); !staged)

@@ -5,7 +5,7 @@
 #include "bundle/wholepack.h"
 #include "bundle/zipcopy.h"
 #include "bundle/zipwriter.h"
-#include "node/previoushome.h"
+#include "change/changecalculator.h"
 #include "support/fileio.h"
 #include "support/text.h"
 
@@ -105,19 +105,10 @@ struct WrittenBundlesSummary {
                 originalFiles.insert(file.path, file.before);
         }
         node.files.clear();
+        node.snapshotFiles.clear();
         changes.append(std::move(node));
     }
 };
-
-QStringList installationMoveNotes(const ClusterPlan &plan)
-{
-    QStringList notes;
-    for (const NodePlan &node : plan.nodes) {
-        if (const std::optional<FolderMove> move = plannedFolderMove(node))
-            notes.append(node.id + u": "_s + move->description());
-    }
-    return notes;
-}
 
 } // namespace
 
@@ -176,7 +167,8 @@ Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &fo
         bundlesSummary.add(changes);
         return writer.write(nodes[index], changes, paths->at(index), isCancelled);
     };
-    const Result<> written = forEachNode(work, nodeSourcesForBundles(work), writeBundle, progress);
+    ChangeCalculator calculator(work);
+    const Result<> written = forEachNode(calculator, bundleBaselines(work), writeBundle, progress);
     isIntegrityCheckCancelled = !written;
     const Result<> packIntegrityResult =
         packIntegrityFuture.valid() ? packIntegrityFuture.get() : Result<>();
@@ -194,8 +186,7 @@ Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &fo
     stage.markFilesAsOutdated({}, u"*.zip"_s); // Any other zip is the bundle of a removed node.
     stage.markFilesAsOutdated(kClusterFolderName + u'/', kCreationSqlFilePattern);
     return stage.place().map([&](const QStringList &placed) {
-        return ExportResult{placed, installationMoveNotes(work.plan) +
-                                        collectNodeNotes(bundlesSummary.changes)};
+        return ExportResult{placed, collectNodeNotes(bundlesSummary.changes)};
     });
 }
 

@@ -139,7 +139,7 @@ QList<BundleFile> bundleFilesToInstall(const NodeChanges &changes)
     // Files computed from a copy of the node's configuration may have placeholders instead of
     // secrets. Put them into a subfolder, so that unzipping the bundle into an installation folder
     // does not overwrite working files.
-    const QString folder = changes.unchangedFiles ? u"das-setup/files/"_s : QString();
+    const QString folder = changes.startsFromSnapshot ? u"das-setup/files/"_s : QString();
     QList<BundleFile> files;
     for (const FileChange &file : changes.files)
         files.append({folder + file.path, file.after, file.mode});

@@ -204,7 +204,7 @@ QString beforeFirstStartSection(const ProductProfile &profile, const ClusterPlan
     QString text = u"\n## Before the first start\n\n"_s + requiredDatabasesMarkdown(plan, node) +
                    firstCommitListItem(plan, node) + startOrderListItem(plan, node) +
                    networkRequirementsText(profile, plan, node, hasHostNames);
-    if (!changes.unchangedFiles && node.templateNodeId.isEmpty())
+    if (!changes.startsFromSnapshot && changes.peerId.isEmpty())
         text += missingJarsInstructions(profile, plan);
     if (!sparkSymlinkCommands(profile, plan, node).isEmpty())
         text += u"- Spark needs symbolic links. `node.sh check` shows how to create the missing "
@@ -271,7 +271,7 @@ QString installationInstructions(const NodePlan &node, const NodeChanges &change
     if (topFolder)
         preparationStepText =
             u"The bundle contains the whole product. %1 must not exist yet."_s.arg(folder);
-    else if (changes.unchangedFiles)
+    else if (changes.startsFromSnapshot)
         preparationStepText =
             u"The bundle changes the files in %1, and keeps their other passwords."_s.arg(folder);
     QString text = u"\n## Install and start\n\n"_s +

@@ -3,6 +3,7 @@
 #include "bundle/nodebundles.h"
 #include "bundle/shelllibrary.h"
 #include "bundle/snapshotscript.h"
+#include "change/adminpassword.h"
 #include "change/clusterkey.h"
 #include "change/peerfiles.h"
 #include "document/xmlpath.h"
@@ -112,6 +113,20 @@ QStringList endpointsAsShellArguments(const QList<NetworkEndpoint> &connections,
     return lines;
 }
 
+/// Returns the files that node.sh gets: those that change, and then those of a snapshot that must
+/// not have changed. The previous contents are those that the node compares its files with.
+QList<FileChange> filesToInstall(const NodeChanges &changes)
+{
+    QList<FileChange> files = changes.files;
+    for (FileChange &file : files)
+        file.before = changes.snapshotFiles.value(file.path, file.before);
+    for (const auto &[path, bytes] : changes.snapshotFiles.asKeyValueRange()) {
+        if (changes.findFile(path) == nullptr)
+            files.append({path, bytes, bytes, 0644, bytes.isEmpty(), false, {}});
+    }
+    return files;
+}
+
 /// Returns one line for each file, with its permissions, its SHA-256 hashes before and after the
 /// change, and its path. The hash of a file that does not exist is "-".
 QString fileHashTableText(const QList<FileChange> &files)
@@ -121,7 +136,7 @@ QString fileHashTableText(const QList<FileChange> &files)
         rows.append(u"%1 %2 %3 %4"_s.arg(
             u"%1"_s.arg(file.mode, 4, 8, QChar(u'0')),
             file.isNew ? u"-"_s : sha256HexDigest(file.before),
-            !file.isNew && file.after.isEmpty() ? u"-"_s : sha256HexDigest(file.after), file.path));
+            file.after.isEmpty() ? u"-"_s : sha256HexDigest(file.after), file.path));
     return rows.join(u'\n');
 }
 
@@ -270,10 +285,10 @@ QString nodeListShellVariable(const ClusterPlan &plan)
 /// an empty string.
 QString keptSecretOf(const EditOp &edit, const NodeChanges &changes)
 {
-    if (changes.keepsKey && edit.id.startsWith("keys."_L1))
+    if (changes.keepsKey && edit.subject == EditSubject::Key)
         return u"key"_s;
-    return changes.keepsAdminPassword && edit.value == "${admin.password}"_L1 ? u"password"_s
-                                                                              : QString();
+    return changes.keepsAdminPassword && edit.subject == EditSubject::AdminPassword ? u"password"_s
+                                                                                    : QString();
 }
 
 /// Returns the name of the XML element or attribute that `edit` writes. For another kind of file,
@@ -288,11 +303,15 @@ QString keptNameOf(const FileEditRules &file, const EditOp &edit)
 }
 
 /// Returns keep.sh with its table, or an empty string if the node keeps no secret.
-QString keptValuesShellPart(const ProductProfile &profile, const NodeChanges &changes)
+QString keptValuesShellPart(const ProductProfile &profile, const NodeChanges &changes,
+                            bool usesVault)
 {
     QMap<QString, QStringList> namesBySecretAndPath;
     for (const FileEditRules &file : profile.files) {
         for (const EditRule &rule : file.edits) {
+            // With Secure Vault, the node only compares the secrets, for which one place is enough.
+            if (usesVault && rule.op.id != kAdminPasswordRuleId)
+                continue;
             if (const QString secret = keptSecretOf(rule.op, changes); !secret.isEmpty())
                 namesBySecretAndPath[secret + u' ' + file.path].append(keptNameOf(file, rule.op));
         }
@@ -307,7 +326,7 @@ QString keptValuesShellPart(const ProductProfile &profile, const NodeChanges &ch
     if (rows.isEmpty())
         return {};
     return u'\n' + shellAssignment("kept_values"_L1, rows.join(u'\n')) +
-           concatenateShellFiles(u"keep"_s);
+           shellFlagAssignment("uses_vault"_L1, usesVault) + concatenateShellFiles(u"keep"_s);
 }
 
 QString inspectionShellVariables(const ProductProfile &profile, const ClusterPlan &plan)
@@ -339,7 +358,8 @@ NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan,
 QByteArray NodeScripts::bundleScript(const NodePlan &node, const NodeChanges &changes) const
 {
     return script(node, changes,
-                  keptValuesShellPart(m_profile, changes) + installationParts(changes));
+                  keptValuesShellPart(m_profile, changes, m_plan.cluster.usesSecureVault) +
+                      installationParts(changes));
 }
 
 QByteArray NodeScripts::installationScript(const NodePlan &node, const NodeChanges &changes) const
@@ -395,20 +415,19 @@ QString NodeScripts::installationParts(const NodeChanges &changes) const
     const bool hasPlaceholders = m_passwords == BundlePasswords::Placeholders;
     QString text =
         u"\n# The files to install. Each line has a mode, the hashes before and after the installation, and a path.\n"_s +
-        shellAssignment("bundle_files"_L1,
-                        fileHashTableText(changes.files +
-                                          changes.unchangedFiles.value_or(QList<FileChange>()))) +
+        shellAssignment("bundle_files"_L1, fileHashTableText(filesToInstall(changes))) +
         u"# The plan, which is stored with the backup. It has no passwords.\n"_s +
         shellAssignment("stored_plan"_L1, m_storedPlan) +
         shellFlagAssignment("has_placeholders"_L1, hasPlaceholders) +
-        shellFlagAssignment("from_snapshot"_L1, changes.unchangedFiles.has_value()) +
+        shellFlagAssignment("from_snapshot"_L1, changes.startsFromSnapshot) +
         generateShellForEachFunction("each_with_passwords"_L1, "PATH LINES SHA256"_L1,
                                      fileHashesIgnoringPasswords(changes.files)) +
         concatenateShellFiles(u"install"_s);
     if (hasPlaceholders)
         text += concatenateShellFiles(u"passwords"_s);
-    if (changes.unchangedFiles)
-        text += secretMaskingShellVariables() + concatenateShellFiles(u"secrets keystore fill"_s);
+    if (changes.startsFromSnapshot)
+        text += shellAssignment("saved_files"_L1, changes.savedFilesToFillFrom.join(u'\n')) +
+                secretMaskingShellVariables() + concatenateShellFiles(u"secrets keystore fill"_s);
     return text;
 }
 
@@ -511,8 +530,7 @@ InputStream filesForNodeScript(const NodeChanges &changes)
     for (const FileChange &file : changes.files)
         parts += {QByteArray::number(file.after.size()) + '\n', file.after};
     // A file that need not change is sent without contents.
-    parts.append(
-        QByteArray("0\n").repeated(changes.unchangedFiles ? changes.unchangedFiles->size() : 0));
+    parts.append(QByteArray("0\n").repeated(filesToInstall(changes).size() - changes.files.size()));
     qint64 size = 0;
     for (const QByteArray &part : std::as_const(parts))
         size += part.size();

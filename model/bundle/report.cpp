@@ -6,7 +6,7 @@
 #include "drawing/services.h"
 #include "drawing/topologylayout.h"
 #include "drawing/topologysvg.h"
-#include "pack/backups.h"
+#include "node/nodefiles.h"
 #include "plan/databases.h"
 #include "plan/databaseservers.h"
 #include "support/languages.h"
@@ -97,24 +97,18 @@ QString externalServicesHtml(const ProductProfile *profile, const ClusterPlan &p
 }
 
 /// Returns the time of a backup in readable form. Its name has the form "20261122T101500Z-101".
-QString backupTimeText(const BackupSet &backup)
+QString backupTimeText(const Backup &backup)
 {
     const QDateTime time =
         QDateTime::fromString(backup.name.section(u'-', 0, 0), u"yyyyMMdd'T'HHmmss'Z'"_s);
     return time.isValid() ? time.toString(u"yyyy-MM-dd HH:mm 'UTC'"_s) : backup.name;
 }
 
-QString backupStateText(const BackupSet &backup)
+QString backupStateText(const Backup &backup)
 {
-    switch (backup.state) {
-    case BackupState::Applied:
-        return u"deployed"_s;
-    case BackupState::Restored:
+    if (backup.isRestored())
         return u"restored"_s;
-    case BackupState::Interrupted:
-        break;
-    }
-    return u"interrupted"_s;
+    return backup.isInterrupted ? u"interrupted"_s : u"deployed"_s;
 }
 
 const QString kReportStyleSheet =
@@ -157,8 +151,8 @@ QString deploymentHistoryHtml(const ClusterPlan &plan)
     for (const NodePlan &node : plan.nodes) {
         if (!QFileInfo(node.folderOnThisComputer()).isDir())
             continue;
-        for (const BackupSet &backup :
-             listBackups(node.folderOnThisComputer()).value_or(QList<BackupSet>())) {
+        for (const Backup &backup :
+             readBackups(*folderAsPack(node.folderOnThisComputer())).value_or(QList<Backup>())) {
             QStringList files;
             for (const BackupFileRecord &file : backup.files)
                 files.append(file.path.section(u'/', -1));

@@ -1,6 +1,5 @@
 #include "change/adminpassword.h"
 
-#include "document/secretvalues.h"
 #include "plan/secrets.h"
 #include "support/text.h"
 
@@ -12,8 +11,6 @@
 namespace das {
 
 namespace {
-
-const QString kAdminPasswordRuleId = u"admin.password"_s;
 
 /// Returns true if a client in the server signs in to localhost as the administrator, with a
 /// password that is not in Secure Vault. The arguments are the IDs of the client's settings.
@@ -63,20 +60,6 @@ Result<> checkAdminPasswordFormat(const QString &password)
     return fail(Text::tr("%1 must have 5 to 30 characters and no spaces; the server refuses to "
                          "sign in with any other password")
                     .arg(kAdminPasswordName));
-}
-
-bool setsAdminPassword(const FileChange &file)
-{
-    return std::ranges::find(file.changes, kAdminPasswordRuleId, &Change::editId) !=
-           file.changes.end();
-}
-
-bool replacesAdminPassword(const FileChange &file)
-{
-    // Check whether the old and the new user-mgt.xml differ only in passwords. This is false for a
-    // first deployment, which also changes the datasource.
-    return setsAdminPassword(file) && withPasswordsMasked(QString::fromUtf8(file.before)) ==
-                                          withPasswordsMasked(QString::fromUtf8(file.after));
 }
 
 QString adminPasswordChangeAdvice()

@@ -6,6 +6,8 @@
 
 #include <algorithm>
 
+#include <QFileInfo>
+
 namespace das {
 
 namespace {
@@ -141,10 +143,12 @@ bool isKeystoreEditApplicable(const EditOp &op, const QString &path, DocumentKin
     return root.value(op.location).exists && !(op.secret && root.value(secretAliasXPath).exists);
 }
 
-bool replacesOwnKey(const FileChange &file)
+bool replacesOwnKey(const NodeChanges &changes, const ProductProfile &profile)
 {
-    if (!file.path.endsWith("/wso2carbon.jks"_L1))
+    const FileChange *keystore = changes.findFile(deployedKeystorePaths(profile).first());
+    if (keystore == nullptr)
         return false;
+    const FileChange &file = *keystore;
     const std::optional<ServerCertificate> before =
         inspectKeystoreCached(file.before, {}).certificate;
     const std::optional<ServerCertificate> after =
@@ -154,6 +158,34 @@ bool replacesOwnKey(const FileChange &file)
     return !before->isWso2Default && (!after || after->publicKey != before->publicKey);
 }
 
+bool isKeystoreInstalled(const ProductProfile &profile, const PackSource &pack,
+                         const QByteArray &keystore)
+{
+    const QByteArray installed = bytesOrEmpty(pack, deployedKeystorePaths(profile).first());
+    return !installed.isEmpty() && isSameKeystore(installed, keystore);
+}
+
+QString reasonToKeepKey(const ProductProfile &profile, const ClusterPlan &plan,
+                        const NodeFiles &node)
+{
+    if (!hasDeployedKeystore(node.backups()))
+        return {};
+    if (!hasKeystoreFile(plan))
+        return Text::tr("The plan has no keystore, so the nodes keep their key.");
+    if (!QFileInfo::exists(plan.security.keystore))
+        return Text::tr("The keystore is not on this computer, so the nodes keep their key.");
+    PackFiles files(node.current(), profile);
+    const std::optional<ServerCertificate> installed =
+        inspectInstalledKeystore(node.current(), profile, files).inspection.certificate;
+    const std::optional<ServerCertificate> planned =
+        inspectKeystoreFile(plan.security.keystore, {}).certificate;
+    return installed && planned && installed->publicKey == planned->publicKey &&
+                   installed->expiryTime > planned->expiryTime
+               ? Text::tr("The nodes keep their certificate, which is newer than the one in the "
+                          "plan's keystore.")
+               : QString();
+}
+
 Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
                           const ClusterKey &key, const Secrets &secrets, NodeChanges &changes)
 {
@@ -161,18 +193,18 @@ Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
     const Result<std::optional<PackFile>> installed = pack.read(path);
     if (!installed)
         return tl::unexpected(installed.error());
-    const bool isKeystoreInstalled = *installed && isSameKeystore((*installed)->bytes, key.bytes);
-    if (!isKeystoreInstalled && !secrets.contains(kKeystorePasswordName))
+    const bool isInstalled = isKeystoreInstalled(profile, pack, key.bytes);
+    if (!isInstalled && !secrets.contains(kKeystorePasswordName))
         changes.refusalReason =
             Text::tr("%1 is missing; use --secrets FILE").arg(kKeystorePasswordName);
-    else if (!isKeystoreInstalled && !key.inspection.certificate)
+    else if (!isInstalled && !key.inspection.certificate)
         changes.refusalReason = Text::tr("A keystore in the PKCS12 format cannot be read without "
                                          "its password; convert it with `das-setup keys`");
     if (!key.inspection.certificate)
         return {};
     changes.certificatePem = key.inspection.certificate->toPem();
     PackFiles files(pack, profile);
-    if (!isKeystoreInstalled) {
+    if (!isInstalled) {
         if (Result<> vaultKeyCheck =
                 checkVaultKeyIsUnchanged(profile, pack, files, *key.inspection.certificate);
             !vaultKeyCheck)

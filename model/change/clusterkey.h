@@ -6,6 +6,7 @@
 /// resources/profiles/parts/keystore.xml.
 
 #include "change/nodechanges.h"
+#include "node/nodefiles.h"
 #include "pack/keystoreinspection.h"
 #include "profile/templatevariables.h"
 
@@ -37,10 +38,19 @@ QStringList deployedKeystorePaths(const ProductProfile &profile);
 bool isKeystoreEditApplicable(const EditOp &op, const QString &path, DocumentKind kind,
                               PackFiles &files);
 
-/// Returns true if `file` replaces a keystore by one with another key, unless the replaced key is
-/// WSO2's default. A renewed certificate has the same key. A PKCS #12 file cannot be read, so it
+/// Returns true if `changes` replace the keystore by one with another key, unless the replaced key
+/// is WSO2's default. A renewed certificate has the same key. A PKCS #12 file cannot be read, so it
 /// counts as having another key.
-bool replacesOwnKey(const FileChange &file);
+bool replacesOwnKey(const NodeChanges &changes, const ProductProfile &profile);
+
+/// Returns true if `pack` has the keystore with the contents `keystore`.
+bool isKeystoreInstalled(const ProductProfile &profile, const PackSource &pack,
+                         const QByteArray &keystore);
+
+/// Returns a translated sentence that says why `node` keeps the key that a deployment has given it,
+/// or an empty string if it gets the plan's keystore.
+QString reasonToKeepKey(const ProductProfile &profile, const ClusterPlan &plan,
+                        const NodeFiles &node);
 
 /// Adds the keystore and the truststore to `changes`, unless the node has them already.
 ///

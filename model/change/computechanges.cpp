@@ -3,13 +3,10 @@
 #include "change/adminpassword.h"
 #include "change/cipheraliases.h"
 #include "change/leftbehind.h"
-#include "change/peerfiles.h"
 #include "document/secretvalues.h"
 #include "pack/home.h"
 #include "pack/jars.h"
 #include "pack/packfiles.h"
-#include "pack/packinspection.h"
-#include "pack/snapshot.h"
 #include "plan/databases.h"
 #include "profile/startline.h"
 #include "support/fileio.h"
@@ -45,9 +42,6 @@ QString missingFileNote(const FileEdits &file, bool startCommandReplacesFile)
     return Text::tr("%1 is missing from the product pack; set on the node: %2")
         .arg(file.path, settingAssignments.join(u", "_s));
 }
-
-/// The permissions of a file that contains a secret. Only its owner, who runs the server, reads it.
-constexpr int kOwnerOnlyMode = 0600;
 
 /// Returns true if `jarPath` is a JDBC driver that DAS Setup has downloaded, and the node already
 /// has some version of that driver. With two versions, it would be undefined which one the server
@@ -151,28 +145,37 @@ Result<> checkAdminPassword(const TemplateVariables &templateVariables,
     return {};
 }
 
-/// Fails if the plan changes a database's user or server, but no password was entered for it.
-/// Any change of a JDBC URL that contains a password also requires a new password.
-Result<> checkDatabasePasswords(const TemplateVariables &templateVariables,
-                                const InstalledSettings &installedSettings)
+/// Returns the keys of the databases whose user or server the plan changes, and for which no
+/// password is written. Any change of a JDBC URL that contains a password needs a password too.
+QStringList databasesLackingPassword(const TemplateVariables &templateVariables,
+                                     const InstalledSettings &installedSettings)
 {
-    for (const auto &[databaseKey, datasource] :
+    QStringList keys;
+    for (const auto &[key, datasource] :
          installedSettings.datasourcesByDatabaseKey.asKeyValueRange()) {
-        const QString url = templateVariables.texts.value(databaseKey + u".url"_s);
-        if (templateVariables.satisfies(u"%1.isPlanned !%1.hasPassword"_s.arg(databaseKey)) &&
+        const QString url = templateVariables.texts.value(key + u".url"_s);
+        if (templateVariables.satisfies(u"%1.isPlanned !%1.hasPassword"_s.arg(key)) &&
             datasource.variable.isEmpty() &&
-            (datasource.user != templateVariables.texts.value(databaseKey + u".user"_s) ||
+            (datasource.user != templateVariables.texts.value(key + u".user"_s) ||
              !isSameServer(datasource.url, url) ||
              (url != datasource.url &&
               readJdbcUrl(datasource.url).value_or(DatabaseUrl()).urlContainedPassword)))
-            return failAtPlanSetting(
-                planKeyForPassword(databasePasswordName(databaseKey)),
-                {Text::tr("%1 is missing (the password of %2). Enter it on the Databases page, or "
-                          "use --secrets FILE")
-                     .arg(databasePasswordName(databaseKey),
-                          templateVariables.texts.value(databaseKey + u".user"_s))});
+            keys.append(key);
     }
-    return {};
+    return keys;
+}
+
+Result<> checkDatabasePasswords(const TemplateVariables &templateVariables,
+                                const InstalledSettings &installedSettings)
+{
+    const QString key = databasesLackingPassword(templateVariables, installedSettings).value(0);
+    if (key.isEmpty())
+        return {};
+    return failAtPlanSetting(
+        planKeyForPassword(databasePasswordName(key)),
+        {Text::tr("%1 is missing (the password of %2). Enter it on the Databases page, or "
+                  "use --secrets FILE")
+             .arg(databasePasswordName(key), templateVariables.texts.value(key + u".user"_s))});
 }
 
 /// Fails if two databases share one datasource on the node, but have different URLs, users or
@@ -206,48 +209,6 @@ Result<> checkNoDatasourceConflicts(const TemplateVariables &templateVariables,
     return {};
 }
 
-/// Returns the name of a password that the changes need but the user did not provide, or an empty
-/// string if nothing is missing.
-QString findMissingPasswordName(const TemplateVariables &templateVariables,
-                                const InstalledSettings &installedSettings, const Secrets &secrets,
-                                const NodeChanges &changes)
-{
-    for (const QString &databaseKey : installedSettings.datasourcesByDatabaseKey.keys()) {
-        if (!secrets.contains(kDatabasePasswordName) &&
-            templateVariables.satisfies(u"%1.isPlanned %1.hasPassword"_s.arg(databaseKey)) &&
-            templateVariables.texts.value(databaseKey + u".plainPassword"_s).isEmpty())
-            return kDatabasePasswordName;
-    }
-    const auto changesSvnSignIn = [](const FileChange &file) {
-        return std::ranges::any_of(file.changes, [](const Change &change) {
-            return change.editId == "sync.enabled"_L1 || change.editId == "sync.url"_L1 ||
-                   change.editId == "sync.user"_L1;
-        });
-    };
-    return templateVariables.satisfies(u"sync.isSvn !svn.hasPassword"_s) &&
-                   std::ranges::any_of(changes.files, changesSvnSignIn)
-               ? QString(kSvnPasswordName)
-               : QString();
-}
-
-/// Marks `changes` as not deployable if a changed file needs a password that the node cannot
-/// supply. Also removes the changed files from `changes.unchangedFiles`.
-///
-/// In a downloaded copy of a node's configuration, each password is replaced by a placeholder.
-/// During a deployment, the node fills in the real passwords from its own version of the same file.
-/// So the node cannot fill in a placeholder that is new to a file.
-void rejectUnresolvablePasswordPlaceholders(NodeChanges &changes)
-{
-    for (const FileChange &file : std::as_const(changes.files)) {
-        changes.unchangedFiles->removeIf(
-            [&file](const FileChange &candidate) { return candidate.path == file.path; });
-        if (!secretPlaceholdersIn(file.before).contains(secretPlaceholdersIn(file.after)))
-            changes.refusalReason = Text::tr("%1: %2 needs passwords that its snapshot lacks; run "
-                                             "`das-setup deploy --local` on the node")
-                                        .arg(changes.nodeId, file.path);
-    }
-}
-
 } // namespace
 
 int NodeChangeCalculator::CachedConfigFile::permissionsAfter(const FileEdits &edits)
@@ -260,48 +221,55 @@ int NodeChangeCalculator::CachedConfigFile::permissionsAfter(const FileEdits &ed
 }
 
 NodeChangeCalculator::NodeChangeCalculator(const ProductProfile &profile, const ClusterPlan &plan,
-                                           const Secrets &secrets)
+                                           const PackSource &pack, const FileOrigin &origin)
     : m_profile(profile),
       m_plan(plan),
-      m_secrets(secrets)
+      m_pack(pack),
+      m_origin(origin)
 {
 }
 
-void NodeChangeCalculator::setPack(const PackSource &pack)
+Result<QStringList> NodeChangeCalculator::neededPasswordNames(const NodePlan &node)
 {
-    m_pack = &pack;
-    m_templateVariableBuilder.reset();
-    m_installedSettings.reset();
-    m_fileCacheByPath.clear();
-    m_jarsToCopy.reset();
-    m_keystoreChanges.reset();
-    m_isKeystoreEditApplicableById.clear();
-}
-
-Result<NodeChanges> NodeChangeCalculator::changesFor(const NodePlan &node)
-{
-    for (const auto &[name, password] : m_secrets.asKeyValueRange()) {
-        if (name == kAdminPasswordName)
-            continue; // checkAdminPassword() validates this password, but only if it is written.
-        if (const Result<> validationResult = checkPasswordCharacters(password, name);
-            !validationResult)
-            return failAtPlanSetting(planKeyForPassword(name), validationResult.error());
+    if (const Result<> readResult = readInstalledSettings(); !readResult)
+        return tl::unexpected(readResult.error());
+    const TemplateVariables variables = m_builderWithoutSecrets->forNode(node);
+    const QStringList lackingKeys = databasesLackingPassword(variables, *m_installedSettings);
+    QStringList names;
+    for (const QString &key : m_installedSettings->datasourcesByDatabaseKey.keys()) {
+        // Without any secrets, a password is written only to erase that of the previous user.
+        if (lackingKeys.contains(key) ||
+            variables.satisfies(u"%1.isPlanned %1.hasPassword"_s.arg(key)))
+            names.append(databasePasswordName(key));
     }
-    const bool keepsMembershipSettings = m_plan.cluster.membership == Membership::KeepExisting;
-    if ((keepsMembershipSettings || !node.templateNodeId.isEmpty()) &&
-        PackFiles(*m_pack, m_profile).editedFiles().isEmpty() &&
-        (!node.templateNodeId.isEmpty() ||
-         hasEditedSettings(node.folderOnThisComputer(), m_profile)))
-        return changesFromTemplateNode(m_profile, m_plan, node, m_secrets, *m_pack);
-    return applyEdits(node).map([&](NodeChanges changes) {
-        if (keepsMembershipSettings && !m_installedSettings->isClusterMembershipConfigured)
-            changes.refusalReason =
-                Text::tr(
-                    "%1 would not join: the plan keeps the membership settings of axis2.xml, which "
-                    "the original file lacks. Choose the node whose settings it takes (\"like\")")
-                    .arg(node.id);
-        return changes;
-    });
+    if (const DeploymentSyncPlan &sync = m_plan.deploymentSync;
+        sync.kind == DeploymentSyncKind::Svn &&
+        !(m_subversionAccount && m_subversionAccount->mayBe(sync.url, sync.user)))
+        names.append(kSvnPasswordName);
+    if (m_plan.security.hasCustomAdminPassword && !m_hasOwnAdminPassword)
+        names.append(kAdminPasswordName);
+    if (hasKeystoreFile(m_plan) && !m_origin.keepsKey &&
+        !isKeystoreInstalled(m_profile, m_pack,
+                             readRegularFile(m_plan.security.keystore).value_or(QByteArray())))
+        names.append(kKeystorePasswordName);
+    return names;
+}
+
+Result<NodeChanges> NodeChangeCalculator::changesFor(const NodePlan &node, const Secrets &secrets)
+{
+    return readInstalledSettings()
+        .and_then([&] { return setSecrets(secrets); })
+        .and_then([&] { return applyEdits(node); })
+        .map([&](NodeChanges changes) {
+            if (m_plan.cluster.membership == Membership::KeepExisting &&
+                !m_installedSettings->isClusterMembershipConfigured)
+                changes.refusalReason = Text::tr("%1 would not join: the plan keeps the membership "
+                                                 "settings of axis2.xml, which "
+                                                 "the original file lacks. Choose the node whose "
+                                                 "settings it takes (\"like\")")
+                                            .arg(node.id);
+            return changes;
+        });
 }
 
 /// Reads the settings that the pack already has, unless an earlier call has done so.
@@ -309,21 +277,42 @@ Result<> NodeChangeCalculator::readInstalledSettings()
 {
     if (m_installedSettings)
         return {};
-    PackFiles files(*m_pack, m_profile);
+    PackFiles files(m_pack, m_profile);
     const Home home = readHome(files, m_profile);
     if (files.error())
         return tl::unexpected(*files.error());
     m_installedSettings = home.names;
-    if (m_secrets.contains(kAdminPasswordName))
-        m_installedSettings->administrator = readAdministrator(files, m_profile, m_plan);
+    m_installedSettings->isManaged = m_origin.isManaged;
+    m_installedSettings->isCopyOfPeer = m_origin.isCopyOfPeer;
+    m_installedSettings->administrator = readAdministrator(files, m_profile, m_plan);
+    m_installedSettings->administrator.belongsToExistingCluster &= !m_origin.isManaged;
+    m_hasOwnAdminPassword = customAdminPassword(files).has_value();
+    m_subversionAccount = readSubversionAccount(files);
+    m_builderWithoutSecrets.emplace(m_profile, m_plan, m_noSecrets, *m_installedSettings);
+    return {};
+}
+
+/// Checks `secrets`, and discards the cached work that depends on other ones.
+Result<> NodeChangeCalculator::setSecrets(const Secrets &secrets)
+{
+    if (m_templateVariableBuilder && secrets == m_secrets)
+        return {};
+    for (const auto &[name, password] : secrets.asKeyValueRange()) {
+        if (name == kAdminPasswordName)
+            continue; // checkAdminPassword() validates this password, but only if it is written.
+        if (const Result<> validationResult = checkPasswordCharacters(password, name);
+            !validationResult)
+            return failAtPlanSetting(planKeyForPassword(name), validationResult.error());
+    }
+    m_secrets = secrets;
+    m_clusterKey.reset();
+    m_keystoreChanges.reset();
     m_templateVariableBuilder.emplace(m_profile, m_plan, m_secrets, *m_installedSettings);
     return {};
 }
 
 Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
 {
-    if (const Result<> readResult = readInstalledSettings(); !readResult)
-        return tl::unexpected(readResult.error());
     TemplateVariables templateVariables = m_templateVariableBuilder->forNode(node);
     if (const Result<> validationResult =
             checkDatabasePasswords(templateVariables, *m_installedSettings)
@@ -338,18 +327,15 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
     const QStringList roleSystemProperties = javaPropertiesForRoles(m_profile, node.roles);
     NodeChanges changes;
     changes.nodeId = node.id;
-    if (dynamic_cast<const Snapshot *>(m_pack) != nullptr)
-        changes.unchangedFiles.emplace();
+    changes.isNew = m_origin.isNew;
     for (const FileEdits &file : applicableEdits(templateVariables)) {
         if (const Result<> applyResult = applyEditsToFile(file, roleSystemProperties, changes);
             !applyResult)
             return tl::unexpected(applyResult.error());
     }
-    replaceFormerHostNames(m_profile, m_plan, node, *m_pack, *m_installedSettings, changes);
-    changes.notes +=
-        staleSettingNotes(m_profile, *m_pack, templateVariables, *m_installedSettings, changes);
+    replaceFormerHostNames(m_profile, m_plan, node, m_pack, *m_installedSettings, changes);
     if (!m_jarsToCopy) {
-        Result<QList<FileChange>> jarChanges = jarsToCopy(m_profile, templateVariables, *m_pack);
+        Result<QList<FileChange>> jarChanges = jarsToCopy(m_profile, templateVariables, m_pack);
         if (!jarChanges)
             return tl::unexpected(jarChanges.error());
         m_jarsToCopy = std::move(*jarChanges);
@@ -358,18 +344,16 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
     if (const Result<> addResult = addKeystoreChanges(changes); !addResult)
         return tl::unexpected(addResult.error());
     if (m_plan.cluster.usesSecureVault && m_installedSettings->areVaultPasswordsEncrypted) {
-        addPlainTextSecretsNote(m_profile, *m_pack, changes);
+        addPlainTextSecretsNote(m_profile, m_pack, changes);
     } else if (m_plan.cluster.usesSecureVault) {
-        if (const Result<> vaultResult = addPasswordsToVault(m_profile, *m_pack, changes);
+        if (const Result<> vaultResult = addPasswordsToVault(m_profile, m_pack, changes);
             !vaultResult)
             return tl::unexpected(vaultResult.error());
     }
-    if (const QString name =
-            findMissingPasswordName(templateVariables, *m_installedSettings, m_secrets, changes);
-        !name.isEmpty())
-        changes.refusalReason = Text::tr("%1 is missing; use --secrets FILE").arg(name);
-    if (changes.unchangedFiles)
-        rejectUnresolvablePasswordPlaceholders(changes);
+    if (!m_origin.isNew && !changes.files.isEmpty())
+        changes.effects = compareSettings(m_profile, m_pack, withChanges(m_pack, changes.files));
+    changes.notes +=
+        staleSettingNotes(m_profile, m_pack, templateVariables, *m_installedSettings, changes);
     return changes;
 }
 
@@ -377,7 +361,7 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
 /// of the keystore settings.
 Result<> NodeChangeCalculator::prepareKeystoreEdits(TemplateVariables &templateVariables)
 {
-    if (!hasKeystoreFile(m_plan))
+    if (!hasKeystoreFile(m_plan) || m_origin.keepsKey)
         return {};
     if (!m_clusterKey) {
         Result<ClusterKey> key = readClusterKey(m_plan, m_secrets);
@@ -396,18 +380,19 @@ Result<> NodeChangeCalculator::prepareKeystoreEdits(TemplateVariables &templateV
 /// node's files do not contain are left out.
 QList<FileEdits> NodeChangeCalculator::applicableEdits(const TemplateVariables &templateVariables)
 {
-    PackFiles installedFiles(*m_pack, m_profile);
+    PackFiles installedFiles(m_pack, m_profile);
     QList<FileEdits> applicableFileEdits;
     for (FileEdits &file : collectEditsPerFile(m_profile, templateVariables)) {
         const qsizetype removedEditCount = file.ops.removeIf([&](const EditOp &op) {
-            if (!op.id.startsWith("keys."_L1))
+            if (op.subject != EditSubject::Key)
                 return false;
             if (!m_isKeystoreEditApplicableById.contains(op.id))
                 m_isKeystoreEditApplicableById.insert(
                     op.id, isKeystoreEditApplicable(op, file.path, file.kind, installedFiles));
             return !m_isKeystoreEditApplicableById.value(op.id);
         });
-        if (removedEditCount == 0 || !file.ops.isEmpty())
+        if ((removedEditCount == 0 || !file.ops.isEmpty()) &&
+            !m_origin.unknownPaths.contains(file.path))
             applicableFileEdits.append(std::move(file));
     }
     return applicableFileEdits;
@@ -422,7 +407,7 @@ Result<> NodeChangeCalculator::addKeystoreChanges(NodeChanges &changes)
     if (!m_keystoreChanges) {
         NodeChanges keystoreChanges;
         if (Result<> addResult =
-                addKeystoreFiles(m_profile, *m_pack, *m_clusterKey, m_secrets, keystoreChanges);
+                addKeystoreFiles(m_profile, m_pack, *m_clusterKey, m_secrets, keystoreChanges);
             !addResult)
             return addResult;
         m_keystoreChanges = std::move(keystoreChanges);
@@ -453,16 +438,13 @@ Result<> NodeChangeCalculator::applyEditsToFile(const FileEdits &file,
     const Result<FileEditResult> editResult = cachedFile.editor->apply(file.ops);
     if (!editResult) {
         Error error = editResult.error();
-        error.file = m_pack->describe(file.path); // Not every editor names the file.
+        error.file = m_pack.describe(file.path); // Not every editor names the file.
         return tl::unexpected(error);
     }
     if (editResult->bytes != cachedFile.originalFile.bytes)
         nodeChanges.files.append({file.path, cachedFile.originalFile.bytes, editResult->bytes,
                                   cachedFile.permissionsAfter(file), cachedFile.isNew, false,
                                   editResult->changes});
-    else if (nodeChanges.unchangedFiles)
-        nodeChanges.unchangedFiles->append(
-            {file.path, editResult->bytes, editResult->bytes, 0644, false, false, {}});
     if (editResult->skippedEncryptedPasswordCount > 0)
         nodeChanges.notes.append(
             Text::tr("%1 contains %2 encrypted passwords, which are not changed. To "
@@ -478,10 +460,10 @@ NodeChangeCalculator::loadFile(const FileEdits &file)
     if (const auto cacheEntry = m_fileCacheByPath.find(file.path);
         cacheEntry != m_fileCacheByPath.end())
         return &*cacheEntry;
-    const Result<std::optional<PackFile>> readResult = m_pack->read(file.path);
+    const Result<std::optional<PackFile>> readResult = m_pack.read(file.path);
     if (!readResult)
         return tl::unexpected(readResult.error());
-    const QString name = m_pack->describe(file.path);
+    const QString name = m_pack.describe(file.path);
     const bool isFileMissing = !readResult->has_value();
     if (isFileMissing && !file.isCreatedIfMissing) {
         if (!file.optional)
@@ -498,11 +480,9 @@ NodeChangeCalculator::loadFile(const FileEdits &file)
 
 Result<NodeChanges> computeChanges(const ProductProfile &profile, const ClusterPlan &plan,
                                    const NodePlan &node, const Secrets &secrets,
-                                   const PackSource &pack)
+                                   const PackSource &pack, const FileOrigin &origin)
 {
-    NodeChangeCalculator changes(profile, plan, secrets);
-    changes.setPack(pack);
-    return changes.changesFor(node);
+    return NodeChangeCalculator(profile, plan, pack, origin).changesFor(node, secrets);
 }
 
 QList<NodeChanges> predictStartScriptChanges(const ProductProfile &profile, const ClusterPlan &plan)

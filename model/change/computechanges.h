@@ -9,6 +9,7 @@
 #include "change/fileeditor.h"
 #include "change/fileedits.h"
 #include "change/nodechanges.h"
+#include "change/settingeffects.h"
 #include "pack/packsource.h"
 #include "plan/secrets.h"
 #include "profile/templatevariables.h"
@@ -20,29 +21,35 @@
 
 namespace das {
 
-/// Computes the file changes for the nodes of a plan, and caches the work that nodes have in
-/// common. Use one instance for all nodes, from one thread. The constructor's arguments must
-/// outlive the instance.
+/// What the files that a NodeChangeCalculator edits do not show themselves.
+struct FileOrigin {
+    bool isNew = false;            ///< See NodeChanges::isNew. The settings are then not compared.
+    bool isManaged = false;        ///< See InstalledSettings::isManaged.
+    bool isCopyOfPeer = false;     ///< See InstalledSettings::isCopyOfPeer.
+    bool keepsKey = false;         ///< True if the plan's keystore is not installed.
+    QStringList unknownPaths = {}; ///< The files that are only assumed, and are not edited.
+};
+
+/// Applies a plan to one set of files, such as the product pack, and caches the work that the nodes
+/// have in common. Use an instance from one thread. The constructor's arguments must outlive it.
 class NodeChangeCalculator {
 public:
     NodeChangeCalculator(const ProductProfile &profile, const ClusterPlan &plan,
-                         const Secrets &secrets);
+                         const PackSource &pack, const FileOrigin &origin = {});
     Q_DISABLE_COPY_MOVE(NodeChangeCalculator)
 
-    const ProductProfile &profile() const { return m_profile; }
-    const ClusterPlan &plan() const { return m_plan; }
-
-    /// Sets the zip file or installation folder from which changesFor() reads the current files.
-    /// `pack` must stay alive while changesFor() is used. Each call discards the cached work.
-    void setPack(const PackSource &pack);
+    /// Returns the names of the passwords without which the files cannot get the values of `node`.
+    /// A database is represented by its own name, such as "databases.users.password", even if it
+    /// uses the password of its connection. Fails if a file cannot be read.
+    Result<QStringList> neededPasswordNames(const NodePlan &node);
 
     /// Applies the product profile's edit rules to the configuration files of `node`, and returns
-    /// the files that change.
+    /// the files that change. A password that `secrets` lacks stays as it is.
     ///
     /// Fails if a required file is missing or unreadable, if an edit cannot be applied, if a
     /// password is missing or unsupported, if the plan's keystore is unusable, or if the Secure
     /// Vault configuration is inconsistent.
-    Result<NodeChanges> changesFor(const NodePlan &node);
+    Result<NodeChanges> changesFor(const NodePlan &node, const Secrets &secrets);
 
 private:
     /// A cached original configuration file and the object that edits it. `editor` is empty if the
@@ -60,6 +67,7 @@ private:
     };
 
     Result<> readInstalledSettings();
+    Result<> setSecrets(const Secrets &secrets);
     Result<NodeChanges> applyEdits(const NodePlan &node);
     Result<> prepareKeystoreEdits(TemplateVariables &templateVariables);
     QList<FileEdits> applicableEdits(const TemplateVariables &templateVariables);
@@ -70,17 +78,21 @@ private:
 
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
-    const Secrets &m_secrets;
-    const PackSource *m_pack = nullptr;
+    const PackSource &m_pack;
+    FileOrigin m_origin;
+    Secrets m_secrets;
+    const Secrets m_noSecrets;
     /// The settings found in the existing configuration files, such as the datasource names.
     std::optional<InstalledSettings> m_installedSettings;
+    bool m_hasOwnAdminPassword = false;
+    std::optional<Account> m_subversionAccount;
     std::optional<TemplateVariableBuilder> m_templateVariableBuilder;
+    std::optional<TemplateVariableBuilder> m_builderWithoutSecrets;
     QMap<QString, CachedConfigFile> m_fileCacheByPath;
     /// The jars to copy. They are read only once, because every node gets the same jars.
     std::optional<QList<FileChange>> m_jarsToCopy;
     std::optional<ClusterKey> m_clusterKey; ///< Caches the plan's keystore after its first use.
-    /// Caches the changes to the keystore and the truststore. They are the same for all nodes whose
-    /// files are read from the zip or folder that was passed to setPack().
+    /// Caches the changes to the keystore and the truststore, which are the same for all nodes.
     std::optional<NodeChanges> m_keystoreChanges;
     /// Caches the results of isKeystoreEditApplicable(), keyed by the ID of the edit rule.
     QMap<QString, bool> m_isKeystoreEditApplicableById;
@@ -90,7 +102,7 @@ private:
 /// NodeChangeCalculator::changesFor().
 Result<NodeChanges> computeChanges(const ProductProfile &profile, const ClusterPlan &plan,
                                    const NodePlan &node, const Secrets &secrets,
-                                   const PackSource &pack);
+                                   const PackSource &pack, const FileOrigin &origin = {});
 
 /// Predicts for each node whether a deployment will write its roles into its start script, without
 /// reading any file. Each returned NodeChanges has only its members `nodeId` and

@@ -58,6 +58,13 @@ qsizetype offsetAfterEdits(qsizetype offset, const QList<TextEdit> &edits)
 
 } // namespace
 
+EditOp withoutValue(EditOp op)
+{
+    op.value.clear();
+    op.items.clear();
+    return op;
+}
+
 FileEditor::FileEditor(DocumentKind kind, const SourceText &originalText)
     : m_documentKind(kind),
       m_fileAfterEachEdit{{originalText, {}, 0}}
@@ -114,9 +121,14 @@ Result<FileEditor::PartlyEditedFile> FileEditor::applyEdit(PartlyEditedFile stat
         state.skippedEncryptedPasswordCount += keepsEncryptedPassword ? 1 : 0;
         return state;
     }
-    Change change{
-        op.id,     0,        {}, displayedNewValue(op, *edits), translateProfileText(op.reason),
-        op.secret, op.effect};
+    Change change{op.id,
+                  0,
+                  {},
+                  displayedNewValue(op, *edits),
+                  translateProfileText(op.reason),
+                  op.secret,
+                  op.effect,
+                  withoutValue(op)};
     if (const Result<QString> oldValue = currentValue(m_documentKind, state.source, op);
         oldValue && !oldValue->isEmpty())
         change.before = op.secret ? kMaskedPassword : withPasswordsMasked(*oldValue);

@@ -16,6 +16,9 @@ struct FileEditResult {
     int skippedEncryptedPasswordCount = 0;
 };
 
+/// Returns `op` as Change::edit has it, so that no password is passed on.
+EditOp withoutValue(EditOp op);
+
 /// Produces each node's version of one configuration file by editing the original file. Caches
 /// intermediate results, because most edits are the same for all nodes.
 class FileEditor {

@@ -23,11 +23,4 @@ struct FileEdits {
 QList<FileEdits> collectEditsPerFile(const ProductProfile &profile,
                                      const TemplateVariables &templateVariables);
 
-/// Returns the paths of a node's files that still have all the values which the plan `before` sets,
-/// and which the plan `after` no longer sets. `files` are the node's current files. The result is
-/// empty unless both plans have the node.
-QStringList filesThatKeepWithdrawnSettings(const ProductProfile &profile, const ClusterPlan &before,
-                                           const ClusterPlan &after, const QString &nodeId,
-                                           const PackSource &files);
-
 } // namespace das

@@ -1,6 +1,8 @@
 #include "change/leftbehind.h"
 
 #include "change/peerfiles.h"
+#include "change/settingeffects.h"
+#include "pack/home.h"
 #include "plan/planjson.h"
 #include "profile/purging.h"
 #include "support/text.h"
@@ -28,6 +30,17 @@ QList<DatasourceInfo> datasourcesChangedByPlan(const TemplateVariables &template
             affectedDatasources.append(datasource);
     }
     return affectedDatasources;
+}
+
+/// Returns the URL, the user and the password of the datasource `name` in `pack`.
+QStringList connectionValues(const ProductProfile &profile, const PackSource &pack,
+                             const QString &name)
+{
+    PackFiles files(pack, profile);
+    const Home home = readHome(files, profile);
+    const InstalledDatasource *source = home.findDatasource(&DatasourceInfo::name, name);
+    return source == nullptr ? QStringList()
+                             : QStringList{source->url, source->user, source->password.text};
 }
 
 /// Returns the datasources that the user may have to update by hand after the deployment:
@@ -188,14 +201,18 @@ QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &p
                               const InstalledSettings &installedSettings,
                               const NodeChanges &changes)
 {
-    const bool isPasswordChanged = std::ranges::any_of(changes.files, [](const FileChange &file) {
-        return file.path.endsWith("-datasources.xml"_L1) &&
-               std::ranges::any_of(file.changes, &Change::secret);
-    });
+    const bool isPasswordChanged =
+        changes.effects.changedPasswordNames.contains(kDatabasePasswordName);
     QStringList notes = notesAboutKeptSettings(profile, templateVariables, installedSettings) +
                         notesAboutMissingSparkSettings(profile, templateVariables);
-    for (const DatasourceInfo &datasource :
-         datasourcesToUpdateManually(templateVariables, installedSettings, isPasswordChanged))
+    QList<DatasourceInfo> staleDatasources =
+        datasourcesToUpdateManually(templateVariables, installedSettings, isPasswordChanged);
+    // The plan also edits some datasources that belong to no database, such as that of the index.
+    staleDatasources.removeIf([&](const DatasourceInfo &datasource) {
+        return connectionValues(profile, pack, datasource.name) !=
+               connectionValues(profile, withChanges(pack, changes.files), datasource.name);
+    });
+    for (const DatasourceInfo &datasource : std::as_const(staleDatasources))
         notes.append(
             Text::tr(
                 "The datasource %1 in %2 is not changed; enter a new address or password there too")

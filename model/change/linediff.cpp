@@ -1,9 +1,8 @@
 #include "change/linediff.h"
 
 #include "document/secretvalues.h"
+#include "pack/snapshot.h"
 
-#include <QRegularExpression>
-#include <QSet>
 #include <QStringDecoder>
 
 #include <dtl/dtl.hpp>
@@ -304,51 +303,21 @@ FileDiff computeDiffHunks(const FileChange &file, PasswordVisibility passwordVis
     return diff;
 }
 
-/// The lines that differ between a file and another version of it.
-struct ChangedLines {
-    QSet<int> removedNumbers; ///< The 1-based numbers of the file's lines that the version lacks.
-    QSet<QString> addedTexts; ///< The lines that only the version has, without their indentation.
-};
-
-ChangedLines changedLines(const DecodedFile &file, const DecodedFile &version)
-{
-    ChangedLines changed;
-    for (const ComparedLine &line : comparedLines(file, version)) {
-        if (line.kind == LineKind::Removed)
-            changed.removedNumbers.insert(line.before);
-        else if (line.kind == LineKind::Added)
-            changed.addedTexts.insert(version.lines[size_t(line.after) - 1].trimmed().toString());
-    }
-    changed.addedTexts.remove(QString());
-    return changed;
-}
-
 } // namespace
 
-bool overwritesEdit(const FileChange &file, const QByteArray &deployed)
-{
-    const DecodedFile current(file.before);
-    const ChangedLines reverseOfEdit = changedLines(current, DecodedFile(deployed));
-    const ChangedLines change = changedLines(current, DecodedFile(file.after));
-    return change.removedNumbers.intersects(reverseOfEdit.removedNumbers) ||
-           change.addedTexts.intersects(reverseOfEdit.addedTexts);
-}
-
 FileDiff unifiedDiff(const QString &nodeId, const FileChange &file,
-                     PasswordVisibility passwordVisibility, const DiffPathPrefixes &pathPrefixes)
+                     PasswordVisibility passwordVisibility)
 {
     if (file.before == file.after)
         return {};
     const QString displayPath = nodeId + u'/' + file.path;
-    const QString oldPathInHeader =
-        file.isNew ? u"/dev/null"_s : pathPrefixes.before + u'/' + displayPath;
-    const QString newPathInHeader = pathPrefixes.after + u'/' + displayPath;
+    const QString oldPathInHeader = file.isNew ? u"/dev/null"_s : u"a/"_s + displayPath;
+    const QString newPathInHeader = u"b/"_s + displayPath;
     if (file.isBinary)
         return {u"Binary files %1 and %2 differ\n"_s.arg(oldPathInHeader, newPathInHeader), 0, 0};
     FileDiff diff = computeDiffHunks(file, passwordVisibility);
     // A node replaces the text that it does not reveal by numbered placeholders.
-    static const QRegularExpression placeholder(uR"(__kept_\d+_\d+__)"_s);
-    diff.unified.replace(placeholder, u"[...]"_s);
+    diff.unified = withUniformPlaceholders(diff.unified);
     diff.unified.prepend(u"--- %1\n+++ %2\n"_s.arg(oldPathInHeader, newPathInHeader));
     return diff;
 }

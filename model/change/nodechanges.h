@@ -4,11 +4,16 @@
 
 #include <QByteArray>
 #include <QList>
+#include <QMap>
 #include <QString>
 
+#include <algorithm>
 #include <optional>
 
 namespace das {
+
+/// The permissions of a file that contains a secret. Only its owner, who runs the server, reads it.
+inline constexpr int kOwnerOnlyMode = 0600;
 
 /// Describes one edited value of a file, for display to the user.
 struct Change {
@@ -23,6 +28,9 @@ struct Change {
     bool secret = false; ///< True if the edit writes a password.
     /// The effect of this change on a running server, as the product profile declares it.
     EditEffect effect = EditEffect::NeedsRestart;
+    /// The edit without its value. Its location is empty if the change is not about one entry.
+    EditOp edit = {};
+    bool isWithdrawal = false; ///< True if the change takes `edit` back.
 };
 
 /// The old and the new contents of one file in an installation folder.
@@ -38,6 +46,35 @@ struct FileChange {
     QList<Change> changes;
 };
 
+/// What the changes of a node mean for its server. settingeffects.h finds that out by comparing the
+/// values before and after them.
+struct SettingEffects {
+    /// The names of the passwords that the node has used, and that get another value. All database
+    /// passwords have the name kDatabasePasswordName here.
+    QStringList changedPasswordNames = {};
+    /// The files in which a datasource gets another password, but keeps its user and its URL.
+    QStringList pathsWithOnlyNewPassword = {};
+    bool usesNewDatabase = false; ///< True if a datasource leads to a database with another name.
+    bool enablesClustering = false;
+    /// The age in days from which events will be deleted, if purging is turned on or that time gets
+    /// shorter. Otherwise 0.
+    int newRetentionDays = 0;
+};
+
+/// Tells where the passwords in the files of one or more nodes come from. plan/secrets.h defines
+/// the names.
+struct SecretChoice {
+    QStringList writtenNames = {}; ///< The passwords that are written, including the missing ones.
+    /// The passwords that the user must still enter. A preview has dummy values for them.
+    QStringList missingNames = {};
+    QStringList keptNames = {}; ///< The passwords that stay as the nodes have them.
+    /// Those of `keptNames` for which this computer remembers another value.
+    QStringList differingNames = {};
+
+    /// Adds the choice for another node.
+    void unite(const SecretChoice &other);
+};
+
 /// All file changes that configure one node. The preview and the deployment use the same bytes.
 struct NodeChanges {
     QString nodeId;
@@ -47,9 +84,6 @@ struct NodeChanges {
     bool areRolesSetInStartScript = false;
     /// Translated remarks for the user, for example that an optional file is missing.
     QStringList notes;
-    /// The files that need no change because they already match the plan. The list exists only if
-    /// the changes were computed from a saved copy of the node's configuration.
-    std::optional<QList<FileChange>> unchangedFiles = {};
     /// The reason why the changes may be previewed but not deployed, or empty if there is none.
     QString refusalReason = {};
     /// The certificate of the plan's keystore in the PEM format, or empty if the plan has none.
@@ -57,6 +91,31 @@ struct NodeChanges {
     /// True if a bundle leaves a node that was deployed before its administrator's password.
     bool keepsAdminPassword = false;
     bool keepsKey = false; ///< True if a bundle leaves such a node its key.
+
+    /// True if the node gets its whole configuration, because it has none of this cluster so far.
+    bool isNew = false;
+    /// The ID of the node whose settings, passwords, key and jars a new node gets, if any.
+    QString peerId = {};
+    bool startsFromSnapshot = false;
+    /// The files on which such changes rest, as the snapshot has
+    /// them. A file that must be missing is empty. The node refuses if one has changed, and fills
+    /// in the text that the snapshot has masked.
+    QMap<QString, QByteArray> snapshotFiles = {};
+    /// The files of the node's backups from which further masked text is filled in.
+    QStringList savedFilesToFillFrom = {};
+    QString keyNote = {}; ///< The result of reasonToKeepKey().
+    /// The paths of the deployed files that somebody has edited on the node.
+    QStringList editedPaths = {};
+    /// The paths of the files in which a value is overwritten that somebody has edited.
+    QStringList overwrittenPaths = {};
+    SettingEffects effects = {};
+    SecretChoice passwords = {};
+
+    const FileChange *findFile(const QString &path) const
+    {
+        const auto file = std::ranges::find(files, path, &FileChange::path);
+        return file == files.end() ? nullptr : &*file;
+    }
 };
 
 } // namespace das

@@ -1,8 +1,6 @@
 #include "change/peerfiles.h"
 
-#include "change/computechanges.h"
 #include "document/secretvalues.h"
-#include "node/previoushome.h"
 #include "pack/applications.h"
 #include "pack/packfiles.h"
 #include "pack/snapshot.h"
@@ -26,42 +24,6 @@ QString pathInAnalyticsServer(const ProductProfile &profile, const QString &path
     return profile.analyticsFolder().isEmpty() ? path : profile.analyticsFolder() + u'/' + path;
 }
 
-/// Reads each file from the template node (an existing node whose configuration is copied), and
-/// falls back to the product's original file if the template node lacks it.
-class TemplateNodeOverlay final : public PackSource {
-public:
-    TemplateNodeOverlay(const Snapshot &templateNodeFiles, const PackSource &originalPack)
-        : m_templateNodeFiles(templateNodeFiles),
-          m_originalPack(originalPack)
-    {
-    }
-
-    Result<std::optional<PackFile>> read(const QString &path) const override
-    {
-        return packContainingFile(path).read(path);
-    }
-    QStringList fileNames(const QString &folder) const override
-    {
-        QStringList names =
-            m_originalPack.fileNames(folder) + m_templateNodeFiles.fileNames(folder);
-        names.removeDuplicates();
-        return names;
-    }
-    QString describe(const QString &path) const override
-    {
-        return packContainingFile(path).describe(path);
-    }
-
-private:
-    const PackSource &packContainingFile(const QString &path) const
-    {
-        return m_templateNodeFiles.files.contains(path) ? m_templateNodeFiles : m_originalPack;
-    }
-
-    const Snapshot &m_templateNodeFiles;
-    const PackSource &m_originalPack;
-};
-
 /// Returns the paths of the deployed artifacts in `files` that are copied to a new node. Web
 /// applications are not copied.
 QStringList artifactPathsToCopy(const ProductProfile &profile, const Snapshot &files)
@@ -73,14 +35,11 @@ QStringList artifactPathsToCopy(const ProductProfile &profile, const Snapshot &f
     return paths;
 }
 
-/// Reads the configuration, keystores, jars and applications of the local installation folder
-/// `home` into memory. Passwords are not masked. Fails if a file cannot be read.
-Result<Snapshot> readInstallationFolder(const ProductProfile &profile, const QString &home)
+/// Reads the configuration, keystores, jars and applications of an installation folder on this
+/// computer into memory. Passwords are not masked. Fails if a file cannot be read.
+Result<Snapshot> readInstallationFolder(const ProductProfile &profile, const PackSource &home)
 {
-    const Result<std::unique_ptr<PackSource>> pack = openPack(home);
-    if (!pack)
-        return tl::unexpected(pack.error());
-    const QDir root((*pack)->describe({}));
+    const QDir root(home.describe({}));
     QStringList paths;
     for (const QString &folder : pathsCopiedFromTemplateNode(profile)) {
         if (QFileInfo(root.filePath(folder)).isFile())
@@ -90,13 +49,13 @@ Result<Snapshot> readInstallationFolder(const ProductProfile &profile, const QSt
             paths.append(root.relativeFilePath(files.next()));
     }
     Snapshot snapshot;
-    snapshot.applications = readArtifactHashes(**pack, profile);
+    snapshot.applications = readArtifactHashes(home, profile);
     paths += artifactPathsToCopy(profile, snapshot);
     snapshot.host = u"localhost"_s;
     snapshot.home = root.path();
     snapshot.hasSecrets = true;
     for (const QString &path : std::as_const(paths)) {
-        const Result<std::optional<PackFile>> file = (*pack)->read(path);
+        const Result<std::optional<PackFile>> file = home.read(path);
         if (!file)
             return tl::unexpected(file.error());
         if (*file)
@@ -185,36 +144,33 @@ NodePlan withInstalledAddresses(NodePlan node, const Snapshot &files, const Prod
     return node;
 }
 
-Result<Snapshot> readTemplateNodeFiles(const ProductProfile &profile, const ClusterPlan &plan,
-                                       const NodePlan &templateNode, const NodePlan &node)
+/// Removes from the `files` of `peer` those that `node` does not copy.
+void removeUncopiedFiles(Snapshot &files, const ProductProfile &profile, const ClusterPlan &plan,
+                         const NodePlan &peer, const NodePlan &node)
 {
-    const QString previousHome =
-        PreviousInstallationFinder(profile, plan).previousInstallationFolderOf(templateNode);
-    const QString folder =
-        previousHome.isEmpty() ? templateNode.folderOnThisComputer() : previousHome;
-    if (templateNode.snapshot.isEmpty() && !QFileInfo(folder).isDir())
-        return fail(Text::tr("%1 takes the settings of %2, whose files are not on this computer; "
-                             "deploy over SSH, or enter a snapshot of %2")
-                        .arg(node.id, templateNode.id));
-    Result<Snapshot> files = templateNode.snapshot.isEmpty()
-                                 ? readInstallationFolder(profile, folder)
-                                 : openSnapshot(templateNode.snapshot);
     // Do not copy deployed artifacts if Subversion synchronizes them, because the copies would
     // cause conflicts.
-    const QStringList applications = files && plan.deploymentSync.kind != DeploymentSyncKind::Svn
-                                         ? artifactPathsToCopy(profile, *files)
+    const QStringList applications = plan.deploymentSync.kind != DeploymentSyncKind::Svn
+                                         ? artifactPathsToCopy(profile, files)
                                          : QStringList();
-    for (const QString &path : files ? generatedBundlePaths(profile, *files) : QStringList())
-        files->files.remove(path);
-    for (const QString &path : files ? files->files.keys() : QStringList()) {
+    for (const QString &path : generatedBundlePaths(profile, files))
+        files.files.remove(path);
+    for (const QString &path : files.files.keys()) {
         // Copy the start script only if both nodes have the same roles, because the script may
         // contain Java options that select the roles (facts: launcher, flags).
         if ((!isCopiedFromTemplateNode(profile, path) && !applications.contains(path)) ||
-            files->files.value(path).isEmpty() ||
-            (path == profile.launcher && templateNode.roles != node.roles))
-            files->files.remove(path);
+            files.files.value(path).isEmpty() ||
+            (path == profile.launcher && peer.roles != node.roles))
+            files.files.remove(path);
     }
-    return files;
+}
+
+/// Returns true if a setting in the masked file `bytes` is known not to be in `other`.
+bool hasLineMissingFrom(const QByteArray &bytes, const QByteArray &other)
+{
+    return std::ranges::any_of(bytes.split('\n'), [&other](const QByteArray &line) {
+        return !other.contains(line.trimmed()) && secretPlaceholdersIn(line).isEmpty();
+    });
 }
 
 /// Returns the paths of the keystore and truststore that the user must copy to the new node by
@@ -328,52 +284,56 @@ QStringList pathsCopiedFromTemplateNode(const ProductProfile &profile)
         profile.launcher};
 }
 
-Result<NodeChanges> changesFromTemplateNode(const ProductProfile &profile, const ClusterPlan &plan,
-                                            const NodePlan &node, const Secrets &secrets,
-                                            const PackSource &originalPack)
+Result<Snapshot> filesToCopyFromPeer(const ProductProfile &profile, const ClusterPlan &plan,
+                                     const NodePlan &peer, const NodeFiles &peerFiles,
+                                     const QList<FileChange> &withdrawn, const NodePlan &node)
 {
-    const NodePlan *templateNode =
-        node.templateNodeId.isEmpty() ? &node : plan.node(node.templateNodeId);
-    if (templateNode == nullptr)
-        return fail(Text::tr("node \"%1\" is not in the plan").arg(node.templateNodeId));
-    Result<Snapshot> files = readTemplateNodeFiles(profile, plan, *templateNode, node);
+    Result<Snapshot> files = peerFiles.snapshot() != nullptr
+                                 ? *peerFiles.snapshot()
+                                 : readInstallationFolder(profile, peerFiles.current());
     if (!files)
-        return tl::unexpected(files.error());
-    const NodePlan installedNode = withInstalledAddresses(*templateNode, *files, profile);
-    replaceTemplateNodeAddresses(*files, plan, *templateNode, node);
-    replaceTemplateNodeAddresses(*files, plan, installedNode, node);
-    NodePlan nodeWithoutTemplateId = node;
-    nodeWithoutTemplateId.templateNodeId.clear();
-    // The mounts of the template node may be of the kind that deletes a local registry. They must
-    // not be copied as they are, because the new node's server may have run before.
-    ClusterPlan planForCopy = plan;
-    if (templateNode != &node && !plan.registry.mount)
-        planForCopy.registry.mount = RegistryMountMode::HideExisting;
-    Result<NodeChanges> changes =
-        computeChanges(profile, planForCopy, nodeWithoutTemplateId, secrets,
-                       TemplateNodeOverlay(*files, originalPack));
-    if (!changes)
-        return changes;
-    for (const auto &[path, bytes] : files->files.asKeyValueRange()) {
-        if (const Result<> addResult =
-                recordCopiedFile(path, bytes, originalPack, templateNode->id, *changes);
-            !addResult)
-            return tl::unexpected(addResult.error());
-    }
-    if (templateNode->roles != node.roles)
-        changes->notes.append(Text::tr("%1 is not copied, because %2 has other roles")
-                                  .arg(profile.launcher, templateNode->id));
-    for (const QString &path : keystoresToCopyByHand(profile, *files))
-        changes->notes.append(
-            Text::tr("The keystore %1 is not copied; copy it from %2").arg(path, templateNode->id));
+        return files;
+    const NodePlan installedPeer = withInstalledAddresses(peer, *files, profile);
+    for (const FileChange &file : withdrawn)
+        files->files[file.path] = file.after;
+    removeUncopiedFiles(*files, profile, plan, peer, node);
+    replaceTemplateNodeAddresses(*files, plan, peer, node);
+    replaceTemplateNodeAddresses(*files, plan, installedPeer, node);
+    return files;
+}
+
+Result<> addCopiedFiles(const ProductProfile &profile, const ClusterPlan &plan,
+                        const NodePlan &peer, const Snapshot &files, const PackSource &originalPack,
+                        NodeChanges &changes)
+{
+    changes.peerId = peer.id;
+    if (peer.roles != plan.node(changes.nodeId)->roles)
+        changes.notes.append(Text::tr("%1 is not copied, because %2 has other roles")
+                                 .arg(profile.launcher, peer.id));
+    for (const QString &path : keystoresToCopyByHand(profile, files))
+        changes.notes.append(
+            Text::tr("The keystore %1 is not copied; copy it from %2").arg(path, peer.id));
     if (plan.deploymentSync.kind != DeploymentSyncKind::Svn)
-        changes->notes += uncopiedArtifactNotes(profile, *files, originalPack, templateNode->id);
-    if (!files->hasSecrets)
-        changes->refusalReason =
-            Text::tr("%1 needs the passwords and keystores of %2; deploy over SSH, or create its "
-                     "snapshot with the option --with-secrets")
-                .arg(node.id, templateNode->id);
-    return changes;
+        changes.notes += uncopiedArtifactNotes(profile, files, originalPack, peer.id);
+    if (!files.hasSecrets)
+        return {};
+    for (const auto &[path, bytes] : files.files.asKeyValueRange()) {
+        if (Result<> added = recordCopiedFile(path, bytes, originalPack, peer.id, changes); !added)
+            return added;
+    }
+    return {};
+}
+
+QStringList filesWithOwnSettings(const ProductProfile &profile, const Snapshot &files,
+                                 const PackSource &other)
+{
+    QStringList paths;
+    for (const auto &[path, bytes] : files.files.asKeyValueRange()) {
+        if (isCopiedFromTemplateNode(profile, path) && !bytes.contains('\0') &&
+            hasLineMissingFrom(bytes, bytesOrEmpty(other, path)))
+            paths.append(path);
+    }
+    return paths;
 }
 
 } // namespace das

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "change/nodechanges.h"
+#include "node/nodefiles.h"
 #include "pack/packsource.h"
 #include "plan/secrets.h"
 #include "profile/productprofile.h"
@@ -22,15 +23,23 @@ bool isFileWithNodeAddress(const QString &path);
 /// Returns a regular expression that matches `address` unless it is part of a longer address.
 QString addressPattern(const QString &address);
 
-/// Returns the changes that copy an existing node's configuration to `node` and then apply the
-/// plan's settings to the copy. Deployed artifacts are copied too, unless Subversion distributes
-/// them.
-///
-/// The existing node is the one named by `node.templateNodeId`. If that ID is empty, the files of
-/// `node` itself are used. The path to the files must be absolute. Fails if the existing node is
-/// not in the plan, if its files cannot be read on this computer, or if computeChanges() fails.
-Result<NodeChanges> changesFromTemplateNode(const ProductProfile &profile, const ClusterPlan &plan,
-                                            const NodePlan &node, const Secrets &secrets,
-                                            const PackSource &originalPack);
+/// Returns the files that the new `node` copies from `peer`, with the addresses of `node` in them.
+/// `withdrawn` takes back the settings of the peer that the node does not have. Deployed artifacts
+/// are copied too, unless Subversion distributes them. Fails if a file cannot be read.
+Result<Snapshot> filesToCopyFromPeer(const ProductProfile &profile, const ClusterPlan &plan,
+                                     const NodePlan &peer, const NodeFiles &peerFiles,
+                                     const QList<FileChange> &withdrawn, const NodePlan &node);
+
+/// Makes `changes`, which start from the copied `files` of `peer`, start from `originalPack`, and
+/// adds notes about what is not copied. Masked files cannot be copied, so `changes` then only
+/// show how the node differs from its peer. Fails if a file cannot be read.
+Result<> addCopiedFiles(const ProductProfile &profile, const ClusterPlan &plan,
+                        const NodePlan &peer, const Snapshot &files, const PackSource &originalPack,
+                        NodeChanges &changes);
+
+/// Returns the paths of the configuration files of a node's snapshot that have a line which `other`
+/// lacks. Masked lines cannot be compared.
+QStringList filesWithOwnSettings(const ProductProfile &profile, const Snapshot &files,
+                                 const PackSource &other);
 
 } // namespace das

@@ -1,5 +1,6 @@
 #include "cluster/clusterinspector.h"
 
+#include "change/computechanges.h"
 #include "support/oneline.h"
 #include "support/shellquote.h"
 #include "support/text.h"

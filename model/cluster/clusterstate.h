@@ -122,9 +122,6 @@ struct NodeState {
     QString heapDump = {}; ///< The path of a heap dump from the server's last run, if there is one.
     /// Set if the plan uses Subversion, and the node has a working copy that could be read.
     std::optional<WorkingCopy> workingCopy = {};
-    /// A copy of the node's configuration files, if one was requested. Its passwords are normally
-    /// masked.
-    std::optional<Snapshot> snapshot = {};
 
     bool isRunning() const { return !server.isEmpty(); }
     bool wasInspected() const { return observedAt.isValid() && !failure; }

@@ -162,9 +162,9 @@ NodeCommandLine commandForStep(DeploymentRun &run, const QString &node,
                           u"--by"_s,         run.identity.holder()};
     if (details.installsFiles) {
         command.arguments += {u"--cluster"_s, run.clusterId};
-        if (run.pending.constFind(node)->changesStoredPlan)
+        if (run.comparison.pending.constFind(node)->changesStoredPlan)
             command.arguments.append(u"--store-plan"_s);
-        command.changes = &run.pending.constFind(node)->bundle;
+        command.changes = &run.comparison.pending.constFind(node)->changes;
         if (run.clusterStateWhenScheduled.find(node)->needsProductUnpacked)
             command.pack = run.pack;
     }

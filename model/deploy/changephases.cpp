@@ -22,14 +22,9 @@ bool shouldRunAfterUndo(const DeploymentRun &run, const QString &node)
     return goal == Unchanged ? before != nullptr && before->isRunning() : goal == Running;
 }
 
-/// Returns true if `pending` writes another database password into files that have one already.
 bool changesDatabasePassword(const PendingChanges &pending)
 {
-    return pending.bundle.unchangedFiles &&
-           std::ranges::any_of(pending.displayedFiles, [](const FileChange &file) {
-               return file.path.endsWith("-datasources.xml"_L1) &&
-                      std::ranges::any_of(file.changes, &Change::secret);
-           });
+    return pending.changes.effects.changedPasswordNames.contains(kDatabasePasswordName);
 }
 
 } // namespace
@@ -53,7 +48,8 @@ Result<> checkRunningNodesFormOneCluster(DeploymentRun &run)
 
 Result<> createDatabases(DeploymentRun &run)
 {
-    const bool changesPassword = std::ranges::any_of(run.pending, changesDatabasePassword);
+    const bool changesPassword =
+        std::ranges::any_of(run.comparison.pending, changesDatabasePassword);
     if (run.schedule.batches.isEmpty() || (!run.createsDatabases && !changesPassword))
         return {};
     const QString node = run.schedule.batches.first().first().node;
@@ -75,7 +71,7 @@ Result<> createDatabases(DeploymentRun &run)
 Result<> changeNodes(DeploymentRun &run)
 {
     const auto needsPack = [&run](const NodeState &node) {
-        return node.needsProductUnpacked && run.pending.contains(node.node);
+        return node.needsProductUnpacked && run.comparison.pending.contains(node.node);
     };
     if (std::ranges::any_of(run.state.nodes, needsPack)) {
         const Result<InputStream> pack = packAsTarArchive(run.work.source);

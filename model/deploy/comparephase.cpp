@@ -1,15 +1,13 @@
 #include "deploy/phases.h"
 
-#include "change/adminpassword.h"
-#include "change/fileedits.h"
-#include "change/nodepasswords.h"
+#include "pack/packinspection.h"
 #include "plan/databases.h"
 #include "plan/storedplan.h"
 #include "services/preparedatabases.h"
+#include "support/sha256.h"
 #include "support/text.h"
 
 #include <QFileInfo>
-#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -17,34 +15,15 @@ namespace das {
 
 namespace {
 
-/// Returns why the nodes keep their key instead of getting the plan's keystore, or an empty string
-/// if there is no such reason.
-QString reasonToKeepKey(const DeploymentRun &run)
+Baseline &baselineOf(DeploymentRun &run, const QString &node)
 {
-    const ClusterPlan &plan = run.work.plan;
-    const auto hasOwnKey = [](const NodeState &node) {
-        return node.history.isDeployed() && hasDeployedKeystore(node.history.backups);
-    };
-    if (std::ranges::none_of(run.state.nodes, hasOwnKey))
-        return {};
-    if (!hasKeystoreFile(plan))
-        return Text::tr("The plan has no keystore, so the nodes keep their key.");
-    if (!QFileInfo::exists(plan.security.keystore))
-        return Text::tr("The keystore is not on this computer, so the nodes keep their key.");
-    const std::optional<ServerCertificate> planned =
-        inspectKeystoreFile(plan.security.keystore, {}).certificate;
-    const auto hasRenewedCertificate = [&planned](const NodeState &node) {
-        return planned && node.certificate && node.certificate->publicKey == planned->publicKey &&
-               node.certificate->expiryTime > planned->expiryTime;
-    };
-    return std::ranges::any_of(run.state.nodes, hasRenewedCertificate)
-               ? Text::tr("The nodes keep their certificate, which is newer than the one in the "
-                          "plan's keystore.")
-               : QString();
+    return *std::ranges::find(run.baselines, node,
+                              [](const Baseline &baseline) { return baseline.node.id; });
 }
 
-/// Fetches a copy of the configuration files from each of `nodes`, and stores it in `run.state`.
-Result<> takeSnapshots(DeploymentRun &run, const QStringList &nodes, bool withSecrets = false)
+/// Asks each of `nodes` for its files, and makes them its baseline. The files with their secrets
+/// are kept apart, because only a new node that copies them may see them.
+Result<> readFilesOfNodes(DeploymentRun &run, const QStringList &nodes, bool withSecrets = false)
 {
     const QList<NodeOutput> outputs =
         run.inspector.takeSnapshots(nodes, run.snapshotSalt, withSecrets);
@@ -53,69 +32,90 @@ Result<> takeSnapshots(DeploymentRun &run, const QStringList &nodes, bool withSe
             run.fail(nodes[i], *failure);
             continue;
         }
-        const Result<QList<Snapshot>> snapshots = readSnapshots(outputs[i].output, nodes[i]);
+        Result<QList<Snapshot>> snapshots = readSnapshots(outputs[i].output, nodes[i]);
         if (!snapshots || snapshots->isEmpty())
             return fail(Text::tr("not all nodes returned a snapshot"), nodes[i]);
-        NodeState state = *run.state.find(nodes[i]);
-        state.snapshot = snapshots->first();
-        run.state.update(state);
+        snapshots->first().salt = run.snapshotSalt;
+        Baseline &baseline = baselineOf(run, nodes[i]);
+        baseline.kind = BaselineKind::Node;
+        (withSecrets ? baseline.sentFilesWithSecrets : baseline.sentFiles) =
+            std::make_shared<Snapshot>(snapshots->first());
     }
     return {};
 }
 
-/// Returns the existing nodes from which new nodes copy their passwords and keystores. Fails if the
-/// user has excluded such an existing node from this deployment.
-Result<QStringList> findNodesToCopySecretsFrom(const DeploymentRun &run, const ClusterPlan &sources)
+/// Returns true if each file that a plan can change on the node is that of `pack`.
+bool hasFilesOfPack(const NodeState &node, const PackSource &pack)
 {
-    QStringList nodesToCopyFrom;
-    for (const NodePlan &node : sources.nodes) {
-        if (!node.snapshot.isEmpty() || node.templateNodeId.isEmpty() ||
-            run.request.skippedNodes.contains(node.id))
-            continue;
-        if (run.request.skippedNodes.contains(node.templateNodeId))
-            return fail(Text::tr("%1 cannot be skipped: a new node takes its settings")
-                            .arg(node.templateNodeId));
-        if (!run.work.isPreview && !nodesToCopyFrom.contains(node.templateNodeId))
-            nodesToCopyFrom.append(node.templateNodeId);
+    for (const auto &[path, hash] : node.fileHashes.asKeyValueRange()) {
+        const std::optional<PackFile> file = pack.read(path).value_or(std::nullopt);
+        if (hash != (file ? sha256HexDigest(file->bytes) : QString()))
+            return false;
     }
-    return nodesToCopyFrom;
+    return node.history.backups.isEmpty();
 }
 
-/// Returns a copy of `work` in which each node that starts from its own files has a new snapshot.
-/// The passwords that are missing so far make no difference for that.
-Result<DeploymentInput> chooseSourceFilesForNodes(DeploymentRun &run, const DeploymentInput &work)
+/// Sets the baselines of a run over SSH. A node that is known to have the files of the product pack
+/// need not send them.
+Result<> readBaselinesFromNodes(DeploymentRun &run)
 {
-    DeploymentInput draft = work;
-    draft.isPreview = true;
-    addPasswordPlaceholders(draft.secrets, draft.plan);
-    const auto inputWithSourceFiles = [&] {
-        return run.canContinue() ? withSourceFilesForNodes(draft, run.state, run.folder.path())
-                                 : draft;
-    };
-    return nodesNeedingSnapshots(draft, run.state)
-        .and_then([&run](const QStringList &nodes) { return takeSnapshots(run, nodes); })
-        .and_then(inputWithSourceFiles)
-        .and_then([&](const DeploymentInput &sources) {
-            return findNodesToCopySecretsFrom(run, sources.plan)
-                .and_then([&](const QStringList &nodes) {
-                    return nodes.isEmpty() || !run.canContinue()
-                               ? Result<DeploymentInput>(sources)
-                               : takeSnapshots(run, nodes, true).and_then(inputWithSourceFiles);
-                });
-        })
-        .map([&work](const DeploymentInput &sources) {
-            DeploymentInput result = work;
-            result.plan = sources.plan;
-            return result;
-        });
+    const ClusterPlan &plan = run.work.plan;
+    const Result<std::unique_ptr<PackSource>> pack = openPack(run.work.source);
+    QStringList nodesToRead;
+    for (const QString &id : run.nodeIds()) {
+        const NodePlan &node = *plan.node(id);
+        const NodeState &state = *run.state.find(id);
+        if (run.skippedNodes.contains(node.templateNodeId) && !state.history.isDeployed())
+            return fail(Text::tr("%1 cannot be skipped: a new node takes its settings")
+                            .arg(node.templateNodeId));
+        if (!state.isInstalled && !QFileInfo::exists(run.work.source))
+            return fail(describeMissingPack(run.work, id));
+        const bool isPeer = std::ranges::count(plan.nodes, id, &NodePlan::templateNodeId) > 0;
+        const bool differsFromPack = state.isInstalled && pack && !hasFilesOfPack(state, **pack);
+        if (differsFromPack || (state.isInstalled && (!pack || isPeer || node.wasImported())))
+            nodesToRead.append(id);
+        run.baselines.append(
+            {.node = node, .path = run.work.source, .differsFromPack = differsFromPack});
+    }
+    return readFilesOfNodes(run, nodesToRead);
+}
+
+/// Compares `nodes` with the plan, and stores the result in `comparison`.
+Result<> compareNodes(DeploymentRun &run, const QStringList &nodes, Comparison &comparison)
+{
+    QList<Baseline> baselines = run.baselines;
+    baselines.removeIf(
+        [&nodes](const Baseline &baseline) { return !nodes.contains(baseline.node.id); });
+    return compareWithPlan(run.work, baselines, run.baselines, run.state)
+        .map([&comparison](const Comparison &result) { comparison = result; });
+}
+
+/// Fails if an imported node has the original files again, and takes those of no other node.
+Result<> checkNoConfigurationIsLost(DeploymentRun &run)
+{
+    for (const QString &id : run.nodeIds()) {
+        const Baseline &baseline = baselineOf(run, id);
+        const bool isOriginal =
+            baseline.kind == BaselineKind::Pack ||
+            (baseline.sentFiles &&
+             PackFiles(*baseline.sentFiles, *run.work.profile).editedFiles().isEmpty());
+        if (isOriginal && run.comparison.pending[id].changes.peerId.isEmpty() &&
+            hasEditedSettings(baseline.node.snapshot, *run.work.profile))
+            return fail(Text::tr("%1 has lost its configuration; choose the node whose settings it "
+                                 "takes (\"like\")")
+                            .arg(id));
+    }
+    return {};
 }
 
 /// Asks for the passwords of `request`, and adds them to those of the run.
 Result<> requestPasswords(DeploymentRun &run, const PasswordRequest &request)
 {
+    if (request.requiredNames.isEmpty() && request.optionalNames.isEmpty())
+        return {};
     if (run.callbacks.requestPasswords)
         return run.callbacks.requestPasswords(request).map(
-            [&run](const Secrets &secrets) { run.work.secrets.insert(secrets); });
+            [&](const Secrets &secrets) { addRequestedPasswords(run.work, request, secrets); });
     if (request.requiredNames.isEmpty())
         return {};
     return fail(Text::tr("%1 is missing; use --secrets FILE").arg(request.requiredNames.first()));
@@ -130,9 +130,9 @@ Result<> requestAdminPasswordLast(DeploymentRun &run, PasswordRequest request)
     const bool isFirstUse = request.mayGenerateAdminPassword &&
                             run.work.plan.security.hasCustomAdminPassword &&
                             !run.work.newPasswordNames.contains(kAdminPasswordName);
-    const bool needsOthers = !(request.requiredNames + request.optionalNames).isEmpty();
-    return (needsOthers ? requestPasswords(run, request) : Result<>()).and_then([&]() -> Result<> {
-        const bool hasNoEffect = isFirstUse && hasOtherAdminPasswordInDatabase(run.work);
+    return requestPasswords(run, request).and_then([&]() -> Result<> {
+        const bool hasNoEffect =
+            isFirstUse && !run.isFilesOnly() && hasOtherAdminPasswordInDatabase(run.work);
         if (isMissing)
             return requestPasswords(run, {.requiredNames = {kAdminPasswordName},
                                           .mayGenerateAdminPassword = isFirstUse && !hasNoEffect});
@@ -144,62 +144,62 @@ Result<> requestAdminPasswordLast(DeploymentRun &run, PasswordRequest request)
     });
 }
 
-/// Gives `sources` the passwords that the deployment writes, and asks for those that are missing. A
-/// preview uses dummy values instead.
-Result<> choosePasswords(DeploymentRun &run, DeploymentInput &sources)
+/// Turns the preview in `run.comparison` into changes that can be installed. It gets the secrets of
+/// the peers that new nodes copy, and the passwords that are missing.
+Result<> completeChanges(DeploymentRun &run)
 {
-    const DeploymentPasswords chosen = selectPasswordsForSnapshots(sources);
-    PasswordRequest request{.requiredNames = chosen.missing};
-    if (chosen.secrets.contains(kDatabasePasswordName))
-        request.optionalNames = optionalSecretNames(sources.plan);
-    request.optionalNames.removeIf(
-        [&chosen](const QString &name) { return chosen.secrets.contains(name); });
-    request.mayGenerateAdminPassword =
-        std::ranges::none_of(sources.plan.nodes, [&sources](const NodePlan &node) {
-            return hasOwnAdminPassword(node.snapshot, *sources.profile);
+    QStringList peers;
+    for (const PendingChanges &pending : std::as_const(run.comparison.pending)) {
+        if (!pending.changes.peerId.isEmpty() && !run.isFilesOnly())
+            peers.append(pending.changes.peerId);
+    }
+    peers.removeDuplicates();
+    const auto compareAgainIf = [&run](bool isNeeded) {
+        return isNeeded && run.canContinue() ? compareNodes(run, run.nodeIds(), run.comparison)
+                                             : Result<>();
+    };
+    const Secrets secretsAtHand = run.work.secrets;
+    return readFilesOfNodes(run, peers, true)
+        .and_then([&] { return compareAgainIf(!peers.isEmpty()); })
+        .and_then([&run] {
+            return run.canContinue()
+                       ? requestAdminPasswordLast(run, passwordRequestFor(run.work, run.comparison))
+                       : Result<>();
+        })
+        .and_then([&] { return compareAgainIf(run.work.secrets != secretsAtHand); })
+        .and_then([&run]() -> Result<> {
+            for (const QString &node : run.canContinue() ? run.nodeIds() : QStringList()) {
+                if (const QString reason = run.comparison.pending[node].changes.refusalReason;
+                    !reason.isEmpty())
+                    return fail(reason);
+            }
+            return {};
         });
-    sources.secrets = chosen.secrets;
-    if (run.work.isPreview && !chosen.missing.isEmpty())
-        run.notes.append(Text::tr("The deployment needs these passwords: %1.")
-                             .arg(chosen.missing.join(u", "_s)));
-    if (run.work.isPreview)
-        return {};
-    return requestAdminPasswordLast(run, request).map([&] {
-        for (const QString &name : request.requiredNames + request.optionalNames) {
-            if (run.work.secrets.contains(name))
-                sources.secrets[name] = run.work.secrets[name];
-        }
-    });
 }
 
-/// Returns true if `pending` points a datasource to a database with another name.
-bool usesNewDatabase(const PendingChanges &pending)
+/// Decides whether the run creates databases. If the nodes keep their database password, it is
+/// asked for only for a new database.
+Result<> decideOnDatabases(DeploymentRun &run)
 {
-    const auto databaseOf = [](const QString &url) {
-        return readJdbcUrl(url).value_or(DatabaseUrl()).database;
+    const SecretChoice &passwords = run.comparison.passwords;
+    const auto usesNewDatabase = [](const PendingChanges &pending) {
+        return pending.changes.effects.usesNewDatabase;
     };
-    const auto changesDatabase = [&databaseOf](const Change &change) {
-        return change.editId.endsWith(".url"_L1) &&
-               databaseOf(change.before) != databaseOf(change.after);
+    const auto isStopped = [&run](const QString &node) {
+        return !run.state.find(node)->isRunning();
     };
-    return std::ranges::any_of(pending.displayedFiles, [&](const FileChange &file) {
-        return std::ranges::any_of(file.changes, changesDatabase);
-    });
-}
-
-/// Decides whether the run creates databases. If the nodes keep their database password, that is
-/// necessary only for a new database, and only then the password is asked for.
-Result<> decideOnDatabases(DeploymentRun &run, const DeploymentInput &sources)
-{
-    const bool hasPassword = sources.secrets.contains(kDatabasePasswordName);
-    run.createsDatabases = run.request.createsDatabases && !run.work.isPreview &&
-                           (hasPassword || std::ranges::any_of(run.pending, usesNewDatabase));
-    PasswordRequest request{.requiredNames = databasePasswordNames(sources.plan)};
+    const bool canPrepareStart =
+        std::ranges::any_of(run.nodeIds(), isStopped) && !mayBeImported(run.work.plan) &&
+        QFileInfo::exists(run.work.source) && run.work.secrets.contains(kDatabasePasswordName) &&
+        !passwords.differingNames.contains(kDatabasePasswordName);
+    run.createsDatabases =
+        run.request.createsDatabases &&
+        (canPrepareStart || passwords.writtenNames.contains(kDatabasePasswordName) ||
+         std::ranges::any_of(run.comparison.pending, usesNewDatabase));
+    PasswordRequest request{.requiredNames = databasePasswordNames(run.work.plan)};
     request.requiredNames.removeIf(
         [&run](const QString &name) { return run.work.secrets.contains(name); });
-    return !run.createsDatabases || request.requiredNames.isEmpty()
-               ? Result<>()
-               : requestPasswords(run, request);
+    return run.createsDatabases ? requestPasswords(run, request) : Result<>();
 }
 
 /// Returns true if `node` has the cluster's ID, and a stored plan with the settings of this one.
@@ -211,153 +211,65 @@ bool hasStoredPlan(const DeploymentRun &run, const QString &node)
            changedSettings(*plan, run.work.plan).isEmpty();
 }
 
-/// Returns the passwords of `sources`, and the parts of its URLs. A snapshot masks a part like a
-/// password, unless it knows that the part is harmless.
-Secrets valuesThatSnapshotsMask(const DeploymentInput &sources)
-{
-    static const QRegularExpression parameterSeparator(u"[?&;]"_s);
-    QStringList parts = sources.plan.deploymentSync.url.split(u'/');
-    for (const DatabaseConnection &connection : sources.plan.connections)
-        parts += (connection.url + u'&' + connection.urlOptions).split(parameterSeparator);
-    Secrets values = sources.secrets;
-    for (const QString &part : std::as_const(parts))
-        values.insert(u"url "_s + part, part);
-    return values;
-}
-
-/// Computes `run.pending`. `deployedFiles` has the current files of the nodes that start from the
-/// product pack although they were deployed before.
-Result<> findPendingChanges(DeploymentRun &run, const DeploymentInput &sources,
-                            const DeployedFilesByNode &deployedFiles)
-{
-    for (NodeState &node : run.state.nodes) {
-        if (node.snapshot)
-            node.snapshot = withKnownPasswordsUnmasked(*node.snapshot, run.snapshotSalt,
-                                                       valuesThatSnapshotsMask(sources));
-    }
-    return pendingChanges(sources, run.state).map([&](QList<PendingChanges> allPending) {
-        for (PendingChanges &pending : allPending) {
-            const QString &node = pending.bundle.nodeId;
-            pending.changesStoredPlan = !hasStoredPlan(run, node);
-            if (deployedFiles.contains(node) && !pending.bundle.unchangedFiles) {
-                pending.displayedFiles =
-                    fileChangesSinceDeployment(deployedFiles[node], pending.bundle.files);
-                pending.displayedFiles.removeIf([&pending](const FileChange &file) {
-                    return std::ranges::count(pending.files, file.path, &PendingFileChange::path) ==
-                           0;
-                });
-            }
-            if (const NodePlan &source = *sources.plan.node(node);
-                source.snapshot.isEmpty() && !source.templateNodeId.isEmpty())
-                run.progressForNode(node).warnings += pending.bundle.notes;
-            run.pending.insert(node, pending);
-        }
-    });
-}
-
-/// Tells the user if the nodes keep another administrator's password than this computer remembers.
-void noteKeptAdminPassword(DeploymentRun &run, const DeploymentInput &sources)
-{
-    const QString remembered = run.work.secrets.value(kAdminPasswordName);
-    if (remembered.isEmpty() || sources.secrets.contains(kAdminPasswordName))
-        return;
-    const auto hasOtherPassword = [&](const NodeState &node) {
-        if (!node.snapshot)
-            return false;
-        const Snapshot snapshot = withKnownPasswordsUnmasked(*node.snapshot, run.snapshotSalt,
-                                                             {{kAdminPasswordName, remembered}});
-        PackFiles files(snapshot, *sources.profile);
-        return customAdminPassword(files).value_or(remembered) != remembered;
-    };
-    if (std::ranges::any_of(run.state.nodes, hasOtherPassword))
-        run.notes.append(Text::tr("The nodes keep their administrator's password, which is not the "
-                                  "one that this computer remembers."));
-}
-
-/// Returns how to get rid of a value that `plan` no longer sets. The files of an imported node are
-/// never made from the product pack.
-QString adviceOnKeptValues(const ClusterPlan &plan)
-{
-    if (std::ranges::all_of(plan.nodes, &QString::isEmpty, &NodePlan::snapshot))
-        return Text::tr("Only a deployment with the product pack, the keystore and all passwords "
-                        "can restore them, and only if no file was edited.");
-    return Text::tr("To restore them, undo the deployment that has set them, or edit these files "
-                    "on the nodes.");
-}
-
-/// Returns the files of `node` that still have values which only an earlier plan has set.
-QStringList filesWithValuesOfEarlierPlans(const NodeState &node, const DeploymentInput &work)
-{
-    QStringList paths;
-    for (const Backup &backup : node.history.backups) {
-        if (const std::optional<ClusterPlan> plan = node.history.storedPlan(backup.name);
-            plan && node.snapshot)
-            paths += filesThatKeepWithdrawnSettings(*work.profile, *plan, work.plan, node.node,
-                                                    *node.snapshot);
-    }
-    return paths;
-}
-
-/// Tells the user about the values that stay on nodes which start from their own files, and about
-/// the new nodes that copy such files.
-void noteKeptFiles(DeploymentRun &run, const DeploymentInput &sources)
-{
-    QStringList fileNames;
-    bool lacksStoredPlan = false;
-    for (const NodePlan &node : sources.plan.nodes) {
-        const NodeState *state = run.state.find(node.id);
-        if (state == nullptr || (node.snapshot.isEmpty() && node.templateNodeId.isEmpty()))
-            continue;
-        if (node.snapshot.isEmpty())
-            run.notes.append(Text::tr("%1 gets the settings, the passwords, the key and the jars "
-                                      "of %2.")
-                                 .arg(node.id, node.templateNodeId));
-        else if (state->history.storedPlan())
-            fileNames += filesWithValuesOfEarlierPlans(*state, run.work);
-        else
-            lacksStoredPlan = lacksStoredPlan || state->history.isDeployed();
-    }
-    for (QString &name : fileNames)
-        name = name.section(u'/', -1);
-    fileNames.removeDuplicates();
-    if (!fileNames.isEmpty())
-        run.notes.append(Text::tr("The values that the plan no longer sets stay in effect, at "
-                                  "least in these files: %1.")
-                             .arg(fileNames.join(u", "_s)) +
-                         u' ' + adviceOnKeptValues(run.work.plan));
-    if (lacksStoredPlan)
-        run.notes.append(Text::tr("The previous deployment has not stored its plan. Values that "
-                                  "only that plan has set stay in effect."));
-}
-
 } // namespace
+
+Result<> compareFiles(DeploymentRun &run)
+{
+    if (run.isFilesOnly())
+        run.baselines = folderBaselines(run.work);
+    else if (Result<> read = readBaselinesFromNodes(run); !read || !run.canContinue())
+        return read;
+    markOtherClusters(run.baselines, run.state);
+    return compareNodes(run, run.nodeIds(), run.comparison)
+        .and_then(
+            [&run] { return run.isFilesOnly() ? Result<>() : checkNoConfigurationIsLost(run); })
+        .and_then([&run] { return run.work.isPreview ? Result<>() : completeChanges(run); });
+}
 
 Result<> scheduleChanges(DeploymentRun &run)
 {
-    DeploymentInput work = run.work;
-    work.replacesKey = true; // The review asks for that confirmation.
-    if (const QString reason = reasonToKeepKey(run); !reason.isEmpty()) {
-        run.notes.append(reason);
-        work.plan.security.keystore.clear();
-    }
-    const std::optional<DeployedFilesByNode> deployedFiles =
-        reproduceDeployedFiles(work, run.state);
-    Result<DeploymentInput> sources = chooseSourceFilesForNodes(
-        run, deployedFiles ? work : withDeployedFilesAsSource(work, run.state));
-    if (!sources || !run.canContinue())
-        return sources.map([](const DeploymentInput &) {});
-    noteKeptFiles(run, *sources);
-    return choosePasswords(run, *sources)
-        .and_then([&] {
-            noteKeptAdminPassword(run, *sources);
-            return findPendingChanges(run, *sources, deployedFiles.value_or(DeployedFilesByNode()));
-        })
-        .and_then([&] { return decideOnDatabases(run, *sources); })
+    for (const auto &[node, pending] : run.comparison.pending.asKeyValueRange())
+        pending.changesStoredPlan = !hasStoredPlan(run, node);
+    return (run.work.isPreview ? Result<>() : decideOnDatabases(run))
         .and_then([&run] {
-            return schedule(run.work.plan, run.state,
-                            {run.pending.values(), run.formerNodes, run.request.createsDatabases});
+            return schedule(
+                run.work.plan, run.state,
+                {run.comparison.pending.values(), run.formerNodes, run.request.createsDatabases});
         })
         .map([&run](const Schedule &scheduled) { run.schedule = scheduled; });
+}
+
+Result<> compareFilesAgain(DeploymentRun &run)
+{
+    QStringList nodes = run.nodeIds();
+    nodes.removeIf(
+        [&run](const QString &node) { return run.comparison.pending[node].files.isEmpty(); });
+    for (const QString &id : std::as_const(nodes)) {
+        const NodePlan &node = *run.work.plan.node(id);
+        baselineOf(run, id) = {node, node.folderOnThisComputer(), BaselineKind::Folder};
+    }
+    Comparison remaining;
+    const Result<> compared =
+        (run.isFilesOnly() ? Result<>() : readFilesOfNodes(run, nodes)).and_then([&] {
+            return run.result.status == DeploymentResult::Status::Done
+                       ? compareNodes(run, nodes, remaining)
+                       : Result<>();
+        });
+    if (!compared)
+        run.fail(nodes.first(), {compared.error().text()});
+    for (const auto &[node, pending] : remaining.pending.asKeyValueRange()) {
+        QStringList paths;
+        for (const FileChange &file : std::as_const(pending.changes.files)) {
+            if (!changesOnlyMaskedText(file))
+                paths.append(file.path);
+        }
+        if (!paths.isEmpty())
+            run.fail(
+                node,
+                {Text::tr("These files still differ from the plan: %1").arg(paths.join(u", "_s)),
+                 Text::tr("Find out what has changed them, and deploy again")});
+    }
+    return {};
 }
 
 } // namespace das

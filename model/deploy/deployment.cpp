@@ -26,9 +26,10 @@ constexpr const char *kUpdatingSnapshots = QT_TRANSLATE_NOOP("das", "Updating th
 
 QList<Phase> dryRunPhases()
 {
-    return {{kInspecting, inspectNodes},      {kInspecting, inspectFormerNodes},
-            {kComparing, scheduleChanges},    {kCheckingHosts, checkHosts},
-            {kCheckingHosts, checkFirewalls}, {kReviewing, reviewChanges}};
+    return {{kInspecting, inspectNodes},  {kInspecting, inspectFormerNodes},
+            {kComparing, compareFiles},   {kComparing, scheduleChanges},
+            {kCheckingHosts, checkHosts}, {kCheckingHosts, checkFirewalls},
+            {kReviewing, reviewChanges}};
 }
 
 QList<Phase> deploymentPhases()
@@ -40,6 +41,7 @@ QList<Phase> deploymentPhases()
                         {kConfiguring, changeNodes},
                         {kCheckingCluster, diagnoseCluster},
                         {kCheckingCluster, checkClusterAfterDeployment},
+                        {kComparing, compareFilesAgain},
                         {kRecording, recordDeploymentAndUnlockNodes},
                         {kUpdatingSnapshots, updateSnapshotFiles},
                         {kCheckingCluster, judgeDiagnosis}};
@@ -62,11 +64,9 @@ QList<Phase> undoPhases()
 
 QList<Phase> folderDryRunPhases()
 {
-    return {{kInspecting, inspectFolders},
-            {kInspecting, recoverInterruptedFolders},
-            {kComparing, scheduleFolderChanges},
-            {kComparing, checkFolders},
-            {kReviewing, reviewChanges}};
+    return {{kInspecting, inspectFolders}, {kInspecting, recoverInterruptedFolders},
+            {kComparing, compareFiles},    {kComparing, scheduleFolderChanges},
+            {kComparing, checkFolders},    {kReviewing, reviewChanges}};
 }
 
 QList<Phase> folderDeploymentPhases()
@@ -95,11 +95,14 @@ QList<Phase> phasesOf(const RunRequest &request)
     case DeploymentKind::Check:
         return {{kInspecting, inspectNodes}, {kCheckingHosts, checkHosts}};
     case DeploymentKind::Compare:
-        return {{kInspecting, inspectNodes},
-                {kInspecting, inspectFormerNodes},
-                {kComparing, scheduleChanges},
-                {kCheckingHosts, checkFirewalls},
-                {kReviewing, reviewChanges}};
+        if (request.isLocal)
+            return {{kInspecting, inspectFolders},
+                    {kComparing, compareFiles},
+                    {kComparing, scheduleFolderChanges},
+                    {kReviewing, reviewChanges}};
+        return {{kInspecting, inspectNodes},      {kInspecting, inspectFormerNodes},
+                {kComparing, compareFiles},       {kComparing, scheduleChanges},
+                {kCheckingHosts, checkFirewalls}, {kReviewing, reviewChanges}};
     case DeploymentKind::History:
         return {{kInspecting, readHistory}};
     case DeploymentKind::DryRun:
@@ -142,8 +145,9 @@ Result<> runPhases(DeploymentRun &run)
 bool changesOnlyFiles(const RunRequest &request)
 {
     using enum DeploymentKind;
-    return request.isLocal && (request.kind == DryRun || request.kind == Deploy ||
-                               request.kind == Undo || request.kind == History);
+    return request.isLocal &&
+           (request.kind == Compare || request.kind == DryRun || request.kind == Deploy ||
+            request.kind == Undo || request.kind == History);
 }
 
 QString DeploymentResult::firstFailureText() const
@@ -160,7 +164,7 @@ Result<DeploymentResult> deploy(const DeploymentInput &work, const RunRequest &r
 {
     DeploymentRun run(work, request, callbacks);
     run.work.isPreview = request.kind != DeploymentKind::Deploy;
-    const Result<> finished = run.folder.check().and_then([&run] { return runPhases(run); });
+    const Result<> finished = runPhases(run);
     // A failure to release the locks can be ignored, because the next run from this computer takes
     // over any lock that remains.
     if (!run.hasReleasedLocks)

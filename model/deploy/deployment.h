@@ -7,6 +7,7 @@
 #include "change/deploymentinput.h"
 #include "cluster/diagnosis.h"
 #include "deploy/outcome.h"
+#include "deploy/pendingchanges.h"
 #include "deploy/review.h"
 #include "transport/sshtransport.h"
 
@@ -18,14 +19,6 @@ enum class StopRequest : quint8 {
     None,
     AfterStep, ///< Stops after the current step, and unlocks the nodes.
     Now,       ///< Returns at once. A restart that is under way finishes on its host.
-};
-
-/// The passwords that a deployment has found to be missing, after it has inspected the nodes.
-struct PasswordRequest {
-    QStringList requiredNames = {};
-    QStringList optionalNames = {}; ///< The passwords of further database users.
-    /// True if no node has an administrator's password of its own, so that a new one would work.
-    bool mayGenerateAdminPassword = false;
 };
 
 /// What a run is asked to do. The request and the nodes alone decide what the review shows.

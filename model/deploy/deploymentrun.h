@@ -22,7 +22,6 @@ struct DeploymentRun {
     DeploymentInput work;
     const RunRequest &request;
     const RunCallbacks &callbacks;
-    RunFolder folder;     ///< The place for the snapshots that are taken during the run.
     RunIdentity identity; ///< Marks the run as active until `inspector` has disconnected.
     ClusterInspector inspector;
     QStringList skippedNodes = request.skippedNodes; ///< The nodes that take no part in the run.
@@ -31,13 +30,14 @@ struct DeploymentRun {
     ClusterState clusterStateWhenScheduled;
     ClusterState state; ///< The latest state of each node.
     QList<KnownNode> formerNodes;
-    QString clusterId;        ///< The ID that the nodes have or get. Local folders may have none.
-    QStringList foreignNodes; ///< The nodes of the plan that belong to another cluster.
-    QHash<QString, PendingChanges> pending; ///< The pending changes, by node ID.
+    QString clusterId;         ///< The ID that the nodes have or get. Local folders may have none.
+    QStringList foreignNodes;  ///< The nodes of the plan that belong to another cluster.
+    QList<Baseline> baselines; ///< The newest files of the nodes that the run knows.
+    Comparison comparison;
     /// The files that an undo restores, for display, by node ID.
     QHash<QString, QList<FileChange>> restoredFiles;
     Schedule schedule;
-    QStringList notes; ///< Translated sentences for the review, about what stays on the nodes.
+    QStringList notes; ///< Translated sentences for the review.
     /// The salt of the password hashes in the snapshots of this run.
     QByteArray snapshotSalt = QUuid::createUuid().toByteArray(QUuid::Id128);
     bool createsDatabases = false;

@@ -1,9 +1,6 @@
 #include "deploy/phases.h"
 
-#include "change/linediff.h"
 #include "deploy/localfolders.h"
-#include "pack/deployedfiles.h"
-#include "pack/packinspection.h"
 #include "support/text.h"
 
 #include <QDir>
@@ -51,37 +48,6 @@ StepBatch stepsAfterInterruption(const ClusterState &state)
     return steps;
 }
 
-/// Returns the paths of the `files` that overwrite a value which was edited in the folder `home`.
-QStringList findOverwrittenEdits(const QString &home, const QList<FileChange> &files)
-{
-    QStringList paths;
-    for (const DeployedFile &deployed : readDeployedFiles(home).value_or(QList<DeployedFile>())) {
-        const auto file = std::ranges::find(files, deployed.path, &FileChange::path);
-        if (deployed.isEdited && file != files.end() &&
-            overwritesEdit(*file, deployed.lastDeployedContent))
-            paths.append(deployed.path);
-    }
-    return paths;
-}
-
-PendingChanges pendingChangesInFolder(const DeploymentRun &run, const NodeChanges &changes)
-{
-    const NodePlan &node = *run.work.plan.node(changes.nodeId);
-    const NodeState &state = *run.state.find(node.id);
-    PendingChanges pending{changes};
-    for (const FileChange &file : changes.files)
-        pending.files.append({file.path});
-    if (!state.currentHome.isEmpty())
-        pending.move = {state.currentHome, node.folderOnThisComputer()};
-    const QString home = pending.move ? pending.move->from : node.folderOnThisComputer();
-    const QString recorded = state.history.startCommand();
-    pending.startCommand =
-        findStartCommandChange(*run.work.profile, node, changes, recorded,
-                               recorded.isEmpty() && hasEditedSettings(home, *run.work.profile));
-    pending.overwrittenPaths = findOverwrittenEdits(home, changes.files);
-    return pending;
-}
-
 QString describeFolderChanges(const PendingChanges &pending, const NodeState &state,
                               const QString &folder)
 {
@@ -112,9 +78,9 @@ Result<> inspectFolders(DeploymentRun &run)
     run.result.nodes.removeIf(
         [&run](const NodeProgress &node) { return run.skippedNodes.contains(node.node); });
     if (!run.isUndo()) {
-        for (const NodeSource &source : localNodeSources(run.work, run.nodeIds())) {
-            if (const std::optional<FolderMove> move = localFolderMove(source, run.work.plan))
-                run.inspector.setPreviousInstallationFolder(source.node.id, move->from);
+        for (const Baseline &baseline : folderBaselines(run.work)) {
+            if (const std::optional<FolderMove> move = baseline.move())
+                run.inspector.setPreviousInstallationFolder(baseline.node.id, move->from);
         }
     }
     return checkFoldersDiffer(run).map([&run] {
@@ -162,30 +128,23 @@ Result<> recoverInterruptedFolders(DeploymentRun &run)
 
 Result<> scheduleFolderChanges(DeploymentRun &run)
 {
-    DeploymentChangeCalculator calculator(run.work);
     QStringList changingNodes;
     QList<PlannedActionMessage> messages;
-    for (const NodeSource &source : localNodeSources(run.work, run.nodeIds())) {
-        const QString &node = source.node.id;
+    for (const QString &node : run.nodeIds()) {
         const NodeState &state = *run.state.find(node);
-        const Result<NodeChanges> changes = calculator.changesFor(source);
-        if (!changes)
-            return tl::unexpected(changes.error());
+        const PendingChanges &pending = run.comparison.pending[node];
         if (state.needsProductUnpacked && !QFileInfo(run.work.source).isFile())
             run.fail(node,
                      {Text::tr("%1 does not contain the product").arg(folderOfNode(run, node)),
                       Text::tr("Unpack the product pack there, or choose its zip")});
-        const PendingChanges pending = pendingChangesInFolder(run, *changes);
         const QString description = describeFolderChanges(pending, state, folderOfNode(run, node));
         messages.append({node, 0, description.isEmpty() ? Text::tr("is up to date") : description});
         NodeProgress &progress = run.progressForNode(node);
-        progress.warnings += changes->notes;
         if (description.isEmpty())
             continue;
         changingNodes.append(node);
-        run.pending.insert(node, pending);
         warnIfServerRuns(run, node);
-        for (const FileChange &file : changes->files)
+        for (const FileChange &file : pending.changes.files)
             progress.details.append(folderOfNode(run, node) + u'/' + file.path);
     }
     run.schedule = scheduleFileInstallation(run.state, changingNodes);
@@ -197,8 +156,10 @@ Result<> checkFolders(DeploymentRun &run)
 {
     constexpr int kExitCodeHasChanges = 1;
     QList<NodeCommandLine> checks;
-    for (const PendingChanges &pending : std::as_const(run.pending))
-        checks.append({pending.bundle.nodeId, {u"install"_s, u"--check"_s}, &pending.bundle});
+    for (const PendingChanges &pending : std::as_const(run.comparison.pending)) {
+        if (pending.changesNode() || run.state.find(pending.changes.nodeId)->needsProductUnpacked)
+            checks.append({pending.changes.nodeId, {u"install"_s, u"--check"_s}, &pending.changes});
+    }
     const QList<NodeOutput> outputs = run.inspector.run(checks);
     for (qsizetype i = 0; i < checks.size(); ++i) {
         const std::optional<NodeFailure> &failure = outputs[i].failure;
@@ -212,11 +173,12 @@ Result<> installInFolders(DeploymentRun &run)
 {
     // This is one phase, so that a late request to stop cannot leave a complete deployment
     // unrecorded.
-    return changeNodes(run).and_then([&run] {
-        return run.result.status == DeploymentResult::Status::Done
-                   ? recordDeploymentAndUnlockNodes(run)
-                   : Result<>();
-    });
+    for (const auto step : {changeNodes, compareFilesAgain, recordDeploymentAndUnlockNodes}) {
+        if (Result<> finished = step(run);
+            !finished || run.result.status != DeploymentResult::Status::Done)
+            return finished;
+    }
+    return {};
 }
 
 Result<> scheduleFolderUndo(DeploymentRun &run)

@@ -10,26 +10,6 @@
 
 namespace das {
 
-QList<NodeSource> localNodeSources(const DeploymentInput &work, const QStringList &nodeIds)
-{
-    QList<NodeSource> sources = currentNodeSources(work);
-    sources.removeIf(
-        [&nodeIds](const NodeSource &source) { return !nodeIds.contains(source.node.id); });
-    for (auto &[node, path] : sources) {
-        const bool needsPack = node.snapshot.isEmpty() && QFileInfo(work.source).isFile() &&
-                               isMissingOrEmpty(node.folderOnThisComputer());
-        path = needsPack ? work.source : node.folderOnThisComputer();
-    }
-    return sources;
-}
-
-std::optional<FolderMove> localFolderMove(const NodeSource &source, const ClusterPlan &plan)
-{
-    if (source.node.localFolder == plan.node(source.node.id)->localFolder)
-        return std::nullopt;
-    return FolderMove{source.node.localFolder, source.node.home};
-}
-
 Result<DeploymentInput> inputForFolders(const QStringList &folders)
 {
     for (const QString &folder : folders) {

@@ -1,9 +1,12 @@
 #pragma once
 
-#include "change/deploymentinput.h"
+/// \file
+/// Compares the nodes with the plan. A run over SSH, a run in folders and the offline review all
+/// use this comparison, and differ only in their baselines.
+
+#include "change/changecalculator.h"
 #include "cluster/clusterstate.h"
 #include "deploy/startcommand.h"
-#include "node/previoushome.h"
 
 namespace das {
 
@@ -17,60 +20,54 @@ struct PendingFileChange {
 
 /// The difference between the plan and the observed state of one node.
 struct PendingChanges {
-    NodeChanges bundle; ///< The files to install. node.sh skips those that are already current.
+    NodeChanges changes;
     QList<PendingFileChange> files = {};
     std::optional<StartCommandChange> startCommand = {};
     /// True if the node lacks the cluster's ID, or has stored a plan with other settings or none.
+    /// In folders, the plan is stored only together with another change.
     bool changesStoredPlan = false;
     std::optional<FolderMove> move = {}; ///< Set if the node moves to another installation folder.
-    /// True if the administrator's password of a configured node changes.
-    bool replacesAdminPassword = false;
-    /// For a local folder, the paths of the files in which an edited value is overwritten.
-    QStringList overwrittenPaths = {};
-
-    /// The changes for display. They start from the node's current files, in which the passwords
-    /// may be masked.
-    QList<FileChange> displayedFiles = {};
+    BaselineKind baseline = BaselineKind::Pack;
 
     bool hasEffect(EditEffect effect) const;
     bool changesStartCommand() const { return startCommand && startCommand->isCertain(); }
+    /// Returns true if a file, the start command or the installation folder changes.
+    bool changesNode() const { return !files.isEmpty() || changesStartCommand() || move; }
 };
 
-/// The files that earlier deployments have written, relative to the product pack, by node ID.
-using DeployedFilesByNode = QHash<QString, QList<FileChange>>;
+/// The result of comparing nodes with the plan.
+struct Comparison {
+    QHash<QString, PendingChanges> pending = {}; ///< The pending changes, by node ID.
+    SecretChoice passwords = {};
+    /// True if no node has an administrator's password of its own, so that a new one would work.
+    bool mayGenerateAdminPassword = false;
+};
 
-/// Computes the files of each deployed node again, from its stored plan and from the pack, the
-/// keystore and the passwords in `work`. Returns them only if every node has exactly these files.
-/// That proves that a deployment which starts from the pack loses no password, key or edit.
-std::optional<DeployedFilesByNode> reproduceDeployedFiles(const DeploymentInput &work,
-                                                          const ClusterState &state);
+/// The passwords that a comparison has found to be missing.
+struct PasswordRequest {
+    QStringList requiredNames = {};
+    QStringList optionalNames = {}; ///< The passwords of further database users.
+    /// True if no node has an administrator's password of its own, so that a new one would work.
+    bool mayGenerateAdminPassword = false;
+};
 
-/// Returns a copy of `work` in which the deployed nodes start from their own files, and each new
-/// node from those of a deployed one. The nodes then keep their passwords, their key and their
-/// edits, and this computer needs none of them.
-DeploymentInput withDeployedFilesAsSource(DeploymentInput work, const ClusterState &state);
+/// Returns the passwords to ask for before the changes of `comparison` can be written.
+PasswordRequest passwordRequestFor(const DeploymentInput &input, const Comparison &comparison);
 
-/// Returns the changes that turn the `deployed` files into the `planned` ones. Both are relative to
-/// the product pack.
-QList<FileChange> fileChangesSinceDeployment(const QList<FileChange> &deployed,
-                                             QList<FileChange> planned);
+/// Adds the user's answer to `request` to the passwords of `input`. An optional password counts as
+/// a new one, because the user could have kept the present one.
+void addRequestedPasswords(DeploymentInput &input, const PasswordRequest &request,
+                           const Secrets &answer);
 
-/// Returns the IDs of the nodes whose configuration files must be downloaded before
-/// pendingChanges() is called. For other nodes, the file hashes are enough. A download is needed if
-/// files were edited by hand, if a running node will change, or if the plan is not based on a
-/// product zip. Fails if the changes cannot be computed.
-Result<QStringList> nodesNeedingSnapshots(const DeploymentInput &work, const ClusterState &state);
+/// Sets Baseline::belongsToOtherCluster for the nodes whose history in `state` says so.
+void markOtherClusters(QList<Baseline> &baselines, const ClusterState &state);
 
-/// Returns a copy of `work` that specifies, for each node, the files to which the plan is applied.
-/// A node that was imported or edited by hand starts from a copy of its own files, which is saved
-/// in `folder`. Other nodes start from the product zip. Fails if a node has lost its configuration,
-/// or needs a product zip that the plan does not name.
-Result<DeploymentInput> withSourceFilesForNodes(DeploymentInput work, const ClusterState &state,
-                                                const QString &folder);
-
-/// Returns the pending changes of each plan node that `state` contains, in the order of the plan.
-/// `work` is the result of withSourceFilesForNodes(). Fails if the changes cannot be computed.
-Result<QList<PendingChanges>> pendingChanges(const DeploymentInput &work,
-                                             const ClusterState &state);
+/// Compares the node of each of `baselines` with the plan. `state` must have these nodes, and
+/// `known` is described at ChangeCalculator. The result is a preview, in which a node can have
+/// missing passwords or a refusal reason. Fails if the changes cannot be computed, or if `progress`
+/// cancels.
+Result<Comparison> compareWithPlan(DeploymentInput input, const QList<Baseline> &baselines,
+                                   const QList<Baseline> &known, const ClusterState &state,
+                                   const ProgressCallback &progress = {});
 
 } // namespace das

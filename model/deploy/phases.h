@@ -31,11 +31,15 @@ Result<> checkFirewalls(DeploymentRun &run);
 /// Shows the scheduled actions, and asks the user for each confirmation that they need.
 Result<> reviewChanges(DeploymentRun &run);
 
-// The phase of comparephase.cpp.
+// The phases of comparephase.cpp.
 
-/// Compares the nodes with the plan, asks for the passwords that the changes need, and schedules
-/// the deployment.
+/// Compares the nodes with the plan, over SSH or in folders. A deployment also asks for the
+/// passwords that the changes need, and fails if a node cannot take its changes.
+Result<> compareFiles(DeploymentRun &run);
+/// Schedules a deployment over SSH, and decides whether it creates databases.
 Result<> scheduleChanges(DeploymentRun &run);
+/// Compares the nodes whose files were changed with the plan again. A difference is a failure.
+Result<> compareFilesAgain(DeploymentRun &run);
 
 // The phases of changephases.cpp.
 
@@ -88,11 +92,11 @@ Result<> inspectFolders(DeploymentRun &run);
 /// Restores the folders in which an installation was interrupted, so that half-written changes are
 /// not mistaken for the node's own files. A dry run only reports them.
 Result<> recoverInterruptedFolders(DeploymentRun &run);
-/// Computes the changes from the files in the folders, as `das-setup diff` does.
+/// Schedules the installation into the folders that have changes.
 Result<> scheduleFolderChanges(DeploymentRun &run);
 /// Checks that every folder can take its changes, before the first one is written.
 Result<> checkFolders(DeploymentRun &run);
-/// Carries out the schedule, and records the deployment in the folders.
+/// Carries out the schedule, compares the folders again, and records the deployment in the folders.
 Result<> installInFolders(DeploymentRun &run);
 Result<> scheduleFolderUndo(DeploymentRun &run);
 

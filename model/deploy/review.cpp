@@ -82,7 +82,7 @@ QStringList describeReplacedDatabases(const DeploymentRun &run)
 {
     QStringList sentences;
     for (const QString &node : run.nodeIds()) {
-        if (run.pending.value(node).files.isEmpty())
+        if (run.comparison.pending.value(node).files.isEmpty())
             continue;
         for (const ReplacedDatabase &database : run.state.find(node)->replacedDatabases) {
             const QString title = databaseTitle(database.purpose);
@@ -108,7 +108,8 @@ QStringList describeReplacedNodes(const DeploymentRun &run)
     QStringList sentences;
     for (const QString &node : run.nodeIds()) {
         const NodeState &state = *run.state.find(node);
-        if (run.pending.contains(node) && state.history.isDeployed() && !state.otherNode.isEmpty())
+        if (run.comparison.pending.contains(node) && state.history.isDeployed() &&
+            !state.otherNode.isEmpty())
             sentences.append(
                 Text::tr("The folder of %1 was deployed as %2.").arg(node, state.otherNode));
     }
@@ -132,34 +133,29 @@ bool removesCluster(const DeploymentRun &run)
     return deployedNodes.isEmpty() && !run.schedule.removedNodes.isEmpty();
 }
 
-/// Returns the risks of the scheduled actions, which change `filesByNode`.
-QList<Risk> risksOfRun(const DeploymentRun &run, const QMap<QString, NodeReview> &filesByNode)
+/// Returns the risks of the scheduled actions. `risksOfChanges` follow from the comparison.
+QList<Risk> risksOfRun(const DeploymentRun &run, const QList<Risk> &risksOfChanges)
 {
     if (run.schedule.batches.isEmpty() || run.isControllingServers())
         return {};
-    bool replacesKey = false;
-    for (const StepBatch &batch : run.schedule.batches) {
-        for (const NodeStep &step : batch)
-            replacesKey = replacesKey || restoresKeystore(run, step);
-    }
-    for (const auto &[id, node] : filesByNode.asKeyValueRange()) {
-        // An empty folder has no key to lose, even if the product pack contains a custom one.
-        if (!run.isUndo() && !run.state.find(id)->needsProductUnpacked)
-            replacesKey = replacesKey || std::ranges::any_of(node.files, replacesOwnKey);
-    }
-    QList<Risk> risks;
+    QList<Risk> risks = risksOfChanges;
     if (!run.isUndo())
-        risks = risksOfPlan(run.work.plan) + run.result.hostRisks;
+        risks += run.result.hostRisks;
     if (!run.isUndo() && !run.foreignNodes.isEmpty())
         risks.append(Risk::OtherCluster);
     if (!describeReplacedNodes(run).isEmpty())
         risks.append(Risk::OtherNode);
     if (!describeReplacedDatabases(run).isEmpty())
         risks.append(Risk::DataLeftBehind);
-    if (replacesKey)
+    const auto restoresKey = [&run](const StepBatch &batch) {
+        return std::ranges::any_of(
+            batch, [&run](const NodeStep &step) { return restoresKeystore(run, step); });
+    };
+    if (std::ranges::any_of(run.schedule.batches, restoresKey))
         risks.append(Risk::KeyChange);
     if (run.isUndo() && removesCluster(run))
         risks.append(Risk::RemoveCluster);
+    std::ranges::sort(risks);
     return risks;
 }
 
@@ -181,55 +177,6 @@ QStringList findEditedPaths(const NodeState &node)
     return paths;
 }
 
-bool hasChangeWithId(const QList<FileChange> &files, QLatin1StringView idPrefix)
-{
-    return std::ranges::any_of(files, [idPrefix](const FileChange &file) {
-        return std::ranges::any_of(file.changes, [idPrefix](const Change &change) {
-            return change.editId.startsWith(idPrefix);
-        });
-    });
-}
-
-/// Returns the name of the password that `change` writes into the file `path`, or an empty string
-/// if the change only repeats a password that another file has too.
-QString passwordNameOf(const Change &change, const QString &path)
-{
-    if (change.editId == "admin.password"_L1)
-        return kAdminPasswordName;
-    if (change.editId == "keys.server.password"_L1)
-        return kKeystorePasswordName;
-    if (change.editId == "sync.password"_L1)
-        return kSvnPasswordName;
-    return path.endsWith("-datasources.xml"_L1) ? QString(kDatabasePasswordName) : QString();
-}
-
-/// Returns true if `password` is the first one for a server: `file` also turns on Subversion, or
-/// leaves the datasource's embedded database. The node has then not been signing in to any server
-/// with the previous value.
-bool isFirstPasswordOfServer(const FileChange &file, const Change &password)
-{
-    const QString owner = password.editId.section(u'.', 0, -2);
-    return std::ranges::any_of(file.changes, [&owner](const Change &change) {
-        return change.editId == owner + u".enabled"_s ||
-               (change.editId == owner + u".url"_s && isEmbeddedUrl(change.before));
-    });
-}
-
-/// Adds the passwords that `files` change. A preview has dummy values for those that `secrets`
-/// lacks, so it is unknown whether they change.
-void addChangedPasswords(Review &review, const QList<FileChange> &files, const Secrets &secrets)
-{
-    for (const FileChange &file : files) {
-        for (const Change &change : file.changes) {
-            if (change.secret && !change.before.isEmpty() && !isFirstPasswordOfServer(file, change))
-                review.changedPasswordNames.append(passwordNameOf(change, file.path));
-        }
-    }
-    review.changedPasswordNames.removeIf(
-        [&secrets](const QString &name) { return !secrets.contains(name); });
-    review.changedPasswordNames.removeDuplicates();
-}
-
 /// Adds what changes on a node whose plan is replaced. Nodes can have different plans, for example
 /// after a deployment that has failed.
 void addSettings(Review &review, const ClusterPlan &before, const ClusterPlan &after)
@@ -238,10 +185,6 @@ void addSettings(Review &review, const ClusterPlan &before, const ClusterPlan &a
         if (!review.settings.contains(change))
             review.settings.append(change);
     }
-    const int previousDays = before.eventStore.eventRetentionDays;
-    if (const int days = after.eventStore.eventRetentionDays;
-        days > 0 && (previousDays == 0 || days < previousDays))
-        review.newRetentionDays = days;
 }
 
 /// Names the settings that datasources get although the plan has not changed, because an earlier
@@ -250,8 +193,7 @@ void noteNewDatasourceSettings(Review &review, const QList<FileChange> &files)
 {
     const auto gains = [&files](const char *text) {
         return std::ranges::any_of(files, [text](const FileChange &file) {
-            return file.path.endsWith("-datasources.xml"_L1) &&
-                   file.after.count(text) > file.before.count(text);
+            return file.after.count(text) > file.before.count(text);
         });
     };
     if (gains("<maxAge>"))
@@ -267,32 +209,79 @@ void noteNewDatasourceSettings(Review &review, const QList<FileChange> &files)
     review.notes.removeDuplicates();
 }
 
-void addDeployedNodes(Review &review, const DeploymentRun &run)
+void addEffects(Review &review, const SettingEffects &effects)
 {
-    QList<ClusterPlan> comparedPlans;
-    for (const QString &id : run.nodeIds()) {
-        const NodeState &state = *run.state.find(id);
-        const PendingChanges pending = run.pending.value(id);
-        NodeReview &node = review.filesByNode[id];
-        node.files = run.isFilesOnly() ? pending.bundle.files : pending.displayedFiles;
-        node.editedPaths = findEditedPaths(state);
-        node.overwrittenPaths = pending.overwrittenPaths;
-        node.move = pending.move;
-        node.startCommand = pending.startCommand;
-        node.isNew = !state.history.isDeployed() && !pending.bundle.unchangedFiles;
-        if (state.history.isDeployed())
-            noteNewDatasourceSettings(review, node.files);
-        if (!node.isNew && !run.isFilesOnly())
-            addChangedPasswords(review, node.files, run.work.secrets);
-        const std::optional<ClusterPlan> stored = state.history.storedPlan();
-        if (!stored && hasChangeWithId(node.files, "purging."_L1) &&
-            (!node.isNew || !review.lastDeployment))
-            review.newRetentionDays = run.work.plan.eventStore.eventRetentionDays;
-        if (stored && run.pending.contains(id) && !comparedPlans.contains(*stored)) {
-            comparedPlans.append(*stored);
-            addSettings(review, *stored, run.work.plan);
-        }
+    review.changedPasswordNames += effects.changedPasswordNames;
+    review.changedPasswordNames.removeDuplicates();
+    review.newRetentionDays = std::max(review.newRetentionDays, effects.newRetentionDays);
+}
+
+NodeReview reviewOfNode(const PendingChanges &pending, const NodeState &state)
+{
+    const NodeChanges &changes = pending.changes;
+    NodeReview node{.files = changes.files,
+                    .editedPaths = findEditedPaths(state) + changes.editedPaths,
+                    .overwrittenPaths = changes.overwrittenPaths,
+                    .move = pending.move,
+                    .startCommand = pending.startCommand,
+                    .isNew = changes.isNew,
+                    .baseline = pending.baseline,
+                    .peerId = changes.peerId,
+                    .notes = changes.notes,
+                    .refusalReason = changes.refusalReason};
+    node.editedPaths.removeDuplicates();
+    for (const PendingFileChange &file : pending.files)
+        node.effects.append(file.effect);
+    return node;
+}
+
+/// Adds the notes and the risks of one node's `changes`.
+void addNotesAndRisks(Review &review, const NodeChanges &changes, const NodeState &state,
+                      const ProductProfile &profile)
+{
+    if (!changes.keyNote.isEmpty())
+        review.notes.append(changes.keyNote);
+    if (!changes.peerId.isEmpty() && changes.peerId != changes.nodeId)
+        review.notes.append(Text::tr("%1 gets the settings, the passwords, the key and the jars "
+                                     "of %2.")
+                                .arg(changes.nodeId, changes.peerId));
+    if (state.history.isDeployed())
+        noteNewDatasourceSettings(review, changes.files);
+    if (state.history.isDeployed() && state.history.backups.last().plan.isEmpty())
+        review.notes.append(
+            Text::tr("The previous deployment has not stored its plan. A database or "
+                     "a role that only that plan had can stay in the files."));
+    // An empty folder has no key to lose, even if the product pack contains a custom one.
+    const bool hasOwnFiles = state.isInstalled && !state.needsProductUnpacked;
+    if (hasOwnFiles && replacesOwnKey(changes, profile) && !review.risks.contains(Risk::KeyChange))
+        review.risks.append(Risk::KeyChange);
+}
+
+void noteWhatIsPurged(Review &review, const ProductProfile &profile)
+{
+    if (review.newRetentionDays > 0 && plannedPurgedTables(profile) == kPurgeAllTablesPatterns)
+        review.notes.prepend(Text::tr("That includes the results of your Spark scripts, unless "
+                                      "analytics-config.xml has its own list of tables."));
+}
+
+/// Returns the deployments that are in effect on the nodes of `plan`.
+QList<PastDeployment> historyOfPlanNodes(ClusterState state, const ClusterPlan &plan)
+{
+    state.nodes.removeIf(
+        [&plan](const NodeState &node) { return plan.node(node.node) == nullptr; });
+    return deploymentHistory(state);
+}
+
+/// Returns what the restored `files` of a node mean. The node has replaced each password with its
+/// checksum, so passwords can be compared.
+SettingEffects effectsOfRestoring(const QList<FileChange> &files, const ProductProfile &profile)
+{
+    Snapshot current;
+    for (const FileChange &file : files) {
+        if (!file.isBinary)
+            current.files.insert(file.path, file.before);
     }
+    return compareSettings(profile, current, withChanges(current, files));
 }
 
 /// Returns true if one of `settings` is the reverse of what a deployment in `history` has changed.
@@ -306,27 +295,6 @@ bool revertsHistory(const QList<SettingChange> &settings, const QList<PastDeploy
     });
 }
 
-/// Adds the passwords that return with the restored `files` of a node. The node has replaced each
-/// password with its checksum, so the lines can be compared.
-void addRestoredPasswords(Review &review, const QList<FileChange> &files)
-{
-    const auto addIfRestored = [&](QLatin1StringView pathSuffix, const char *element,
-                                   const QString &name) {
-        for (const FileChange &file : files) {
-            const auto isRestoredPassword = [&](const QByteArray &line) {
-                return line.contains(element) && !file.before.contains(line.trimmed());
-            };
-            if (file.path.endsWith(pathSuffix) &&
-                std::ranges::any_of(file.after.split('\n'), isRestoredPassword))
-                review.changedPasswordNames.append(name);
-        }
-    };
-    addIfRestored("/user-mgt.xml"_L1, "<Password>", kAdminPasswordName);
-    addIfRestored("-datasources.xml"_L1, "<password>", kDatabasePasswordName);
-    addIfRestored("/carbon.xml"_L1, "<SvnPassword>", kSvnPasswordName);
-    review.changedPasswordNames.removeDuplicates();
-}
-
 void addRestoredNode(Review &review, const DeploymentRun &run, const NodeStep &step,
                      const QList<PastDeployment> &history)
 {
@@ -337,7 +305,7 @@ void addRestoredNode(Review &review, const DeploymentRun &run, const NodeStep &s
     NodeReview &node = review.filesByNode[step.node];
     node.files = run.restoredFiles.value(step.node);
     node.editedPaths = findEditedPaths(state);
-    addRestoredPasswords(review, node.files);
+    addEffects(review, effectsOfRestoring(node.files, *run.work.profile));
     node.restoredBackup = state.history.lastBackupName();
     for (const PastDeployment &deployment : history) {
         if (deployment.backups.value(step.node) == node.restoredBackup)
@@ -357,6 +325,39 @@ void addRestoredNode(Review &review, const DeploymentRun &run, const NodeStep &s
 
 } // namespace
 
+void addComparison(Review &review, const DeploymentInput &input, const ClusterState &state,
+                   const Comparison &comparison)
+{
+    const QList<PastDeployment> history = historyOfPlanNodes(state, input.plan);
+    if (!history.isEmpty())
+        review.lastDeployment = history.last();
+    review.passwords = comparison.passwords;
+    review.risks = risksOfPlan(input.plan);
+    QList<ClusterPlan> comparedPlans;
+    for (const NodePlan &planned : input.plan.nodes) {
+        const auto pending = comparison.pending.constFind(planned.id);
+        if (pending == comparison.pending.constEnd())
+            continue;
+        const NodeState &nodeState = *state.find(planned.id);
+        NodeReview &node = review.filesByNode[planned.id] = reviewOfNode(*pending, nodeState);
+        addNotesAndRisks(review, pending->changes, nodeState, *input.profile);
+        if (!node.isNew || history.isEmpty())
+            addEffects(review, pending->changes.effects);
+        // A folder stores the plan only together with a change, so its plan can be an older one.
+        const std::optional<ClusterPlan> stored = review.isFilesOnly && !pending->changesNode()
+                                                      ? std::nullopt
+                                                      : nodeState.history.storedPlan();
+        node.hasStoredPlan = stored.has_value();
+        if (stored && !comparedPlans.contains(*stored)) {
+            comparedPlans.append(*stored);
+            addSettings(review, *stored, input.plan);
+        }
+    }
+    review.revertsSettings = revertsHistory(review.settings, history);
+    review.notes.removeDuplicates();
+    noteWhatIsPurged(review, *input.profile);
+}
+
 Review reviewOfRun(const DeploymentRun &run)
 {
     Review review{.kind = run.request.kind,
@@ -369,19 +370,14 @@ Review reviewOfRun(const DeploymentRun &run)
                   .stopsAllServers = run.schedule.stopsAllServers,
                   .startsReceiver = !startingReceivers(run).isEmpty(),
                   .eventLossWarning = eventLossWarning(run)};
-    ClusterState members = run.state;
-    members.nodes.removeIf(
-        [&run](const NodeState &node) { return run.work.plan.node(node.node) == nullptr; });
-    const QList<PastDeployment> history = deploymentHistory(members);
     if (!run.isUndo() && !run.isControllingServers()) {
-        if (!history.isEmpty())
-            review.lastDeployment = history.last();
-        addDeployedNodes(review, run);
+        addComparison(review, run.work, run.state, run.comparison);
         if (review.lastDeployment && !review.isFilesOnly && !run.schedule.batches.isEmpty() &&
             std::ranges::none_of(run.state.nodes, &NodeState::isRunning))
             review.notes.append(Text::tr("No server is running. The deployment starts them."));
-        review.revertsSettings = revertsHistory(review.settings, history);
     }
+    const QList<PastDeployment> history =
+        run.isUndo() ? historyOfPlanNodes(run.state, run.work.plan) : QList<PastDeployment>();
     for (const StepBatch &batch : run.schedule.batches) {
         for (const NodeStep &step : batch) {
             if (run.work.plan.node(step.node) == nullptr)
@@ -393,11 +389,9 @@ Review reviewOfRun(const DeploymentRun &run)
                 review.unmanagedServers.append(step.node);
         }
     }
-    if (review.newRetentionDays > 0 &&
-        plannedPurgedTables(*run.work.profile) == kPurgeAllTablesPatterns)
-        review.notes.prepend(Text::tr("That includes the results of your Spark scripts, unless "
-                                      "analytics-config.xml has its own list of tables."));
-    review.risks = risksOfRun(run, review.filesByNode);
+    if (run.isUndo())
+        noteWhatIsPurged(review, *run.work.profile);
+    review.risks = risksOfRun(run, review.risks);
     return review;
 }
 

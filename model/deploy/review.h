@@ -1,20 +1,21 @@
 #pragma once
 
 /// \file
-/// Declares what the user sees before a run changes anything. `diff`, `deploy`, `undo` and the
-/// window all show this value. The run then carries out exactly what it describes, and node.sh
-/// refuses if a node has changed in the meantime.
+/// Declares what the user sees before a run changes anything. `diff`, `deploy`, `bundle`, `undo`
+/// and the window all show this value. The run then carries out exactly what it describes, and
+/// node.sh refuses if a node has changed in the meantime.
 
+#include "change/baseline.h"
 #include "change/nodechanges.h"
 #include "deploy/deploymenthistory.h"
 #include "deploy/deploymentkind.h"
 #include "deploy/nodeprogress.h"
 #include "deploy/risk.h"
 #include "deploy/startcommand.h"
-#include "node/previoushome.h"
 
 namespace das {
 
+struct Comparison;
 struct DeploymentRun;
 
 /// Describes the changes that a deployment or an undo makes to the files of one node.
@@ -24,7 +25,7 @@ struct NodeReview {
     QList<FileChange> files = {};
     /// The paths of the deployed files that somebody has edited on the node since.
     QStringList editedPaths = {};
-    /// In a local folder, those of `editedPaths` in which the run overwrites an edited value.
+    /// The paths of the files in which the run overwrites an edited value.
     QStringList overwrittenPaths = {};
     std::optional<FolderMove> move = {}; ///< Set if the node moves to another installation folder.
     std::optional<StartCommandChange> startCommand = {};
@@ -32,6 +33,14 @@ struct NodeReview {
     bool isNew = false;
     /// For an undo, the name of the newest backup that is restored.
     QString restoredBackup = {};
+    BaselineKind baseline = BaselineKind::Node; ///< The files with which the plan was compared.
+    QString peerId = {};                        ///< The node whose files a new node copies.
+    QStringList notes = {};                     ///< Translated remarks on the node.
+    QString refusalReason = {}; ///< The reason why the node cannot take its changes, if any.
+    bool hasStoredPlan = false;
+    QList<EditEffect> effects = {}; ///< What each of `files` means for a running server.
+
+    bool changesStartCommand() const { return startCommand && startCommand->isCertain(); }
 };
 
 /// The state of the nodes as it was observed, and what a run will do with them.
@@ -48,6 +57,7 @@ struct Review {
     bool revertsSettings = false;
     /// The names of the passwords that change on nodes which have them already.
     QStringList changedPasswordNames = {};
+    SecretChoice passwords = {};
     /// The age in days from which events will be deleted, if the run turns purging on or shortens
     /// that time. Otherwise 0.
     int newRetentionDays = 0;
@@ -68,7 +78,11 @@ struct Review {
     /// Returns true if a setting, a file, a start command, a folder or the set of nodes changes.
     bool hasChanges() const;
     int changedFileCount() const;
-    /// Returns a translated sentence for each folder in which an edited value is overwritten.
+    int movingNodeCount() const;
+    bool hasRefusedNodes() const;
+    /// Returns translated sentences that say with which files the plan was compared.
+    QString describeBaselines() const;
+    /// Returns a translated sentence for each node on which an edited value is overwritten.
     QStringList describeOverwrittenEdits() const;
     /// Returns the review in plain words, as translated lines. The diffs are not included.
     QStringList summary() const;
@@ -83,6 +97,10 @@ struct Review {
     /// must say the same and have the same diffs.
     bool isCoveredBy(const Review &shown) const;
 };
+
+/// Adds to `review` what `comparison` has found for its nodes, whose history is in `state`.
+void addComparison(Review &review, const DeploymentInput &input, const ClusterState &state,
+                   const Comparison &comparison);
 
 /// Returns the review of a run whose actions are scheduled.
 Review reviewOfRun(const DeploymentRun &run);

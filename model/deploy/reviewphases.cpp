@@ -46,10 +46,11 @@ void checkPrerequisites(DeploymentRun &run, const NodePlan &node,
     if (state.needsProductUnpacked && !QFileInfo(run.work.source).isFile())
         return run.fail(node.id, {Text::tr("%1 does not contain the product").arg(node.home),
                                   Text::tr("Unpack the product pack there, or choose its zip")});
-    if (state.isRunning() || !node.templateNodeId.isEmpty() || run.request.allowsMissingDriver)
+    if (state.isRunning() || !run.comparison.pending.value(node.id).changes.peerId.isEmpty() ||
+        (run.isCheckOnly() && !node.templateNodeId.isEmpty()) || run.request.allowsMissingDriver)
         return;
     QStringList jarNames = state.isInstalled ? state.jarNames : productPackJarNames;
-    for (const FileChange &file : run.pending.value(node.id).bundle.files)
+    for (const FileChange &file : run.comparison.pending.value(node.id).changes.files)
         jarNames.append(file.path.section(u'/', -1));
     const QStringList missingDrivers = missingDriverNames(run.work.plan, jarNames);
     if (!missingDrivers.isEmpty())
@@ -148,8 +149,7 @@ QMap<QString, QString> previousVersionsOfFiles(const NodeHistory &history, const
     for (const Backup &backup : history.backups) {
         for (const BackupFileRecord &file : backup.files) {
             if (backup.name > restoreTo && !versions.contains(file.path))
-                versions.insert(file.path,
-                                u"das-setup-backup/%1/files/%2"_s.arg(backup.name, file.path));
+                versions.insert(file.path, savedFilePath(backup, file.path));
         }
     }
     return versions;

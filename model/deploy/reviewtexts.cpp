@@ -58,10 +58,78 @@ QStringList describeEditedFiles(const Review &review)
     return lines;
 }
 
+/// Returns a sentence for each optional setting that has left the plan, with the value that the
+/// nodes get in its place.
+QStringList describeRestoredValues(const Review &review)
+{
+    QStringList lines;
+    for (const NodeReview &node : review.filesByNode) {
+        for (const FileChange &file : node.files) {
+            const QString fileName = file.path.section(u'/', -1);
+            for (const Change &change : file.changes) {
+                if (!change.isWithdrawal || !change.edit.unsetValue)
+                    continue;
+                const QString name = entryName(change.edit);
+                lines.append(
+                    change.after.isEmpty()
+                        ? Text::tr("%1 in %2 is no longer set.").arg(name, fileName)
+                        : Text::tr("%1 in %2 returns to %3.").arg(name, fileName, change.after));
+            }
+        }
+    }
+    lines.removeDuplicates();
+    return lines;
+}
+
+QStringList describePasswordsAtHand(const SecretChoice &passwords)
+{
+    QStringList lines;
+    if (!passwords.missingNames.isEmpty())
+        lines.append(Text::tr("The deployment needs these passwords: %1.")
+                         .arg(passwords.missingNames.join(u", "_s)));
+    for (const QString &name : passwords.differingNames) {
+        if (name == kAdminPasswordName)
+            lines.append(Text::tr("The nodes have another administrator's password than this "
+                                  "computer, and keep theirs."));
+        else if (name == kSvnPasswordName)
+            lines.append(Text::tr(
+                "The nodes have another Subversion password than this computer, and keep theirs."));
+        else
+            lines.append(Text::tr(
+                "The nodes have another database password than this computer, and keep theirs."));
+    }
+    lines.removeDuplicates();
+    return lines;
+}
+
+/// Returns the remarks on single nodes. Nodes with the same remark share a line.
+QStringList describeNodeNotes(const Review &review)
+{
+    QStringList refusals;
+    QStringList notes;
+    QHash<QString, QStringList> nodesByNote;
+    for (const auto &[id, node] : review.filesByNode.asKeyValueRange()) {
+        QStringList ownNotes = node.notes;
+        if (node.move && review.isFilesOnly)
+            ownNotes.prepend(node.move->description());
+        ownNotes.removeDuplicates();
+        for (const QString &note : std::as_const(ownNotes))
+            nodesByNote[note].append(id);
+        notes += ownNotes;
+        if (!node.refusalReason.isEmpty())
+            refusals.append(node.refusalReason);
+    }
+    notes.removeDuplicates();
+    refusals.removeDuplicates();
+    for (QString &note : notes)
+        note = Text::tr("%1: %2").arg(nodesByNote[note].join(u", "_s), note);
+    return refusals + notes;
+}
+
 bool changesEditedFile(const NodeReview &node)
 {
     return std::ranges::any_of(node.files, [&node](const FileChange &file) {
-        return node.editedPaths.contains(file.path);
+        return node.editedPaths.contains(file.path) || node.overwrittenPaths.contains(file.path);
     });
 }
 
@@ -91,7 +159,7 @@ QString questionOfDeployment(const Review &review)
 bool Review::hasChanges() const
 {
     const auto startsOtherwise = [](const NodeReview &node) {
-        return node.move || (node.startCommand && node.startCommand->isCertain());
+        return node.move || node.changesStartCommand();
     };
     return !settings.isEmpty() || changedFileCount() > 0 || removedNodeCount > 0 ||
            std::ranges::any_of(filesByNode, startsOtherwise);
@@ -103,6 +171,27 @@ int Review::changedFileCount() const
     for (const NodeReview &node : filesByNode)
         count += node.files.size();
     return int(count);
+}
+
+int Review::movingNodeCount() const
+{
+    return int(std::ranges::count_if(filesByNode,
+                                     [](const NodeReview &node) { return node.move.has_value(); }));
+}
+
+bool Review::hasRefusedNodes() const
+{
+    return !std::ranges::all_of(filesByNode, &QString::isEmpty, &NodeReview::refusalReason);
+}
+
+QString Review::describeBaselines() const
+{
+    QStringList sentences;
+    // Over SSH, the pack is the baseline only of a node that was seen to have its files.
+    for (const NodeReview &node : filesByNode)
+        sentences.append(describeBaseline(isFilesOnly ? node.baseline : BaselineKind::Node));
+    sentences.removeDuplicates();
+    return sentences.join(u' ');
 }
 
 QStringList Review::describeOverwrittenEdits() const
@@ -128,6 +217,7 @@ QStringList Review::summary() const
                               "intended, get the current plan, or import it from the nodes."));
     for (const SettingChange &setting : settings)
         lines.append(setting.text());
+    lines += describeRestoredValues(*this);
     for (const auto &[node, changes] : filesByNode.asKeyValueRange()) {
         if (changes.startCommand)
             lines.append(changes.startCommand->describe(node));
@@ -137,7 +227,8 @@ QStringList Review::summary() const
     if (newRetentionDays > 0)
         lines.append(Text::tr("Events older than %n days will be deleted every night.", nullptr,
                               newRetentionDays));
-    lines += notes + describeActions(*this);
+    lines += notes + describePasswordsAtHand(passwords) + describeNodeNotes(*this) +
+             describeActions(*this);
     if (!eventLossWarning.isEmpty())
         lines.append(eventLossWarning);
     return lines + describeEditedFiles(*this) + describeOverwrittenEdits();
@@ -146,7 +237,9 @@ QStringList Review::summary() const
 QString Review::question() const
 {
     if (!describeOverwrittenEdits().isEmpty())
-        return Text::tr("Overwrite the edited values?");
+        return (Text::tr("Overwrite the edited values?") + u' ' +
+                (stopsServers ? questionOfDeployment(*this) : QString()))
+            .trimmed();
     if (isFilesOnly)
         return unmanagedServers.isEmpty() || kind == DeploymentKind::Undo
                    ? QString()
@@ -183,8 +276,10 @@ bool Review::isCoveredBy(const Review &shown) const
         QStringList lines = review.summary() + QStringList(review.question());
         for (const NodeProgress &node : review.nodes) {
             lines += {node.node, node.plannedAction};
-            const QList<FileChange> files = review.filesByNode.value(node.node).files;
-            for (const FileChange &file : files)
+            // Only a deployment reads all files of the peer that a new node copies.
+            const NodeReview changes = review.filesByNode.value(node.node);
+            for (const FileChange &file :
+                 changes.peerId.isEmpty() ? changes.files : QList<FileChange>())
                 lines.append(unifiedDiff(node.node, file, PasswordVisibility::Masked).unified);
         }
         return lines;
@@ -192,6 +287,7 @@ bool Review::isCoveredBy(const Review &shown) const
     // A note may have gone since, such as that about a password which is still to be entered.
     Review confirmed = shown;
     confirmed.notes.removeIf([this](const QString &note) { return !notes.contains(note); });
+    confirmed.passwords = passwords;
     return visibleText(*this) == visibleText(confirmed);
 }
 

@@ -1,6 +1,5 @@
 #include "deploy/schedule.h"
 
-#include "change/adminpassword.h"
 #include "deploy/clusteridentity.h"
 #include "deploy/schedulebuilder.h"
 #include "support/text.h"
@@ -94,7 +93,7 @@ NodesByAction groupNodesByAction(ScheduleBuilder &builder,
 {
     NodesByAction nodes;
     for (const PendingChanges &pending : pendingChangesPerNode)
-        nodes.pending.insert(pending.bundle.nodeId, pending);
+        nodes.pending.insert(pending.changes.nodeId, pending);
     for (const QString &node : builder.nodesInStartOrder()) {
         const NodeState &state = builder.nodeStateByName(node);
         const PendingChanges &pending = nodes.pending[node];
@@ -242,24 +241,6 @@ Result<> describePlannedFolderMoves(ScheduleBuilder &builder, const NodesByActio
     return {};
 }
 
-/// Adds advice about the new admin password to the user's message for each node on which that
-/// password changes.
-void describeAdminPasswordChange(Schedule &schedule,
-                                 const QList<PendingChanges> &pendingChangesPerNode)
-{
-    for (const PendingChanges &pending : pendingChangesPerNode) {
-        if (!pending.replacesAdminPassword)
-            continue;
-        const auto existingMessage = std::ranges::find(
-            schedule.plannedActionMessages, pending.bundle.nodeId, &PlannedActionMessage::node);
-        if (existingMessage == schedule.plannedActionMessages.end())
-            schedule.plannedActionMessages.append(
-                {pending.bundle.nodeId, 0, adminPasswordChangeAdvice()});
-        else
-            existingMessage->text += u". "_s + adminPasswordChangeAdvice();
-    }
-}
-
 /// Returns the nodes that were removed from the plan and must now be stopped. Adds an explanation
 /// for the user for each removed node that is skipped, such as an unreachable one.
 QList<KnownNode> findNodesToRemove(ScheduleBuilder &builder, const QList<KnownNode> &formerNodes,
@@ -361,7 +342,6 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
     Schedule result =
         builder.takeSchedule(scheduleWithDeploymentId.resumesDeployment ||
                              !input.formerNodes.isEmpty() || needsHistoryUpdate(plan, state));
-    describeAdminPasswordChange(result, input.pending);
     result.deployment = scheduleWithDeploymentId.deployment;
     result.resumesDeployment = scheduleWithDeploymentId.resumesDeployment;
     result.stopsAllServers = restartsAllServersAtOnce;

@@ -5,6 +5,7 @@
 #include "document/propertiesedit.h"
 #include "document/shelledit.h"
 #include "document/xmledit.h"
+#include "document/xmlpath.h"
 #include "support/text.h"
 
 #include <array>
@@ -24,7 +25,8 @@ struct FileFormatHandler {
 
 constexpr std::array kFileFormatHandlers{
     FileFormatHandler{decodeXml, planXmlEdit, currentXmlValue, findXmlEntry},
-    FileFormatHandler{decodeProperties, planPropertiesEdit, currentPropertiesValue, findPropertiesEntry},
+    FileFormatHandler{decodeProperties, planPropertiesEdit, currentPropertiesValue,
+                      findPropertiesEntry},
     FileFormatHandler{decodeShell, planShellEdit, currentShellValue, findShellEntry},
     FileFormatHandler{decodeProperties, planCipherTextEdit, currentCipherText, findPropertiesEntry},
     FileFormatHandler{decodeJsonDocument, planJsonEdit, currentJsonValue, findJsonEntry},
@@ -88,6 +90,18 @@ Result<QString> currentValue(DocumentKind kind, const SourceText &source, const 
     return handlerForFormat(kind).readValue(source, op);
 }
 
+QString entryName(const EditOp &op)
+{
+    const Result<XmlPath> path =
+        op.location.startsWith(u'/') ? parseXmlPath(op.location) : fail({});
+    if (!path)
+        return op.location;
+    if (!path->attribute.isEmpty())
+        return path->attribute;
+    const XmlStep &step = path->steps.last();
+    return step.predicates.isEmpty() ? step.name : step.predicates.first().value;
+}
+
 QString entryText(DocumentKind kind, const SourceText &source, const EditOp &op)
 {
     const std::optional<DocumentEntry> entry =
@@ -103,8 +117,13 @@ Result<QList<TextEdit>> planRestore(DocumentKind kind, const SourceText &source,
         return found.map([](const auto & /*none*/) { return QList<TextEdit>(); });
     const DocumentEntry &entry = **found;
 
-    // The edit fails on the original if another edit has added the surrounding element.
-    const QList<TextEdit> firstEdits = planEdit(kind, original, op).value_or(QList<TextEdit>());
+    // The edit fails on the original if another edit has added the surrounding element. That one
+    // has brought its child elements, but no attribute that lacks an unset value.
+    const Result<QList<TextEdit>> editsOfOriginal = planEdit(kind, original, op);
+    if (!editsOfOriginal && !op.unsetValue && kind == DocumentKind::Xml &&
+        !parseXmlPath(op.location).value_or(XmlPath()).attribute.isEmpty())
+        return QList<TextEdit>{entry.removal};
+    const QList<TextEdit> firstEdits = editsOfOriginal.value_or(QList<TextEdit>());
     if (firstEdits.isEmpty() && !op.unsetValue)
         return QList<TextEdit>();
     if (firstEdits.isEmpty())

@@ -120,6 +120,9 @@ Result<QList<TextEdit>> planEdit(DocumentKind kind, const SourceText &source, co
 /// Fails if an XML or shell location is invalid or ambiguous, or if the java command is missing.
 Result<QString> currentValue(DocumentKind kind, const SourceText &source, const EditOp &op);
 
+/// Returns the short name of the entry at `op.location` for a message, such as "HostName".
+QString entryName(const EditOp &op);
+
 /// Returns the text of the entry at `op.location` as it is written, or a null string if the entry
 /// is missing or ambiguous.
 QString entryText(DocumentKind kind, const SourceText &source, const EditOp &op);

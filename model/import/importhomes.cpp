@@ -3,6 +3,7 @@
 #include "import/importedhome.h"
 #include "pack/packproduct.h"
 #include "pack/partialhome.h"
+#include "plan/storedplan.h"
 #include "profile/profilecatalog.h"
 #include "rules/validate.h"
 #include "support/text.h"
@@ -262,8 +263,12 @@ Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
         reportPlannedChanges(state);
         reportDifferingSettings(state);
         dropClusterIssuesIfStandalone(state);
-        if (!adoptStoredPlan(state))
+        if (!adoptStoredPlan(state)) {
+            for (const ImportedInstallation &home : std::as_const(state.homes))
+                state.plan.nodes[home.nodeIndex].importedSettings =
+                    optionalSettingsOfNode(state.plan, home.nodeIndex);
             reportRemainingFileChanges(state);
+        }
         reportPartialHomes(state);
     }
     std::ranges::stable_sort(state.issues, std::ranges::greater{}, &Issue::severity);

@@ -1,11 +1,8 @@
 #include "import/importedhome.h"
 
-#include "change/nodepasswords.h"
+#include "change/changecalculator.h"
 #include "document/secretvalues.h"
-#include "pack/backups.h"
 #include "support/text.h"
-
-#include <QFileInfo>
 
 #include <algorithm>
 
@@ -32,18 +29,13 @@ void reportFileChange(ImportState &state, const ImportedInstallation &home, cons
     if (std::ranges::any_of(state.issues, isErrorOrWarningForFile) ||
         std::ranges::count(state.additionalIssueLocations, path, &FileLocation::file) > 0)
         return;
-    // If DAS Setup has deployed to this folder before, `file.changes` describes the differences
-    // from the product's original file, not from the node's current file. Such changes would
-    // mislead the user, so they are not listed.
-    const bool areChangesRelativeToCurrentFile =
-        home.snapshot != nullptr || !QFileInfo::exists(backupFolder(home.path));
     const auto isAlreadyReported = [&](const Change &change) {
         const FileLocation place = home.settingValue(change.editId).place;
         return change.secret || (place.line > 0 && state.hasIssueAt(place));
     };
     QStringList reasons;
     for (const Change &change : file.changes) {
-        if (areChangesRelativeToCurrentFile && !isAlreadyReported(change))
+        if (!isAlreadyReported(change))
             reasons.append(change.reason);
     }
     reasons.removeDuplicates();
@@ -66,14 +58,13 @@ void reportRemainingFileChanges(ImportState &state)
 {
     DeploymentInput input{state.plan, {}, {}, &state.profile};
     input.isPreview = true;
-    const QList<NodeSource> sources = currentNodeSources(input);
-    input.secrets = selectDeploymentPasswords(input, sources, {}).secrets;
-    DeploymentChangeCalculator changeCalculator(input);
+    const QList<Baseline> baselines = knownBaselines(input);
+    ChangeCalculator changeCalculator(input, baselines);
     for (const ImportedInstallation &home : std::as_const(state.homes)) {
         // Ignore a node whose changes cannot be computed, because a deployment would fail too and
         // change nothing.
         const NodeChanges changes =
-            changeCalculator.changesFor(sources[home.nodeIndex]).value_or(NodeChanges());
+            changeCalculator.changesFor(baselines[home.nodeIndex]).value_or(NodeChanges());
         for (const FileChange &file : changes.files) {
             if (changesMoreThanPasswords(file))
                 reportFileChange(state, home, file);

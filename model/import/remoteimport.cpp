@@ -1,6 +1,7 @@
 #include "import/remoteimport.h"
 
 #include "bundle/nodescript.h"
+#include "node/nodefiles.h"
 #include "pack/home.h"
 #include "pack/packproduct.h"
 #include "plan/storedplan.h"
@@ -55,7 +56,10 @@ ClusterMembership readClusterMembership(const Snapshot &snapshot)
     const Home home = readHome(files, *profile);
     QStringList members = home.isClustered ? home.names.members.keys() : QStringList();
     // The stored plan also has the nodes that are not well-known members.
-    for (const NodePlan &node : readStoredPlan(snapshot.storedPlan()).value_or(ClusterPlan()).nodes)
+    for (const NodePlan &node :
+         readStoredPlan(readBackups(snapshot).map(lastStoredPlan).value_or(QByteArray()))
+             .value_or(ClusterPlan())
+             .nodes)
         members.append(node.endpoint());
     members.sort();
     return {files.value(u"clustering.domain"_s).text.trimmed(),

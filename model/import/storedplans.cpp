@@ -1,29 +1,18 @@
 #include "import/importedhome.h"
 
 #include "change/computechanges.h"
-#include "pack/backups.h"
+#include "node/nodefiles.h"
 #include "pack/snapshot.h"
 #include "plan/sshvalues.h"
 #include "plan/storedplan.h"
 #include "rules/validate.h"
-#include "support/fileio.h"
 #include "support/text.h"
-
-#include <QRegularExpression>
 
 #include <algorithm>
 
 namespace das {
 
 namespace {
-
-/// Returns the backups of the installation folder `path` that were not restored, oldest first.
-QList<BackupSet> appliedBackups(const QString &path)
-{
-    QList<BackupSet> backups = listBackups(path).value_or(QList<BackupSet>());
-    backups.removeIf([](const BackupSet &backup) { return backup.state != BackupState::Applied; });
-    return backups;
-}
 
 /// Returns true if every node has stored the same plan, and that plan has exactly these nodes.
 bool doAllNodesShareOnePlan(const ImportState &state)
@@ -36,20 +25,6 @@ bool doAllNodesShareOnePlan(const ImportState &state)
                       (first == home.storedPlan ||
                        changedSettings(*first, *home.storedPlan).isEmpty());
            });
-}
-
-/// Returns true if `file` changes only in parts of values that a snapshot has masked, such as an
-/// unusual URL parameter. It is unknown then whether it changes at all.
-bool changesOnlyMaskedText(const FileChange &file)
-{
-    return !file.changes.isEmpty() && std::ranges::all_of(file.changes, [](const Change &change) {
-        const QSet<QString> placeholders = secretPlaceholdersIn(change.before.toUtf8());
-        QString pattern = QRegularExpression::escape(change.before);
-        for (const QString &placeholder : placeholders)
-            pattern.replace(placeholder, u"[^&]+"_s);
-        return !placeholders.isEmpty() && change.after.contains(QRegularExpression(
-                                              QRegularExpression::anchoredPattern(pattern)));
-    });
 }
 
 /// Returns true if `plan` has no error, and the files of no node are known to differ from it.
@@ -82,11 +57,12 @@ void readStoredPlans(QList<ImportedInstallation> &homes)
     // The nodes of a cluster usually store the same plan, which is parsed only once.
     QHash<QByteArray, std::optional<ClusterPlan>> planByJson;
     for (ImportedInstallation &home : homes) {
-        QByteArray json = home.snapshot == nullptr ? QByteArray() : home.snapshot->storedPlan();
-        for (const BackupSet &backup : appliedBackups(home.inspection.path)) {
-            json = readRegularFile(backup.folder() + u'/' + kStoredPlanFileName).value_or(json);
-            home.declaredRoles = backup.roles;
+        const QList<Backup> backups = readBackups(*home.pack).value_or(QList<Backup>());
+        for (const Backup &backup : backups) {
+            if (!backup.isRestored() && !backup.isInterrupted)
+                home.declaredRoles = backup.roles;
         }
+        const QByteArray json = lastStoredPlan(backups);
         if (!planByJson.contains(json))
             planByJson.insert(json, readStoredPlan(json));
         const std::optional<ClusterPlan> &plan = planByJson[json];
@@ -136,8 +112,13 @@ bool adoptStoredPlan(ImportState &state)
         plan.nodes[i].snapshot = state.plan.nodes[i].snapshot;
     }
     // A plan without purging matches any files, but it must not hide that the nodes delete events.
-    if (plan.eventStore.eventRetentionDays == 0)
+    const bool hidesPurging =
+        plan.eventStore.eventRetentionDays == 0 && state.plan.eventStore.eventRetentionDays > 0;
+    if (hidesPurging) {
         plan.eventStore.eventRetentionDays = state.plan.eventStore.eventRetentionDays;
+        for (qsizetype i = 0; i < plan.nodes.size(); ++i)
+            plan.nodes[i].importedSettings = optionalSettingsOfNode(plan, i);
+    }
     if (plan.product == state.plan.product && doFilesMatch(state, plan)) {
         state.plan = plan;
         // The stored plan has the values that were masked in the files.

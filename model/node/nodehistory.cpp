@@ -122,12 +122,12 @@ void addOperationLine(const KeyValueLine &line, NodeHistory &history)
         history.operations.clear();
 }
 
-/// A backup as listed in the output of `node.sh inspect`.
+/// The lines of a backup's files, as the output of `node.sh inspect` lists them.
 struct BackupFromStatusOutput {
-    Backup backup;
-    /// True if the backup has a file that describes its deployment, even an empty one.
-    bool hasDeploymentRecord = false;
-    Record record = {}; ///< The fields of the file that describes the deployment.
+    QString name;
+    QStringList list = {};
+    QStringList record = {}; ///< Not empty if the file exists, even if that file is empty.
+    bool isInterrupted = false;
 };
 
 BackupFileRecord parseBackupFileRecord(const QString &line)
@@ -143,16 +143,15 @@ QList<BackupFromStatusOutput> parseBackupsFromStatusOutput(const QList<KeyValueL
     QList<BackupFromStatusOutput> backups;
     for (const auto &[key, value] : lines) {
         if (key == "backup"_L1) {
-            backups.append({.backup = {.name = value}});
+            backups.append({value});
         } else if (backups.isEmpty()) {
             continue;
-        } else if (key == "backup_file"_L1 && !value.isEmpty()) {
-            backups.last().backup.files.append(parseBackupFileRecord(value));
+        } else if (key == "backup_file"_L1) {
+            backups.last().list.append(value);
         } else if (key == "backup_record"_L1) {
-            backups.last().hasDeploymentRecord = true;
-            backups.last().record.append(splitKeyValue(value));
+            backups.last().record.append(value);
         } else if (key == "backup_is_interrupted"_L1) {
-            backups.last().backup.isInterrupted = true;
+            backups.last().isInterrupted = true;
         }
     }
     return backups;
@@ -172,30 +171,6 @@ QHash<QString, QByteArray> parseStoredPlans(const QList<KeyValueLine> &lines)
     return plans;
 }
 
-void addBackup(const BackupFromStatusOutput &reported, const NodeIdentity &identity,
-               NodeHistory &history)
-{
-    const Record &record = reported.record;
-    Backup backup = reported.backup;
-    backup.deployment = recordValue(record, "id"_L1);
-    backup.startCommand = recordValue(record, "start"_L1);
-    backup.previousServerProcessId = recordValue(record, "server"_L1);
-    backup.previousHome = recordValue(record, "from"_L1);
-    backup.author = recordValue(record, "by"_L1);
-    backup.clusterId = recordValue(record, "cluster"_L1);
-    if (const QString restart = recordValue(record, "restart"_L1); restart == "no"_L1)
-        backup.restartNeed = RestartNeed::None;
-    else if (restart == "all"_L1)
-        backup.restartNeed = RestartNeed::AllServersTogether;
-    const bool hasNodeIdentityField = !recordValue(record, "own"_L1).isEmpty();
-    backup.belongsToOtherCluster =
-        hasNodeIdentityField && !parseNodeIdentity(record).isSameNodeAs(identity) &&
-        !history.previousNodeIdentities.contains(parseNodeIdentity(record));
-    history.isDamaged =
-        history.isDamaged || (reported.hasDeploymentRecord && !hasNodeIdentityField);
-    history.backups.append(backup);
-}
-
 } // namespace
 
 QString KnownNode::displayName() const
@@ -212,6 +187,50 @@ QString OperationRecord::toHistoryRecord() const
 {
     return QStringList{id, lastBackup, server, restoreTo, kServerGoalWords[qsizetype(serverGoal)]}
         .join(u'\t');
+}
+
+const BackupFileRecord *Backup::findFile(const QString &path) const
+{
+    const auto file = std::ranges::find(files, path, &BackupFileRecord::path);
+    return file == files.end() ? nullptr : &*file;
+}
+
+Backup parseBackup(const QString &name, const QStringList &list, const QStringList &record)
+{
+    Backup backup{name};
+    for (const QString &line : list) {
+        if (!line.isEmpty())
+            backup.files.append(parseBackupFileRecord(line));
+    }
+    Record fields;
+    for (const QString &line : record)
+        fields.append(splitKeyValue(line));
+    backup.deployment = recordValue(fields, "id"_L1);
+    backup.startCommand = recordValue(fields, "start"_L1);
+    backup.previousServerProcessId = recordValue(fields, "server"_L1);
+    backup.previousHome = recordValue(fields, "from"_L1);
+    backup.author = recordValue(fields, "by"_L1);
+    backup.clusterId = recordValue(fields, "cluster"_L1);
+    backup.nodeId = recordValue(fields, "node"_L1);
+    if (const QString restart = recordValue(fields, "restart"_L1); restart == "no"_L1)
+        backup.restartNeed = RestartNeed::None;
+    else if (restart == "all"_L1)
+        backup.restartNeed = RestartNeed::AllServersTogether;
+    if (!recordValue(fields, "own"_L1).isEmpty())
+        backup.identity = parseNodeIdentity(fields);
+    for (const QString &names : valuesForKey(fields, "roles"_L1)) {
+        backup.roles = Roles();
+        for (const Role role : allRoles())
+            backup.roles->setFlag(role, names.split(u' ').contains(roleName(role)));
+    }
+    return backup;
+}
+
+void addBackup(Backup backup, const NodeIdentity &identity, NodeHistory &history)
+{
+    backup.belongsToOtherCluster = backup.identity && !backup.identity->isSameNodeAs(identity) &&
+                                   !history.previousNodeIdentities.contains(*backup.identity);
+    history.backups.append(backup);
 }
 
 bool hasDeployedKeystore(const QList<Backup> &backups)
@@ -288,11 +307,14 @@ NodeHistory readNodeHistory(const QList<KeyValueLine> &lines, const NodeIdentity
     }
     for (const Record &entry : historyEntriesOfNode(entries, identity))
         addHistoryEntry(entry, history);
-    for (const BackupFromStatusOutput &reported : parseBackupsFromStatusOutput(lines))
-        addBackup(reported, identity, history);
     const QHash<QString, QByteArray> plans = parseStoredPlans(lines);
-    for (Backup &backup : history.backups)
+    for (const BackupFromStatusOutput &reported : parseBackupsFromStatusOutput(lines)) {
+        Backup backup = parseBackup(reported.name, reported.list, reported.record);
+        backup.isInterrupted = reported.isInterrupted;
         backup.plan = plans.value(backup.name);
+        history.isDamaged = history.isDamaged || (!reported.record.isEmpty() && !backup.identity);
+        addBackup(backup, identity, history);
+    }
     history.lastDeploymentChangedPassword =
         !valuesForKey(lines, "backup_changes_password"_L1).isEmpty();
     return history;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "pack/backups.h"
+#include "plan/clusterplan.h"
 
 #include <QHash>
 #include <QStringList>
@@ -52,8 +52,17 @@ enum class RestartNeed : quint8 {
     AllServersTogether, ///< Servers with the old and the new files cannot form one cluster.
 };
 
-/// Describes a deployment that is still in effect on a node, and the backup of the files that it
-/// replaced.
+/// The record of one changed file in a backup.
+struct BackupFileRecord {
+    QString before; ///< The SHA-256 hash before the deployment. Empty if the file was created.
+    QString after;  ///< The SHA-256 hash after the deployment. Empty if the file was removed.
+    QString path;   ///< Relative to the installation folder.
+
+    bool operator==(const BackupFileRecord &) const = default;
+};
+
+/// Describes a deployment on one node, and the backup of the files that it has replaced.
+/// resources/node/backups.sh documents the layout of a backup. In a snapshot, all hashes are "x".
 struct Backup {
     QString name; ///< The folder name, such as "20261122T101500Z-101".
     QList<BackupFileRecord> files = {};
@@ -77,6 +86,13 @@ struct Backup {
     /// The JSON of the stored plan. It is empty if the backup has none, or if the node was only
     /// observed.
     QByteArray plan = {};
+    QString nodeId = {}; ///< The node's ID in that plan. Only version 3.1 and later record it.
+    /// The node that has written the backup. It is unknown for a folder of version 2.0.
+    std::optional<NodeIdentity> identity = {};
+    std::optional<Roles> roles = {}; ///< The roles that the node was deployed with, if recorded.
+
+    bool isRestored() const { return name.endsWith(".restored"_L1); }
+    const BackupFileRecord *findFile(const QString &path) const;
 
     bool needsRestart() const { return restartNeed != RestartNeed::None; }
     bool splitsCluster() const { return restartNeed == RestartNeed::AllServersTogether; }
@@ -159,6 +175,13 @@ QList<KeyValueLine> parseKeyValueOutput(const QByteArray &output);
 
 /// Returns the values of all lines with `key`, in their order.
 QStringList valuesForKey(const QList<KeyValueLine> &lines, QLatin1StringView key);
+
+/// Parses the backup `name` from the lines of its files "list" and "deployment".
+Backup parseBackup(const QString &name, const QStringList &list, const QStringList &record);
+
+/// Appends `backup` to the `history` of the node `identity`, and marks it if another cluster has
+/// made it.
+void addBackup(Backup backup, const NodeIdentity &identity, NodeHistory &history);
 
 /// Parses a node's deployment history from the output of `node.sh inspect`. Entries that belong to
 /// a node other than `identity` are ignored.

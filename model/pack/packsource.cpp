@@ -43,6 +43,14 @@ public:
     {
         return listFileNames(QDir(describe(folder)));
     }
+    Result<QStringList> folderNames(const QString &folder) const override
+    {
+        const QFileInfo info(describe(folder));
+        if (info.exists() && !(info.isReadable() && info.isExecutable()))
+            return fail(Text::tr("permission denied; run this as its owner or as root"),
+                        info.filePath());
+        return QDir(info.filePath()).entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name);
+    }
     QString describe(const QString &path) const override { return m_root + u'/' + path; }
 
 private:
@@ -110,6 +118,30 @@ Result<std::unique_ptr<PackSource>> openFolderPack(const QString &path)
 }
 
 } // namespace
+
+Result<std::optional<PackFile>> OverlayPack::read(const QString &path) const
+{
+    return m_files.contains(path) ? m_files[path] : m_base->read(path);
+}
+
+QStringList OverlayPack::fileNames(const QString &folder) const
+{
+    QStringList names = m_base->fileNames(folder);
+    for (const auto &[path, file] : m_files.asKeyValueRange()) {
+        if (path.section(u'/', 0, -2) != folder)
+            continue;
+        names.removeAll(path.section(u'/', -1));
+        if (file)
+            names.append(path.section(u'/', -1));
+    }
+    names.sort();
+    return names;
+}
+
+QByteArray bytesOrEmpty(const PackSource &pack, const QString &path)
+{
+    return pack.read(path).value_or(std::nullopt).value_or(PackFile()).bytes;
+}
 
 bool isPackRoot(const QString &folder)
 {

@@ -8,6 +8,7 @@
 #include "support/result.h"
 
 #include <QByteArray>
+#include <QMap>
 #include <QString>
 #include <QStringList>
 
@@ -32,9 +33,32 @@ public:
     virtual Result<std::optional<PackFile>> read(const QString &path) const = 0;
     /// Returns the names of the files directly in `folder`, or an empty list if it does not exist.
     virtual QStringList fileNames(const QString &folder) const = 0;
+    /// Returns the sorted names of the folders directly in `folder`. Only an installation folder
+    /// and a snapshot list them. Fails if `folder` exists, but cannot be read.
+    virtual Result<QStringList> folderNames(const QString & /*folder*/) const { return {}; }
     /// Returns `path` together with the location of the pack, to identify the file in messages.
     virtual QString describe(const QString &path) const = 0;
 };
+
+/// Shows `base` with other contents for some of its files. `base` must outlive the object.
+class OverlayPack final : public PackSource {
+public:
+    explicit OverlayPack(const PackSource &base) : m_base(&base) {}
+
+    /// Replaces or adds the file `path`. With std::nullopt, the file is missing.
+    void setFile(const QString &path, const std::optional<PackFile> &file) { m_files[path] = file; }
+
+    Result<std::optional<PackFile>> read(const QString &path) const override;
+    QStringList fileNames(const QString &folder) const override;
+    QString describe(const QString &path) const override { return m_base->describe(path); }
+
+private:
+    const PackSource *m_base;
+    QMap<QString, std::optional<PackFile>> m_files;
+};
+
+/// Returns the contents of a file, or an empty array if it is missing or cannot be read.
+QByteArray bytesOrEmpty(const PackSource &pack, const QString &path);
 
 /// Returns true if `folder` contains bin/version.txt.
 bool isPackRoot(const QString &folder);

@@ -1,7 +1,8 @@
 #pragma once
 
 /// \file
-/// Lets the import read a folder in which people keep only some of the files of a node.
+/// Lets the import and the comparison read a folder in which people keep only some of the files of
+/// a node.
 
 #include "pack/packsource.h"
 #include "profile/productprofile.h"
@@ -28,9 +29,9 @@ public:
 
     /// Returns the paths of the files that count as the pack's, because the folder lacks them.
     QStringList assumedFiles() const;
+    bool hasOwnFile(const QString &path) const;
 
 private:
-    bool hasOwnFile(const QString &path) const;
     QString pathInSamplePack(const QString &path) const;
 
     std::unique_ptr<PackSource> m_folder;

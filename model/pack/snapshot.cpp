@@ -17,6 +17,12 @@ namespace {
 
 const QByteArray kSnapshotHeader = "das-setup-snapshot 1\n";
 
+const QRegularExpression &placeholderPattern()
+{
+    static const QRegularExpression pattern(uR"(__kept_\d+_\d+__)"_s);
+    return pattern;
+}
+
 /// Reads one file from `bytes`, the text of a saved node configuration, and adds it to `files`.
 /// `line` gives the file's size and path as "SIZE PATH". The content starts at `offset`, which is
 /// advanced past it. Returns false if the size does not match the data.
@@ -165,9 +171,16 @@ QString Snapshot::describe(const QString &path) const
     return host + u':' + home + u'/' + path;
 }
 
-QByteArray Snapshot::storedPlan() const
+Result<QStringList> Snapshot::folderNames(const QString &folder) const
 {
-    return files.value(u"das-setup/plan.dasplan"_s);
+    QStringList names;
+    for (const QString &path : files.keys()) {
+        const QString rest = path.mid(folder.size() + 1);
+        if (path.startsWith(folder + u'/') && rest.contains(u'/'))
+            names.append(rest.section(u'/', 0, 0));
+    }
+    names.removeDuplicates();
+    return names;
 }
 
 Result<QList<Snapshot>> readSnapshots(const QByteArray &bytes, const QString &file)
@@ -207,8 +220,7 @@ Result<Snapshot> openSnapshot(const QString &path)
                 path);
 }
 
-Snapshot withKnownPasswordsUnmasked(Snapshot snapshot, const QByteArray &salt,
-                                    const Secrets &secrets)
+Snapshot withKnownPasswordsUnmasked(Snapshot snapshot, const Secrets &secrets)
 {
     const QSet<QString> placeholdersWithKnownHash(snapshot.passwordHashByPlaceholder.keyBegin(),
                                                   snapshot.passwordHashByPlaceholder.keyEnd());
@@ -220,7 +232,7 @@ Snapshot withKnownPasswordsUnmasked(Snapshot snapshot, const QByteArray &salt,
             // The script snapshot.sh trims each password on the node before hashing it. Trim the
             // password here too, so that the hashes can be compared.
             const QByteArray text = encodedPassword.trimmed();
-            const QByteArray digest = sha256HexDigest(salt + text).toLatin1();
+            const QByteArray digest = sha256HexDigest(snapshot.salt + text).toLatin1();
             for (const QString &placeholder : placeholders) {
                 if (snapshot.passwordHashByPlaceholder.value(placeholder) == digest)
                     file.replace(placeholder.toLatin1(), text);
@@ -230,13 +242,17 @@ Snapshot withKnownPasswordsUnmasked(Snapshot snapshot, const QByteArray &salt,
     return snapshot;
 }
 
+QString withUniformPlaceholders(QString text)
+{
+    return text.replace(placeholderPattern(), u"[...]"_s);
+}
+
 QSet<QString> secretPlaceholdersIn(const QByteArray &file)
 {
-    static const QRegularExpression placeholder(u"__kept_\\d+_\\d+__"_s);
     QSet<QString> placeholders;
     if (file.contains("__kept_")) {
         for (const QRegularExpressionMatch &match :
-             placeholder.globalMatch(QString::fromLatin1(file)))
+             placeholderPattern().globalMatch(QString::fromLatin1(file)))
             placeholders.insert(match.captured());
     }
     return placeholders;

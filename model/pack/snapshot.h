@@ -37,6 +37,7 @@ struct Snapshot final : PackSource {
     /// hexadecimal) of the password that it hides. The map is empty unless snapshot.sh, the script
     /// that copies the files, was given a salt in the variable `digest_salt`.
     QMap<QString, QByteArray> passwordHashByPlaceholder;
+    QByteArray salt; ///< The salt of these hashes. Only the run that has chosen it can set it.
     /// A second copy of each configuration file, keyed by path. These copies are used only to find
     /// differences between nodes. Each secret is replaced with a placeholder that contains its
     /// checksum, so nodes with different secrets have different copies.
@@ -49,10 +50,8 @@ struct Snapshot final : PackSource {
 
     Result<std::optional<PackFile>> read(const QString &path) const override;
     QStringList fileNames(const QString &folder) const override;
+    Result<QStringList> folderNames(const QString &folder) const override;
     QString describe(const QString &path) const override;
-
-    /// Returns the JSON of the plan that the node has stored, or an empty array if it has none.
-    QByteArray storedPlan() const;
 };
 
 /// Parses the output of snapshot.sh, the script that copies a node's configuration. Returns one
@@ -72,16 +71,15 @@ Result<Snapshot> openSnapshot(const QString &path);
 ///
 /// When snapshot.sh copies a node's files, it replaces each password with a placeholder and records
 /// a hash of the password. If a password in `secrets` has the same hash, it replaces the
-/// placeholder. `salt` must be the salt that the script used. Snapshot::bytes is left unchanged.
-///
-/// Use the result only to find out whether a deployment changes a password. Do not create a node
-/// bundle from the result. A bundle must be based on masked files, because the node masks all
-/// passwords before it compares its own files with the bundle.
-Snapshot withKnownPasswordsUnmasked(Snapshot snapshot, const QByteArray &salt,
-                                    const Secrets &secrets);
+/// placeholder. Snapshot::bytes is left unchanged.
+Snapshot withKnownPasswordsUnmasked(Snapshot snapshot, const Secrets &secrets);
 
 /// Returns the placeholders, such as "__kept_1_2__", in the file content `file`.
 /// snapshot.sh inserts them when it copies a node's files, in place of all text that may be secret.
 QSet<QString> secretPlaceholdersIn(const QByteArray &file);
+
+/// Returns `text` with the same word in place of each placeholder. The placeholders of a file are
+/// numbered, so only such texts can be compared between two files.
+QString withUniformPlaceholders(QString text);
 
 } // namespace das

@@ -134,8 +134,7 @@ bool needsProductPack(const ClusterPlan &plan)
 
 bool mayBeImported(const ClusterPlan &plan)
 {
-    return plan.source.isEmpty() ||
-           !std::ranges::all_of(plan.nodes, &QString::isEmpty, &NodePlan::snapshot);
+    return plan.source.isEmpty() || std::ranges::any_of(plan.nodes, &NodePlan::wasImported);
 }
 
 } // namespace das

@@ -186,8 +186,8 @@ struct EventStorePlan {
     /// The NameNodes of a highly available HDFS, each as "host:port". `hdfs` then has the name of
     /// their nameservice in place of a host.
     QStringList nameNodes;
-    /// The number of days after which the servers delete raw events. With 0, the purging settings
-    /// of the installation folders stay unchanged.
+    /// The number of days after which the servers delete raw events, or 0 if the plan has no
+    /// purging.
     int eventRetentionDays = 0;
     /// True if the server's event tables on MySQL use the InnoDB storage engine instead of the
     /// product's default, MyISAM (facts: databases, kinds of table).
@@ -336,10 +336,11 @@ struct NodePlan {
     /// For a new node, the ID of the existing node from which the configuration, keystores and jars
     /// are copied. In the plan file, this setting is named "like".
     QString templateNodeId;
-    /// True if a deployment starts from the node's own files although DAS Setup has written them.
-    /// Unlike an imported node, such a node gets the settings of a newer DAS Setup. The deployment
-    /// sets this member, and the plan file does not have it.
-    bool startsFromDeployedFiles = false;
+    /// The optional settings that an import has read from the node's files, each as "KEY=VALUE".
+    /// The key is a plan key, or that of a node's setting, such as "heapSize". If the plan no
+    /// longer has such a setting, a deployment takes it back, as it does with those of a stored
+    /// plan.
+    QStringList importedSettings;
     QJsonObject unknownKeys;
 
     /// Returns the path of the node's installation folder on this computer: `localFolder` if it is
@@ -355,6 +356,7 @@ struct NodePlan {
     {
         return snapshot.isEmpty() ? folderOnThisComputer() : snapshot;
     }
+    bool wasImported() const { return !snapshot.isEmpty() || !importedSettings.isEmpty(); }
     /// Returns the node's cluster address as "host:port", the form used in cluster member lists.
     QString endpoint() const { return ip + u':' + QString::number(port); }
     bool operator==(const NodePlan &) const = default;
@@ -422,8 +424,7 @@ bool isSvnKitBundle(const QString &path);
 /// only when every node has a saved copy of its configuration files. A plan without nodes needs it.
 bool needsProductPack(const ClusterPlan &plan);
 
-/// Returns true if the plan has no product pack, or has a snapshot of a node, as the plan of an
-/// imported cluster does.
+/// Returns true if the plan has no product pack, or has a node that an import has read.
 bool mayBeImported(const ClusterPlan &plan);
 
 } // namespace das

@@ -193,10 +193,18 @@ QString unsupportedJdbcScheme(const ClusterPlan &plan, const DatabaseConnection 
     return urlMatchesConnectionType ? QString() : scheme;
 }
 
+bool usesOnlyEmbeddedDatabases(const ClusterPlan &plan)
+{
+    return isStandalone(plan) && !localRegistryDatabase(plan, plan.nodes.first()).isPlanned() &&
+           std::ranges::none_of(sharedDatabases(), [&plan](const SharedDatabase &database) {
+               return database.isNeededBy(plan) && (plan.databases.*database.member).isPlanned();
+           });
+}
+
 const DatabaseType *requiredJdbcDriverType(const ClusterPlan &plan,
                                            const DatabaseConnection &connection)
 {
-    if (!jdbcSchemeIfDriverUnknown(plan, connection).isEmpty())
+    if (usesOnlyEmbeddedDatabases(plan) || !jdbcSchemeIfDriverUnknown(plan, connection).isEmpty())
         return nullptr;
     const QStringList urls = jdbcUrlsUsingConnection(plan, connection);
     const DatabaseType *type = databaseTypeOfUrl(urls.value(0));

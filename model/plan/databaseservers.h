@@ -28,9 +28,12 @@ QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &se
 /// that DAS Setup does not support. Otherwise returns an empty string.
 QString unsupportedJdbcScheme(const ClusterPlan &plan, const DatabaseConnection &connection);
 
+/// Returns true if the plan is for a standalone server that needs no database server.
+bool usesOnlyEmbeddedDatabases(const ClusterPlan &plan);
+
 /// Returns the database type, such as MySQL, whose JDBC driver the connection needs. The type is
 /// taken from the JDBC URLs, so it may differ from `connection.type`. Returns nullptr if the URLs
-/// need a driver that DAS Setup does not know.
+/// need a driver that DAS Setup does not know, or if the plan uses only embedded databases.
 const DatabaseType *requiredJdbcDriverType(const ClusterPlan &plan,
                                            const DatabaseConnection &connection);
 

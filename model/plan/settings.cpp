@@ -547,6 +547,9 @@ constexpr Setting kNodeSettings[]{
      .help = QT_TRANSLATE_NOOP(
          "das",
          "For a new or lost node: the node whose configuration, keystores and jars it gets.")},
+    {.key = "imported"_L1,
+     .accessor = kStructMemberAccessor<&NodePlan::importedSettings>,
+     .presence = OmittedIfDefault},
 };
 
 } // namespace

@@ -11,6 +11,17 @@ namespace das {
 
 namespace {
 
+/// The keys of the settings that write nothing while they are not set. A key without a slash
+/// belongs to a node.
+const QStringList kOptionalSettingKeys =
+    u"registry/configPath eventStore/keepDays eventStore/innoDb cluster/failoverSeconds "
+    "cluster/publicName spark/symbolicLink heapSize hostName managementHostName"_s.split(u' ');
+
+QString planKeyOfOptionalSetting(const QString &key, qsizetype nodeIndex)
+{
+    return key.contains(u'/') ? key : u"nodes/%1/%2"_s.arg(nodeIndex).arg(key);
+}
+
 /// A visitor for visitPlanSection() that removes the unknown keys from all sections.
 struct UnknownKeyRemover {
     static void visitSettings(auto & /*section*/) {}
@@ -117,6 +128,7 @@ ClusterPlan planToStore(ClusterPlan plan)
         node.snapshot.clear();
         node.localFolder.clear();
         node.templateNodeId.clear();
+        node.importedSettings.clear();
     }
     return plan;
 }
@@ -125,6 +137,38 @@ std::optional<ClusterPlan> readStoredPlan(const QByteArray &json)
 {
     const Result<ClusterPlan> plan = planFromJson(json, {});
     return plan ? std::optional(planToStore(*plan)) : std::nullopt;
+}
+
+QStringList optionalSettingsOfNode(const ClusterPlan &plan, qsizetype nodeIndex)
+{
+    QStringList settings;
+    for (const QString &key : kOptionalSettingKeys) {
+        const QVariant value = valueAt(plan, planKeyOfOptionalSetting(key, nodeIndex))->value;
+        if (value != QVariant(value.metaType()))
+            settings.append(key + u'=' + valueToText(value));
+    }
+    return settings;
+}
+
+QStringList withoutSettingsOfNode(QStringList settings)
+{
+    settings.removeIf(
+        [](const QString &setting) { return !setting.section(u'=', 0, 0).contains(u'/'); });
+    return settings;
+}
+
+ClusterPlan withImportedSettings(ClusterPlan plan, qsizetype nodeIndex, const QStringList &settings)
+{
+    for (const QString &setting : settings) {
+        const QString key = setting.section(u'=', 0, 0);
+        if (!kOptionalSettingKeys.contains(key))
+            continue;
+        const QString planKey = planKeyOfOptionalSetting(key, nodeIndex);
+        if (const QVariant value = valueFromText(setting.section(u'=', 1), *valueAt(plan, planKey));
+            value.isValid())
+            setValueAt(plan, planKey, value);
+    }
+    return plan;
 }
 
 QString SettingChange::text() const

@@ -19,6 +19,18 @@ ClusterPlan planToStore(ClusterPlan plan);
 /// if `json` is empty or invalid. The result is untrusted, and has not been validated.
 std::optional<ClusterPlan> readStoredPlan(const QByteArray &json);
 
+/// Returns the value of NodePlan::importedSettings for the node at `nodeIndex` of a plan that an
+/// import has just created.
+QStringList optionalSettingsOfNode(const ClusterPlan &plan, qsizetype nodeIndex);
+
+/// Returns those of these `settings` that belong to the whole cluster.
+QStringList withoutSettingsOfNode(QStringList settings);
+
+/// Returns `plan` with the values of `settings`, which has the form of NodePlan::importedSettings.
+/// Those of a node go to the node at `nodeIndex`. Unknown keys are ignored.
+ClusterPlan withImportedSettings(ClusterPlan plan, qsizetype nodeIndex,
+                                 const QStringList &settings);
+
 /// A setting whose value differs between two plans.
 struct SettingChange {
     /// The plan key, with the ID of a node in place of its index, such as "nodes/node1/heapSize".

@@ -174,11 +174,10 @@ void addDatasourceVariables(TemplateVariables &variables, const NodeDatabaseSett
 
 /// Returns true if somebody else has pointed `datasource` to its database server. Such a datasource
 /// gets the values of the plan, but not the recommended pool settings and URL parameters.
-bool isImportedDatasource(const ClusterPlan &plan, const NodePlan &node,
-                          const NodeDatabaseSettings &nodeDatabase,
+bool isImportedDatasource(const ClusterPlan &plan, const NodeDatabaseSettings &nodeDatabase,
                           const DatasourceInfo &datasource)
 {
-    if (node.startsFromDeployedFiles || datasource.url.isEmpty() || isEmbeddedUrl(datasource.url))
+    if (datasource.url.isEmpty() || isEmbeddedUrl(datasource.url))
         return false;
     return mayBeImported(plan) || isSameUrl(withoutUrlPassword(datasource.url), nodeDatabase.url);
 }
@@ -238,7 +237,8 @@ void addDatabaseVariables(TemplateVariables &variables, const ClusterPlan &plan,
     for (NodeDatabaseSettings &nodeDatabase : nodeDatabaseSettings(plan, node)) {
         const DatasourceInfo datasource =
             installedSettings.datasourcesByDatabaseKey.value(nodeDatabase.key);
-        const bool isImported = isImportedDatasource(plan, node, nodeDatabase, datasource);
+        const bool isImported =
+            !installedSettings.isManaged && isImportedDatasource(plan, nodeDatabase, datasource);
         // deployedJdbcUrl() relies on this condition to warn of a list that keeps its URL.
         const bool keepsUrl = isImported && mayBeImported(plan) &&
                               isSameUrl(withoutUrlPassword(datasource.url), nodeDatabase.url);
@@ -268,7 +268,9 @@ void addDatabaseVariables(TemplateVariables &variables, const ClusterPlan &plan,
     variables.texts[u"mount.overwrite"_s] =
         plan.registry.mount == RegistryMountMode::DiscardExisting ? u"true"_s : u"virtual"_s;
     variables.flags[u"registry.hasConfigPath"_s] = !path.isEmpty();
-    variables.flags[u"registry.hasMountKind"_s] = plan.registry.mount.has_value();
+    // Version 2.0 wrote deleting mounts, and a peer's mounts may be of that kind too.
+    variables.flags[u"registry.hasMountKind"_s] =
+        plan.registry.mount || installedSettings.isManaged || installedSettings.isCopyOfPeer;
 }
 
 QStringList filesWithPlainPasswords(const ProductProfile &profile, const ClusterPlan &plan)

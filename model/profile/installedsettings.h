@@ -113,6 +113,12 @@ struct InstalledSettings {
     /// True if spark-defaults.conf sets the number of Spark's dispatcher threads.
     bool hasSparkDispatcherThreads = false;
 
+    /// True if DAS Setup has set the cluster up from the product pack. Unlike an imported node,
+    /// such a node gets the recommended settings of a newer DAS Setup.
+    bool isManaged = false;
+    /// True if the files are those of a peer, which a new node copies.
+    bool isCopyOfPeer = false;
+
     // The remaining members describe installations that are already part of a cluster.
 
     /// True if the node's address in axis2.xml is a placeholder that is filled in at startup, as is

@@ -355,8 +355,7 @@ TemplateVariables TemplateVariableBuilder::forNode(const NodePlan &node) const
     addLoadBalancerVariables(variables, m_plan, node, m_installedSettings);
     addDatabaseVariables(variables, m_plan, node, m_secrets, m_installedSettings);
     variables.flags[u"node.isImported"_s] = m_installedSettings.isClusterMembershipConfigured &&
-                                            !node.startsFromDeployedFiles &&
-                                            (m_plan.source.isEmpty() || !node.snapshot.isEmpty());
+                                            !m_installedSettings.isManaged && mayBeImported(m_plan);
     addSparkVariables(variables, configurationFolderForSpark(m_profile, m_plan, node),
                       m_installedSettings);
     const int serverCount =

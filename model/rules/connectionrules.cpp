@@ -62,7 +62,9 @@ QList<Database> sharedDatabasesOnConnection(const ConnectionRuleContext &context
     QList<Database> databases;
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         const Database &database = context.input.plan.databases.*sharedDatabase.member;
-        if (sharedDatabase.isNeededBy(context.input.plan) &&
+        // A standalone server may keep the embedded databases of its product pack.
+        const bool isUnused = isStandalone(context.input.plan) && !database.isPlanned();
+        if (sharedDatabase.isNeededBy(context.input.plan) && !isUnused &&
             &context.input.plan.connectionForDatabase(database) == &context.connection)
             databases.append(database);
     }
@@ -240,7 +242,8 @@ void checkDatabasePortRange(const ConnectionRuleContext &context)
 
 void checkMissingDatabaseUser(const ConnectionRuleContext &context)
 {
-    if (context.connection.user.isEmpty() && !context.connection.type->usesUserSchemasAsDatabases)
+    if (context.connection.user.isEmpty() && !context.connection.type->usesUserSchemasAsDatabases &&
+        !usesOnlyEmbeddedDatabases(context.input.plan))
         context.addIssue("user"_L1,
                          Text::tr("The %1 user is missing").arg(context.connection.type->title),
                          Text::tr("All datasources sign in as this user."),

@@ -2,6 +2,7 @@
 
 #include "bundle/nodebundles.h"
 #include "bundle/samplepackzip.h"
+#include "change/baseline.h"
 #include "pack/jardownloads.h"
 #include "pack/packproduct.h"
 #include "pack/unpack.h"

@@ -2,6 +2,7 @@
 
 #include "bundle/databasescript.h"
 #include "bundle/databasesql.h"
+#include "change/baseline.h"
 #include "plan/databaseservers.h"
 #include "services/databases/administrator.h"
 #include "services/databases/preparation.h"

@@ -1,6 +1,6 @@
 # These functions manage the backups, and replace files in one transaction. They run as the owner of the installation folder.
 #
-# das-setup-backup/ has a folder TIME-N for each change of the files. model/pack/backups.cpp reads them too:
+# das-setup-backup/ has a folder TIME-N for each change of the files. model/node/nodefiles.cpp reads them too:
 #     list          a line "BEFORE AFTER PATH" for each file, with SHA-256 hashes, or - for a file that does not exist
 #     files/PATH    the file as it was
 #     written/PATH  the file as it was written
@@ -157,7 +157,7 @@ hash_backup_files() { # PREFIX [SUFFIX]
 # of that version, which may be in a backup. Also sets `current_hash` to the file's current hash, and `is_deployed` to 1 if a
 # deployment wrote its current content.
 find_original() { # PATH
-    wanted_path=$1 original='' last_written='' is_deployed=0
+    wanted_path=$1 original='' last_written='' is_deployed=0 was_edited=0
     find_hash "$home/$1"
     current_hash=$hash
     for name in $applied_backups; do
@@ -172,6 +172,7 @@ track_original_in_backup() { # BEFORE AFTER PATH
     if [ "$1" != "$last_written" ]; then
         original=$backup/files/$3
         is_deployed=0
+        [ -z "$last_written" ] || was_edited=1
     fi
     last_written=$2
     [ "$current_hash" != "$2" ] || is_deployed=1

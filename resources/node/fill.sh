@@ -21,11 +21,30 @@ matches_snapshot() { # BEFORE PATH
     [ "$current_hash" = "$1" ] || [ "$(print_as_in_snapshot "$2" | hash_of_input)" = "$1" ]
 }
 
+# A setting that has left the plan returns to its text in a backup. Fills in the masked parts of such text in `bundle_file`, which is
+# the bundle's version of PATH.
+fill_from_backups() { # PATH
+    while IFS= read -r saved_path; do
+        [ "${saved_path#*/files/}" = "$1" ] || continue
+        content=$(with_secrets partly "$saved_path" "$bundle_file" && echo .) || refuse_outdated_snapshot "$1"
+        bundle_file=$scratch_file
+        printf '%s' "${content%.}" >"$bundle_file" || refuse_temporary_folder
+    done <<PATHS
+$saved_files
+PATHS
+}
+
 # Replaces the password placeholders in the bundle's version of PATH, and appends the result to file descriptor 4. That is an already
 # deleted temporary file, so no password is left on the disk.
 fill_file() { # MODE BEFORE AFTER PATH
     find_bundle_file "das-setup/files/$4"
-    if [ "$2" != - ] && ! as_owner test -r "$home/$4"; then
+    if [ "$3" = - ]; then # The file is deleted, or must still be missing.
+        as_owner test -e "$home/$4" || return 0
+        matches_snapshot "$2" "$4" || refuse_outdated_snapshot "$4"
+        filled_table="$filled_table$1 $current_hash - $4$newline"
+        append_to_bundle_buffer "$bundle_file"
+        return
+    elif [ "$2" != - ] && ! as_owner test -r "$home/$4"; then
         refuse "$home/$4 is missing or cannot be read"
     elif [ "$2" = "$3" ] && [ ! -s "$bundle_file" ]; then # The plan only needs the file to be unchanged.
         matches_snapshot "$2" "$4" || refuse_outdated_snapshot "$4"
@@ -34,6 +53,7 @@ fill_file() { # MODE BEFORE AFTER PATH
         refuse "$bundle/das-setup/files/$4 is missing or damaged: unzip the bundle again"
     fi
     [ "$has_placeholders" = 0 ] || insert_passwords "$4"
+    fill_from_backups "$4"
     if [ "$2" = - ] || [ "${4%.jar}" != "$4" ]; then
         filled_table="$filled_table$*$newline"
         append_to_bundle_buffer "$bundle_file"

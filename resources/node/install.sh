@@ -21,7 +21,10 @@ each_target() { # COMMAND
     [ "$from_snapshot" = 0 ] && [ -z "$is_files_only" ] || return 0
     deployed_paths=$(for name in $applied_backups; do cut -d ' ' -f 3- "$backups/$name/list"; done | sort -u)
     while IFS= read -r path; do
-        if [ -n "$path" ] && each_file is_other_path && { [ -z "$kept_secrets" ] || ! has_kept_secret "$path"; }; then
+        { [ -n "$path" ] && each_file is_other_path; } || continue
+        if [ -n "$kept_secrets" ] && has_kept_secret "$path"; then
+            [ "$target_command" != verify_target ] || verify_kept_file "$path" </dev/null
+        else
             find_original "$path"
             find_hash "$original"
             case $hash$path in
@@ -94,6 +97,11 @@ find_link_to_outside() { # PATH
     return 1
 }
 
+reject_edited_file() { # PATH
+    reject_installation "$home/$1 is neither the original file nor this bundle's: it was edited"
+    is_edited=1
+}
+
 verify_target() { # MODE BEFORE AFTER PATH
     if find_link_to_outside "$4"; then
         [ "$outside_link" = "${reported_link:-}" ] ||
@@ -108,6 +116,8 @@ verify_target() { # MODE BEFORE AFTER PATH
         return
     fi
     find_original "$4"
+    # A file that was edited between two deployments has no version to return to, because each has the values of an earlier plan.
+    [ "$1$was_edited" != -1 ] || { reject_edited_file "$4" && return; }
     [ "$current_hash" != "$3" ] || return 0
     pending_changes="$pending_changes  $4$newline"
     folder=$home/$4
@@ -125,8 +135,7 @@ verify_target() { # MODE BEFORE AFTER PATH
     elif { [ -z "$last_written" ] || [ "$is_deployed" = 1 ]; } && differs_only_in_passwords "$4"; then
         return # A password that somebody entered after a deployment is not replaced.
     else
-        reject_installation "$home/$4 is neither the original file nor this bundle's: it was edited"
-        is_edited=1
+        reject_edited_file "$4"
     fi
 }
 
@@ -323,7 +332,8 @@ find_pending() {
     [ "${record_value:-$node}" = "$node" ] || command -v read_deployment_option >/dev/null ||
         pending_changes="$pending_changes  the name of the node, from $record_value to $node$newline"
     if [ -n "$planned_home" ]; then
-        [ -n "$bundle_files$is_files_only" ] || refuse "a bundle with the whole product cannot update $home: create bundles without it"
+        [ -n "$bundle_files$is_files_only" ] || [ "$from_snapshot" = 1 ] ||
+            refuse "a bundle with the whole product cannot update $home: create bundles without it"
         pending_changes="$pending_changes  the installation folder: $planned_home gets the settings, node ID, index and applications of $home$newline"
     fi
     [ -z "$stores_plan" ] || is_plan_stored || pending_changes="$pending_changes  the stored plan$newline"

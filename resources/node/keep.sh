@@ -3,6 +3,8 @@
 #
 # `kept_values` has a line "SECRET PATH NAMES" for each file that contains such a secret. SECRET is "password" or "key". NAMES is a
 # regular expression for the XML elements and attributes that contain it, or - for a file that is kept as a whole.
+#
+# With `uses_vault`, the secrets are also in the vault, where they cannot be kept. The bundle is then refused if it has other ones.
 
 # The input of this program is the node's file, the text "<\001<" and the bundle's file. It prints the bundle's file with the node's
 # values. Both files come from the same original, so the values occur in the same order. The program fails if their number differs.
@@ -65,6 +67,10 @@ VALUES
 
 # Tells the administrator once that the node keeps `kept_secret`. For the key, note_kept_key does that at the end of the command.
 note_kept_secret() {
+    [ "$uses_vault$kept_secret" != 1key ] ||
+        refuse "$node has another key than this bundle. Create the bundle with the cluster's keystore, or with --accept key-change. Nothing was changed in $home"
+    [ "$uses_vault" = 0 ] ||
+        refuse "$node has another administrator's password than this bundle. Create the bundle with the right one in DAS_SETUP_ADMIN_PASSWORD. Nothing was changed in $home"
     case ${noted_secrets:-} in
     *"$kept_secret"*) return ;;
     esac
@@ -91,6 +97,19 @@ keep_own_secret() { # PATH
     printf '%s' "${content%.}" >"$bundle_file" || refuse_temporary_folder
     find_hash "$bundle_file"
     [ "$hash" = "$bundle_hash" ] || note_kept_secret
+}
+
+# Prints the XML file FILE without the values of `kept_names`, and without white space.
+print_without_kept_values() { # FILE
+    tr -s ' \t\r\n' '    ' <"$1" | sed -E "s/ ($kept_names)=\"[^\"]*\"//g; s/<($kept_names)>[^<]*//g" | tr -d ' '
+}
+
+# The file PATH is not in the bundle, and would get its original content back if the node did not keep a secret in it. Rejects the
+# installation if the file has any other setting, because that would stay although the plan no longer has it.
+verify_kept_file() { # PATH
+    find_original "$1"
+    [ "$kept_names" = - ] || [ ! -f "$original" ] || [ "$(print_without_kept_values "$home/$1")" = "$(print_without_kept_values "$original")" ] ||
+        reject_installation "$home/$1 has a setting that the plan lacks, beside the node's $kept_secret: create the bundle with the cluster's keystore and passwords"
 }
 
 # Says that the node keeps its key although the bundle has none, so that nobody expects the key of the product pack.

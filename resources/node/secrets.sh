@@ -530,7 +530,7 @@ function filled(text,    pieces, count, i, number) {
         pieces[i] = secret[number] substr(pieces[i], RLENGTH + 1)
     }
     text = join(pieces, 1, count, "")
-    if (text ~ /__kept_[0-9]+_[0-9]+__/)
+    if (mode != "partly" && text ~ /__kept_[0-9]+_[0-9]+__/)
         exit 1
     return text
 }
@@ -569,7 +569,8 @@ END {
 
 # with_secrets hide PATH: prints the masked text of the file PATH of the installation folder.
 # with_secrets fill PATH FILE: prints FILE, an edited copy of that masked text, with the placeholders filled in.
-# with_secrets again PATH FILE: does the same if PATH already contains the edits of FILE, and fails otherwise.
+# with_secrets partly PATH FILE: does the same, but leaves the placeholders that belong to other files.
+# with_secrets again PATH FILE: does what "fill" does if PATH already contains the edits of FILE, and fails otherwise.
 # with_secrets passwords PATH: prints "PLACEHOLDER VALUE" for each masked password that a deployment may write.
 # with_secrets compare PATH: prints the masked text with a checksum in each placeholder. `own_names` lists the node's names.
 with_secrets() {

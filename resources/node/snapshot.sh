@@ -60,6 +60,7 @@ snapshot_aliased_files() {
 # detect whether a password would change. The salt and the password are never arguments of a process, so `ps` cannot show them.
 snapshot_print_digests() { # PATH
     case $1 in
+    das-setup-backup/*/files/*) return 0 ;;
     *-datasources.xml | */carbon.xml | */axis2.xml | */catalina-server.xml | */data-bridge-config.xml | */identity.xml | */cipher-text.properties) ;;
     */user-mgt.xml | */analytics-data-config.xml | */bps-analytics.xml) ;;
     *) return 0 ;;
@@ -124,15 +125,31 @@ snapshot_print_comparable_files() {
     done
 }
 
-# Prints the plan that the last deployment has stored, as a file of the snapshot. Only version 3.0 and later record a cluster, and
-# store a plan without unknown keys and paths.
-snapshot_print_stored_plan() {
+# Prints the backups that are in effect, as files of the snapshot. Of the files PATHS, it prints each saved version, and the last
+# written one if the file was edited since. The hashes are left out, because they would help an attacker to guess a password. Only
+# version 3.0 and later record a cluster, and store a plan without unknown keys and paths.
+snapshot_print_backups() { # PATHS
     # shellcheck disable=SC2016 # The inner shell expands the variables.
-    as_owner sh -c 'plan=
-        for backup in "$0"/das-setup-backup/*Z-*[0-9]; do
-            [ ! -f "$backup/plan.dasplan" ] || ! grep -q -s "^cluster=" "$backup/deployment" || plan=$backup/plan.dasplan
-        done
-        [ -z "$plan" ] || { printf "file %d das-setup/plan.dasplan\n" "$(wc -c <"$plan")" && cat -- "$plan" && echo; }' "$home"
+    as_owner sh -c 'cd -- "$0" || exit
+        print_as() { text=$(cat) && printf "file %d %s\n%s\n" "${#text}" "$1" "$text"; }
+        for backup in das-setup-backup/*Z-*[0-9]; do
+            [ -f "$backup/list" ] && [ ! -e "$backup/open" ] || continue
+            sed "s/[0-9a-f]\{64\}/x/g" "$backup/list" | print_as "$backup/list"
+            [ ! -f "$backup/deployment" ] || print_as "$backup/deployment" <"$backup/deployment"
+            [ ! -f "$backup/plan.dasplan" ] || ! grep -q -s "^cluster=" "$backup/deployment" || print_as "$backup/plan.dasplan" <"$backup/plan.dasplan"
+        done' "$home"
+    # shellcheck disable=SC2016
+    printf '%s\n' "$1" | as_owner sh -c 'cd -- "$0" && while IFS= read -r path; do
+            case $path in *.jar | *.jks) continue ;; esac
+            written=
+            for backup in das-setup-backup/*Z-*[0-9]; do
+                [ ! -f "$backup/files/$path" ] || printf "%s\n" "$backup/files/$path"
+                [ ! -f "$backup/written/$path" ] || written=$backup/written/$path
+            done
+            [ -z "$written" ] || [ "$(cksum <"$written")" = "$(cksum <"$path")" ] || printf "%s\n" "$written"
+        done' "$home" | while IFS= read -r path; do
+        snapshot_print_file "$path" </dev/null || exit
+    done
 }
 
 snapshot_print() {
@@ -143,7 +160,6 @@ snapshot_print() {
     [ "$secrets" = kept ] || sent_paths=$(printf '%s\n' "$sent_paths" && printf '%s\n' "$applications" | cut -d ' ' -f 2- | grep -v -E '/server/(web|jaggery)apps/')
     printf 'das-setup-snapshot 1\nhost %s\nhome %s\nsecrets %s\n' "$(uname -n)" "$home" "$secrets"
     printf 'owner %s\n' "$(stat -L -c %U -- "$home")"
-    snapshot_print_stored_plan
     snapshot_servers | while read -r process folder; do
         # shellcheck disable=SC3013 # Every current shell has -ef.
         [ "$folder" -ef "$home" ] || continue
@@ -156,9 +172,11 @@ snapshot_print() {
     printf '%s\n' "$names" | sed -n 's/^./name &/p'
     echo "applications listed"
     printf '%s\n' "$applications" | sed -n 's/^./application &/p'
-    printf '%s\n' "$sent_paths" | sort -u | grep -v '/patch0000/\|patches/\.' | while IFS= read -r path; do
+    sent_paths=$(printf '%s\n' "$sent_paths" | sort -u | grep -v '/patch0000/\|patches/\.')
+    printf '%s\n' "$sent_paths" | while IFS= read -r path; do
         snapshot_print_file "$path" </dev/null || exit
     done || exit
+    [ -n "${compared_paths:-}" ] || snapshot_print_backups "$sent_paths" || exit
     [ "$secrets" = sent ] || snapshot_paths "$snapshot_keystores" | while IFS= read -r path; do
         certificates=$(print_certificates "$home/$path" </dev/null)
         [ -z "$certificates" ] || printf 'certificates %s %s\n' "$certificates" "$path"

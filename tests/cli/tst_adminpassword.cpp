@@ -128,7 +128,7 @@ private slots:
         pair.plan.security.hasCustomAdminPassword = true;
         QVERIFY(QFile::link(pair.path(u"missing/file"_s), pair.path(u"pair.secrets.json"_s)));
         const QByteArray original = pair.file(kUserManagementXml);
-        QCOMPARE(pair.deploy().exitCode, int(ExitUsage));
+        QCOMPARE(pair.deploy().exitCode, int(ExitFailure));
         QCOMPARE(pair.file(kUserManagementXml), original);
     }
 
@@ -175,7 +175,8 @@ private slots:
 
         pair.plan.security.hasCustomAdminPassword = true;
         qunsetenv(kAdminPasswordVariable);
-        QVERIFY(pair.deploy().err.contains("the cluster has one already"));
+        QCOMPARE(pair.deploy().exitCode, int(ExitDone));
+        QVERIFY(pair.file(kUserManagementXml).contains("<Password>theirs<"));
         qputenv(kAdminPasswordVariable, kPassword);
         QVERIFY(pair.deploy().err.contains("management console"));
         QVERIFY(pair.file(kUserManagementXml).contains(kPasswordElement));

@@ -193,7 +193,7 @@ private slots:
         file.close();
         const test::CliRun dryRun = run(u"deploy"_s, {u"--dry-run"_s});
         QCOMPARE(dryRun.exitCode, int(ExitDone));
-        QVERIFY((dryRun.out + dryRun.err).contains("jdbc:h2:"));
+        QVERIFY2(dryRun.out.contains("receiver1"), dryRun.out.constData());
         QVERIFY2(!(dryRun.out + dryRun.err).contains("password changes"),
                  (dryRun.out + dryRun.err).constData());
     }

@@ -34,8 +34,7 @@ namespace {
 /// roles are kept, because the other roles cannot be inferred from the node names.
 ClusterPlan withoutUnimportableValues(ClusterPlan plan)
 {
-    plan.source.clear();
-    plan.hosts.clear();
+    plan = test::asImported(plan);
     if (plan.pattern == Pattern::Custom) {
         for (NodePlan &node : plan.nodes)
             node.roles &= Role::Receiver | Role::Analyzer;

@@ -1,5 +1,5 @@
 #include "cli/cli.h"
-#include "pack/backups.h"
+#include "node/nodefiles.h"
 #include "plan/databaseservers.h"
 #include "plan/secrets.h"
 #include "plan/storedplan.h"
@@ -96,7 +96,9 @@ private slots:
         pair.plan.eventStore.eventRetentionDays = 30;
         QCOMPARE(pair.deploy().exitCode, int(ExitDone));
         for (const NodePlan &node : stored.nodes)
-            QVERIFY(writeFile(listBackups(node.home)->last().folder() + u'/' + kStoredPlanFileName,
+            QVERIFY(writeFile(node.home + u'/' + kBackupFolderName + u'/' +
+                                  readBackups(*folderAsPack(node.home))->last().name + u'/' +
+                                  kStoredPlanFileName,
                               planToJson(planToStore(stored)), kPrivateFileMode));
         pair.import();
         QCOMPARE(pair.plan.eventStore.eventRetentionDays, 30);
@@ -116,7 +118,7 @@ private slots:
         QCOMPARE(pair.plan.databases.users.name, u"people"_s);
     }
 
-    void new_node_without_the_clusters_user_store_is_refused()
+    void new_node_gets_the_clusters_user_store()
     {
         LocalPair pair;
         pair.simulateManualSetup();
@@ -133,13 +135,13 @@ private slots:
         pair.plan.nodes.append(newNode);
         QVERIFY(pair.run(u"check"_s).out.contains("node.like.missing  nodes/2/like"));
         for (const CliRun &run :
-             {pair.deploy(), pair.run(u"bundle"_s, {u"--out"_s, pair.path(u"out"_s)})})
-            QVERIFY2(run.err.contains("node3 would lack the user stores of node1"),
-                     run.err.constData());
+             {pair.run(u"bundle"_s, {u"--out"_s, pair.path(u"out"_s)}), pair.deploy()})
+            QVERIFY2(
+                run.exitCode == ExitDone &&
+                    run.err.contains(
+                        "node3 gets the settings, the passwords, the key and the jars of node1"),
+                run.err.constData());
 
-        pair.plan.nodes.last().templateNodeId = u"node1"_s;
-        const CliRun deployment = pair.deploy();
-        QVERIFY2(deployment.exitCode == ExitDone, deployment.err.constData());
         QCOMPARE(pair.file(u"user-mgt.xml"_s, u"node3"_s), pair.file(u"user-mgt.xml"_s));
     }
 

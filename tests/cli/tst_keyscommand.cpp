@@ -551,6 +551,32 @@ private slots:
                  serverCertificate(oldKeystore, kDefaultKeyAlias)->publicKey);
     }
 
+    void bundle_is_refused_if_the_node_cannot_keep_its_key_data()
+    {
+        QTest::addColumn<bool>("usesVault");
+        QTest::addColumn<QString>("message");
+        QTest::newRow("Secure Vault") << true << u"has another key than this bundle"_s;
+        QTest::newRow("withdrawn setting") << false << u"has a setting that the plan lacks"_s;
+    }
+    void bundle_is_refused_if_the_node_cannot_keep_its_key()
+    {
+        QFETCH(const bool, usesVault);
+        QFETCH(const QString, message);
+        m_plan.spark.symbolicLink = path(u"link"_s);
+        m_plan.cluster.loadBalancerHostName = u"das.example.com"_s;
+        useKeystore(u"own.jks"_s);
+        QVERIFY_EXIT(installBundle(), 0);
+        const test::FolderSnapshot deployedFiles = test::snapshotTree(home());
+        m_plan.security.keystore.clear();
+        m_plan.cluster.loadBalancerHostName.clear();
+        m_plan.cluster.usesSecureVault = usesVault;
+        savePlan();
+        const CliRun installation = installBundle();
+        QVERIFY2(installation.exitCode == 2 && installation.err.contains(message.toUtf8()),
+                 installation.err.constData());
+        QCOMPARE(test::firstDifference(test::snapshotTree(home()), deployedFiles), QString());
+    }
+
     void playbooks_accept_only_the_correct_keystore_password()
     {
         useKeystore(u"own.jks"_s);

@@ -493,12 +493,11 @@ private slots:
         }
         test::configureByHand(m_plan,
                               {{kDatabasePasswordName, u"a"_s}, {kSvnPasswordName, u"b"_s}});
-        NodePlan &node = m_plan.nodes.first();
-        node.startsFromDeployedFiles = true;
+        const NodePlan &node = m_plan.nodes.first();
         takeSnapshot(node.id);
-        const Result<NodeChanges> changes =
-            computeChanges(*profileById(product), m_plan, node, {},
-                           openSnapshot(path(node.id + kSnapshotSuffix)).value());
+        const Result<NodeChanges> changes = computeChanges(
+            *profileById(product), m_plan, node, {},
+            openSnapshot(path(node.id + kSnapshotSuffix)).value(), {.isManaged = true});
         QVERIFY_OK(changes);
         for (const FileChange &file : changes->files)
             QFAIL(qPrintable(file.path + u": "_s + file.changes.first().editId + u' ' +
@@ -967,13 +966,14 @@ private slots:
                    "digest_salt=Pepper\n" + readFile(path(u"snapshot.sh"_s)).value());
         const NodePlan &node = m_plan.nodes.first();
         takeSnapshot(node.id);
-        const Snapshot snapshot = openSnapshot(path(node.id + kSnapshotSuffix)).value();
+        Snapshot snapshot = openSnapshot(path(node.id + kSnapshotSuffix)).value();
         QVERIFY(!snapshot.bytes.contains("Pepper") && !snapshot.bytes.contains("Svn-Secret"));
         const auto wouldChangeFiles = [&](const QByteArray &salt, const Secrets &secrets) {
             const auto profile =
                 std::ranges::find(builtInProfiles(), m_plan.product, &ProductProfile::id);
+            snapshot.salt = salt;
             return !computeChanges(*profile, m_plan, node, secrets,
-                                   withKnownPasswordsUnmasked(snapshot, salt, secrets))
+                                   withKnownPasswordsUnmasked(snapshot, secrets))
                         .value()
                         .files.isEmpty();
         };

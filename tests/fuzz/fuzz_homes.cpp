@@ -1,10 +1,10 @@
 // Fuzzes the import of a server's installation folder. The fuzzer's input becomes the content of
 // one configuration file. The other files are either built-in sample files or absent.
+#include "change/settingeffects.h"
 #include "fuzz.h"
 #include "import/importhomes.h"
 #include "plan/planjson.h"
 #include "profile/profilecatalog.h"
-#include "support/overlaypack.h"
 
 #include <fuzzer/FuzzedDataProvider.h>
 
@@ -43,7 +43,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     changes.files.append(change);
 
     OpenedInstallations opened{profile, {}};
-    opened.homes.push_back({u"/home/a"_s, std::make_unique<test::OverlayPack>(*basePack, changes)});
+    opened.homes.push_back(
+        {u"/home/a"_s, std::make_unique<OverlayPack>(withChanges(*basePack, changes.files))});
     const Result<ImportedCluster> cluster = importHomes(opened);
     if (!cluster)
         return 0;

@@ -1,12 +1,12 @@
 #include "bundle/databasescript.h"
 #include "bundle/databasesql.h"
+#include "change/settingeffects.h"
 #include "plan/databases.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "rules/validate.h"
 #include "support/editedhomes.h"
-#include "support/overlaypack.h"
 #include "support/resultmacros.h"
 #include "support/stock.h"
 #include "support/testmain.h"
@@ -145,7 +145,7 @@ private slots:
         const Result<NodeChanges> changes = computeChanges(profile, plan, plan.nodes.first(),
                                                            test::kPasswordsInConfigFiles, **pack);
         QVERIFY_OK(changes);
-        const test::OverlayPack home(**pack, *changes);
+        const OverlayPack home = withChanges(**pack, changes->files);
         for (const QString &name : {u"rdbms-config.xml"_s, u"spark/spark-jdbc-config.xml"_s}) {
             const QString path = profile.configuration + u"/analytics/"_s + name;
             const auto original = (*pack)->read(path);

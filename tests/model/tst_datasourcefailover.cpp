@@ -79,7 +79,7 @@ private slots:
         InMemoryHomes homes(pairPlan());
         removeFailoverSettings(homes);
         homes.edit(0, kStoresFile, u"</url>"_s, u"</url><maxAge>7</maxAge>"_s);
-        homes.plan.nodes[0].startsFromDeployedFiles = true;
+        homes.origin.isManaged = true;
         homes.deploy();
         const QByteArray file = homes.bytes(0, kStoresFile);
         QCOMPARE(file.count("failOverReadOnly=false"), 3);

@@ -71,6 +71,28 @@ private slots:
         }
     }
 
+    void restoring_an_edit_brings_back_the_original_entry_data() { addRowPerCase(); }
+    void restoring_an_edit_brings_back_the_original_entry()
+    {
+        QFETCH(const QString, path);
+        const Result<test::EditCase> editCase = test::readEditCase(path);
+        QVERIFY_OK(editCase);
+        if (!editCase->error.isEmpty())
+            return;
+        const DocumentKind kind = editCase->kind;
+        const EditOp &op = editCase->ops.first();
+        const SourceText original = decodeDocument(kind, editCase->before, {}).value();
+        const SourceText edited = test::applyEditOperations(kind, original, {op}).value();
+        const Result<SourceText> restored = planRestore(kind, edited, original, op)
+                                                .and_then([&edited](const QList<TextEdit> &edits) {
+                                                    return edited.withEdits(edits);
+                                                });
+        QVERIFY_OK(restored);
+        QCOMPARE(entryText(kind, *restored, op), entryText(kind, original, op));
+        QCOMPARE(currentValue(kind, *restored, op).value_or(QString()),
+                 currentValue(kind, original, op).value_or(QString()));
+    }
+
     void edited_shell_script_has_valid_syntax_data() { addRowPerCase(); }
     void edited_shell_script_has_valid_syntax()
     {

@@ -61,14 +61,6 @@ QStringList issueIdsAndKeys(const ImportedCluster &imported)
     return issueIds;
 }
 
-/// Returns `plan` without the values that an import cannot read from installation folders.
-ClusterPlan withoutUnimportableValues(ClusterPlan plan)
-{
-    plan.source.clear();
-    plan.hosts.clear();
-    return plan;
-}
-
 int lineNumberOfMatch(const QByteArray &bytes, const QString &pattern)
 {
     const QString text = QString::fromLatin1(bytes);
@@ -101,7 +93,7 @@ private slots:
         const InMemoryHomes homes(sevenNodePlan());
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(planToJson(imported->plan), planToJson(withoutUnimportableValues(homes.plan)));
+        QCOMPARE(planToJson(imported->plan), planToJson(test::asImported(homes.plan)));
         for (const Issue &issue : imported->issues)
             QVERIFY2(issue.severity != Severity::Error, qPrintable(issueText(issue)));
     }
@@ -133,14 +125,13 @@ private slots:
         InMemoryHomes homes(plan);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(planToJson(imported->plan), planToJson(withoutUnimportableValues(plan)));
+        QCOMPARE(planToJson(imported->plan), planToJson(test::asImported(plan)));
 
         plan.deploymentSync = {};
         plan.spark.symbolicLink.clear();
         const auto importOfMinimalPlan = importHomes(InMemoryHomes(plan).opened);
         QVERIFY_OK(importOfMinimalPlan);
-        QCOMPARE(planToJson(importOfMinimalPlan->plan),
-                 planToJson(withoutUnimportableValues(plan)));
+        QCOMPARE(planToJson(importOfMinimalPlan->plan), planToJson(test::asImported(plan)));
     }
 
     void missing_file_in_a_home_is_reported()
@@ -151,7 +142,7 @@ private slots:
         QVERIFY_OK(imported);
         const QStringList issueIds = issueIdsAndKeys(*imported);
         QVERIFY(issueIds.contains(u"import.file.missing nodes/3"_s));
-        ClusterPlan plan = withoutUnimportableValues(homes.plan);
+        ClusterPlan plan = test::asImported(homes.plan);
         // The import cannot find this node's local database, because only registry.xml names it and
         // that file is missing.
         plan.nodes[kAnalyzer2Index].database.clear();
@@ -397,7 +388,7 @@ private slots:
         plan.cluster.wellKnownMembers = Role::Receiver;
         const auto imported = importHomes(InMemoryHomes(plan).opened);
         QVERIFY_OK(imported);
-        QCOMPARE(planToJson(imported->plan), planToJson(withoutUnimportableValues(plan)));
+        QCOMPARE(planToJson(imported->plan), planToJson(test::asImported(plan)));
         QVERIFY(!issueIdsAndKeys(*imported).join(u' ').contains(u"import.member"_s));
     }
 
@@ -408,7 +399,7 @@ private slots:
         InMemoryHomes homes(plan);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(planToJson(imported->plan), planToJson(withoutUnimportableValues(plan)));
+        QCOMPARE(planToJson(imported->plan), planToJson(test::asImported(plan)));
         // The local registry is an embedded H2 database here, and the plan does not manage its
         // password. The import must therefore accept that this password is not in Secure Vault.
         homes.replaceOnAllNodes(kMasterDatasources,
@@ -436,7 +427,7 @@ private slots:
         homes.edit(kReceiver1Index, kAxis2Xml, u"wso2\\.qa\\.das\\.domain"_s, u"wso2.other"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(imported->plan, withoutUnimportableValues(homes.plan));
+        QCOMPARE(imported->plan, test::asImported(homes.plan));
     }
 
     void node_with_an_empty_member_list_gets_missing_member_errors()
@@ -490,7 +481,7 @@ private slots:
         }
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(imported->plan, withoutUnimportableValues(homes.plan));
+        QCOMPARE(imported->plan, test::asImported(homes.plan));
         for (const Issue &issue : imported->issues)
             QVERIFY2(issue.severity != Severity::Error, qPrintable(issueText(issue)));
     }
@@ -502,7 +493,7 @@ private slots:
                    u"<parameter name=\"domain\">first</parameter><parameter name=\"domain\">"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(imported->plan, withoutUnimportableValues(homes.plan));
+        QCOMPARE(imported->plan, test::asImported(homes.plan));
     }
 
     void unused_hbase_datasource_is_reported()
@@ -550,7 +541,7 @@ private slots:
         homes.edited[kAnalyzer2Index]->files.clear();
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        ClusterPlan plan = withoutUnimportableValues(homes.plan);
+        ClusterPlan plan = test::asImported(homes.plan);
         plan.nodes[kAnalyzer2Index] = imported->plan.nodes[kAnalyzer2Index];
         QCOMPARE(imported->plan, plan);
         QCOMPARE(imported->plan.nodes[kAnalyzer2Index].id, u"analyzer2"_s);
@@ -713,4 +704,5 @@ const test::Registration<TestImportHomes> registration;
 
 } // namespace das::tst_importhomes
 
+#include "support/samplehomes.h"
 #include "tst_importhomes.moc"

@@ -1,4 +1,5 @@
 #include "change/computechanges.h"
+#include "change/settingeffects.h"
 #include "pack/packinspection.h"
 #include "pack/packsource.h"
 #include "plan/sampleplan.h"
@@ -6,7 +7,6 @@
 #include "rules/validate.h"
 #include "support/fileio.h"
 #include "support/guideplan.h"
-#include "support/overlaypack.h"
 #include "support/process.h"
 #include "support/resultmacros.h"
 #include "support/standinserver.h"
@@ -35,10 +35,9 @@ class FakePack {
 public:
     explicit FakePack(const QMap<QString, QByteArray> &files)
     {
-        NodeChanges changes;
-        for (auto file = files.begin(); file != files.end(); ++file)
-            changes.files.append({file.key(), {}, file.value(), 0644, true, false, {}});
-        m_pack = std::make_unique<test::OverlayPack>(*m_samplePack, changes);
+        m_pack = std::make_unique<OverlayPack>(*m_samplePack);
+        for (const auto &[path, bytes] : files.asKeyValueRange())
+            m_pack->setFile(path, PackFile{bytes});
     }
     PackInspectionResult inspect(const QString &product) const
     {
@@ -47,7 +46,7 @@ public:
 
 private:
     std::unique_ptr<PackSource> m_samplePack = samplePack();
-    std::unique_ptr<test::OverlayPack> m_pack;
+    std::unique_ptr<OverlayPack> m_pack;
 };
 
 /// Returns the inspection result of a product pack for which validation reports no issue.
@@ -208,7 +207,7 @@ void TestPackRules::configured_files_are_detected()
         NodeChanges changesToOneFile;
         changesToOneFile.files = {file};
         const QStringList edited =
-            inspectPackFiles(test::OverlayPack(**opened, changesToOneFile), profile).editedFiles;
+            inspectPackFiles(withChanges(**opened, changesToOneFile.files), profile).editedFiles;
         QVERIFY2(edited.isEmpty() || edited == QStringList{file.path}, qPrintable(file.path));
         if (!edited.isEmpty())
             filesDetectedAsEdited.insert(file.path.mid(profile.configuration.size() + 1));

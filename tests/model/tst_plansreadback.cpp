@@ -191,6 +191,8 @@ QStringList comparedPlanValues(ClusterPlan plan)
     // An import cannot recover the product pack's path or the plan's /etc/hosts entries.
     plan.source.clear();
     plan.hosts.clear();
+    for (NodePlan &node : plan.nodes)
+        node.importedSettings.clear();
     for (Database Databases::*const member :
          {&Databases::users, &Databases::registry, &Databases::configRegistry, &Databases::metrics,
           &Databases::processedData, &Databases::eventStore, &Databases::statistics,
@@ -278,8 +280,10 @@ QStringList importableValues(ClusterPlan plan)
     plan.hosts.clear();
     plan.connections = {DatabaseConnection()};
     plan.databases = Databases();
-    for (NodePlan &node : plan.nodes)
+    for (NodePlan &node : plan.nodes) {
         node.database = node.databaseUser = node.databaseSchema = node.databaseUrl = QString();
+        node.importedSettings.clear();
+    }
     appendFlattenedValues({}, QJsonDocument::fromJson(planToJson(plan)).object(), values);
     return values;
 }

@@ -1,9 +1,9 @@
 #include "change/computechanges.h"
+#include "change/settingeffects.h"
 #include "pack/packsource.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/knownpacks.h"
-#include "support/overlaypack.h"
 #include "support/resultmacros.h"
 #include "support/standinpack.h"
 #include "support/stock.h"
@@ -283,7 +283,7 @@ void TestProductValues::configured_files_contain_the_expected_values()
 void TestProductValues::checkNode(const NodePlan &node, const PackSource &pack,
                                   const NodeChanges &changes, const QList<ExpectedValue> &table)
 {
-    const OverlayPack home(pack, changes);
+    const OverlayPack home = withChanges(pack, changes.files);
     int checkedRowCount = 0;
     for (const ExpectedValue &row : table) {
         if (!row.nodes.contains(node.id) && !row.nodes.contains(u"*"_s))
@@ -330,7 +330,7 @@ void TestProductValues::single_analyzer_sets_the_task_server_count_to_one()
     for (const NodePlan &node : plan.nodes) {
         const Result<NodeChanges> changes = changesForNode(plan, node, **pack);
         QVERIFY_OK(changes);
-        const auto read = OverlayPack(**pack, *changes).read(file);
+        const auto read = withChanges(**pack, changes->files).read(file);
         QVERIFY_OK(read);
         const auto count = settingValuesInFile(file, read->value().bytes,
                                                u"/tasks-configuration/taskServerCount"_s);
@@ -358,7 +358,7 @@ void TestProductValues::persistence_can_be_disabled()
     const Result<NodeChanges> changes = changesForNode(plan, plan.nodes.first(), pack);
     QVERIFY_OK(changes);
     const QString file = pack.configurationFolder() + u"/event-processor.xml"_s;
-    const auto read = OverlayPack(pack, *changes).read(file);
+    const auto read = withChanges(pack, changes->files).read(file);
     QVERIFY_OK(read);
     const auto foundValues =
         settingValuesInFile(file, read->value().bytes,
@@ -401,7 +401,7 @@ void TestProductValues::changes_satisfy_the_invariants_and_are_idempotent()
         for (const FileChange &file : changes->files)
             verifyFileInvariants(file);
 
-        const OverlayPack home(**source, *changes);
+        const OverlayPack home = withChanges(**source, changes->files);
         const Result<QStringList> names = dataSourceNames(home, configuration);
         QVERIFY_OK(names);
         QCOMPARE(QSet<QString>(names->begin(), names->end()).size(), names->size());

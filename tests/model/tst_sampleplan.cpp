@@ -56,6 +56,7 @@ void TestSamplePlan::default_sample_is_the_cluster_from_the_wso2_guide()
                          .localFolder = {},
                          .snapshot = {},
                          .templateNodeId = {},
+                         .importedSettings = {},
                          .unknownKeys = {}};
     QVERIFY(plan.nodes.first() == first);
     QCOMPARE(plan.source, u"wso2das-3.0.0.zip"_s);

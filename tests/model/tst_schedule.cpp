@@ -45,7 +45,7 @@ class TestSchedule : public QObject {
         node.ip = address;
         node.home = u"/opt/das"_s;
         m_state.nodes.append({.node = id});
-        m_input.pending.emplaceBack().bundle.nodeId = id;
+        m_input.pending.emplaceBack().changes.nodeId = id;
     }
 
     void changeFileOnAllNodes(const PendingFileChange &file)

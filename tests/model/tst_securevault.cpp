@@ -3,11 +3,11 @@
 #include "bundle/runbook.h"
 #include "change/computechanges.h"
 #include "change/linediff.h"
+#include "change/settingeffects.h"
 #include "document/propertiesedit.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/knownpacks.h"
-#include "support/overlaypack.h"
 #include "support/resultmacros.h"
 #include "support/standinpack.h"
 #include "support/testmain.h"
@@ -170,7 +170,7 @@ private slots:
         for (const NodePlan &node : plan.nodes) {
             const Result<NodeChanges> changes = changesForNode(plan, node, **source);
             QVERIFY_OK(changes);
-            const test::OverlayPack written(**source, *changes);
+            const OverlayPack written = withChanges(**source, changes->files);
             const auto cipherToolProperties =
                 readPropertiesFromPack(written, security + u"cipher-tool.properties"_s);
             const auto cipherTextProperties =
@@ -214,7 +214,7 @@ private slots:
         QVERIFY_OK(changes);
         const QString cipherTextPath =
             profileById(plan.product)->configuration + u"/security/cipher-text.properties"_s;
-        const test::OverlayPack written(**source, *changes);
+        const OverlayPack written = withChanges(**source, changes->files);
         QVERIFY_OK(changesForNode(plan, node, written));
         QCOMPARE(changesForNode(plan, node, written)->files.size(), 0);
         for (FileChange &file : changes->files) {
@@ -222,7 +222,7 @@ private slots:
                 file.after = simulateCipherTool(written, cipherTextPath);
         }
         const Result<NodeChanges> secondChanges = changesForNode(
-            plan, node, test::OverlayPack(**source, *changes),
+            plan, node, withChanges(**source, changes->files),
             {{kDatabasePasswordName, u"another"_s}, {kSvnPasswordName, u"another"_s}});
         QVERIFY_OK(secondChanges);
         for (const FileChange &file : secondChanges->files)
@@ -274,7 +274,7 @@ private slots:
         const NodeChanges edited =
             changesThatAppendLines({{cipherToolPath, line}, {cipherTextPath, "A=[x]"}});
         const Result<NodeChanges> changes =
-            changesForNode(plan, plan.nodes.first(), test::OverlayPack(*sample, edited));
+            changesForNode(plan, plan.nodes.first(), withChanges(*sample, edited.files));
         QVERIFY(!changes);
         QVERIFY2(changes.error().text().contains(message), qPrintable(changes.error().text()));
     }
@@ -295,7 +295,7 @@ private slots:
             {{u"repository/conf/security/cipher-tool.properties"_s, cipherToolContent},
              {u"repository/conf/security/cipher-text.properties"_s, cipherTextContent}});
         const Result<NodeChanges> changes =
-            changesForNode(plan, plan.nodes.first(), test::OverlayPack(*sample, edited));
+            changesForNode(plan, plan.nodes.first(), withChanges(*sample, edited.files));
         QVERIFY(!changes);
         QVERIFY2(changes.error().text().contains(u"more than 500 aliases"_s),
                  qPrintable(changes.error().text()));
@@ -323,7 +323,7 @@ private slots:
         const QString path = u"repository/conf/security/"_s + file;
         const NodeChanges edited = changesThatAppendLines({{path, line}});
         const Result<NodeChanges> changes =
-            changesForNode(plan, plan.nodes.first(), test::OverlayPack(*sample, edited));
+            changesForNode(plan, plan.nodes.first(), withChanges(*sample, edited.files));
         QVERIFY(!changes);
         QVERIFY2(changes.error().text().contains(message), qPrintable(changes.error().text()));
     }
@@ -367,11 +367,11 @@ private slots:
             edited.after.replace(before, after);
             NodeChanges home;
             home.files.append(edited);
-            const test::OverlayPack customizedPack(**pack, home);
+            const OverlayPack customizedPack = withChanges(**pack, home.files);
             const Result<NodeChanges> changes =
                 changesForNode(plan, plan.nodes.first(), customizedPack);
             QVERIFY_OK(changes);
-            const test::OverlayPack written(customizedPack, *changes);
+            const OverlayPack written = withChanges(customizedPack, changes->files);
             QCOMPARE(readPropertiesFromPack(written,
                                             folder + u"security/cipher-text.properties"_s)[alias],
                      u"[a&b]"_s);
@@ -389,7 +389,7 @@ private slots:
             changesThatAppendLines({{u"repository/conf/security/cipher-tool.properties"_s,
                                      "A=repository/conf/carbon.xml//Server/Ports/JMX/*,false"}});
         const Result<NodeChanges> changes =
-            changesForNode(plan, plan.nodes.first(), test::OverlayPack(*sample, edited));
+            changesForNode(plan, plan.nodes.first(), withChanges(*sample, edited.files));
         QVERIFY(!changes);
         QVERIFY2(changes.error().text().contains(u"the XPath of A matches different passwords"_s),
                  qPrintable(changes.error().text()));
@@ -402,7 +402,7 @@ private slots:
         const NodePlan &node = plan.nodes.first();
         const Result<NodeChanges> changesWithVault = changesForNode(plan, node, *sample);
         QVERIFY_OK(changesWithVault);
-        const test::OverlayPack home(*sample, *changesWithVault);
+        const OverlayPack home = withChanges(*sample, changesWithVault->files);
         plan.cluster.usesSecureVault = false;
         const Result<NodeChanges> changes = changesForNode(plan, node, home);
         QVERIFY(!changes);

@@ -98,7 +98,7 @@ private slots:
         QCOMPARE(keys.join(u' '),
                  u"source connections/main/driverJar deploymentSync/clientJars ssh/user ssh/port "
                  "ssh/keyFile ssh/jumpHost ssh/owner ssh/timeoutSeconds nodes/0/localFolder "
-                 "nodes/0/snapshot"_s);
+                 "nodes/0/snapshot nodes/0/imported"_s);
     }
 
     void cluster_id_is_that_of_the_nodes_with_the_planned_domain()

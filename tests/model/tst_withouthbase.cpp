@@ -1,9 +1,9 @@
 #include "bundle/databasesql.h"
 #include "change/computechanges.h"
+#include "change/settingeffects.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "rules/validate.h"
-#include "support/overlaypack.h"
 #include "support/resultmacros.h"
 #include "support/stock.h"
 #include "support/testmain.h"
@@ -140,7 +140,7 @@ void TestWithoutHBase::every_record_store_uses_mysql()
                              !change.after.contains(u"hdfs"_s, Qt::CaseInsensitive),
                          qPrintable(change.editId));
 
-        const OverlayPack home(**pack, *changes);
+        const OverlayPack home = withChanges(**pack, changes->files);
         const auto urls = readSettingValues(home, datasourcesFile,
                                             datasourceXPath + u"/definition/configuration/url"_s);
         QVERIFY_OK(urls);

@@ -40,8 +40,8 @@ private slots:
     void cleanupTestCase();
 
 private:
-    ProcessResult runDiff(const QProcessEnvironment &environment,
-                          const QString &plan = u"sample.dasplan"_s);
+    ProcessResult runBundle(const QProcessEnvironment &environment,
+                            const QString &plan = u"sample.dasplan"_s);
     void writePlanWithDatabaseHost(const QString &name, const QByteArray &host);
     void storePassword(const QString &key, const QString &password);
 
@@ -77,14 +77,15 @@ void TestKeyringPasswords::writePlanWithDatabaseHost(const QString &name, const 
                       plan.replace("\"192.0.2.53\"", '"' + host + '"'), kPublicFileMode));
 }
 
-ProcessResult TestKeyringPasswords::runDiff(const QProcessEnvironment &environment,
-                                            const QString &plan)
+ProcessResult TestKeyringPasswords::runBundle(const QProcessEnvironment &environment,
+                                              const QString &plan)
 {
+    const QTemporaryDir bundles;
     QProcess process;
     process.setProcessEnvironment(environment);
     process.setStandardInputFile(QProcess::nullDevice());
     process.start(QStringLiteral(DAS_SETUP_PROGRAM),
-                  {u"diff"_s, m_session.path(u"cluster/"_s) + plan});
+                  {u"bundle"_s, m_session.path(u"cluster/"_s) + plan, u"--out"_s, bundles.path()});
     // Wait with a running event loop, because SilentKeyring handles its D-Bus calls in that loop.
     if (!QTest::qWaitFor([&] { return process.state() == QProcess::NotRunning; }, 60000))
         return {};
@@ -106,11 +107,10 @@ void TestKeyringPasswords::passwords_are_read_from_the_keyring()
     writePlanWithDatabaseHost(u"invalid.dasplan"_s, "192.0.2.55");
     // The password of that server contains "${", which das-setup rejects. That error proves that
     // the password was read from the keyring.
-    const ProcessResult run = runDiff(m_session.environment(), u"invalid.dasplan"_s);
+    const ProcessResult run = runBundle(m_session.environment(), u"invalid.dasplan"_s);
     QVERIFY2(run.err.contains("mysql.password contains ${"), run.err.constData());
-    const ProcessResult validPasswordRun = runDiff(m_session.environment());
-    QCOMPARE(validPasswordRun.exitCode, 1);
-    QVERIFY(validPasswordRun.out.contains("+++ b/"));
+    const ProcessResult validPasswordRun = runBundle(m_session.environment());
+    QVERIFY2(validPasswordRun.exitCode == 0, validPasswordRun.err.constData());
     QVERIFY(!(validPasswordRun.out + validPasswordRun.err).contains("of the ring"));
 }
 
@@ -118,7 +118,7 @@ void TestKeyringPasswords::password_of_another_server_is_not_used()
 {
     QVERIFY(m_session.startKeyring());
     writePlanWithDatabaseHost(u"other.dasplan"_s, "192.0.2.54");
-    const ProcessResult run = runDiff(m_session.environment(), u"other.dasplan"_s);
+    const ProcessResult run = runBundle(m_session.environment(), u"other.dasplan"_s);
     QCOMPARE(run.exitCode, 2);
     QVERIFY2(run.err.contains(kMissingPasswordMessage), run.err.constData());
 }
@@ -128,16 +128,16 @@ void TestKeyringPasswords::environment_takes_precedence_over_the_keyring()
     QVERIFY(m_session.startKeyring());
     QProcessEnvironment environment = m_session.environment();
     environment.insert(u"DAS_SETUP_MYSQL_PASSWORD"_s, u"of the environment ${"_s);
-    const ProcessResult run = runDiff(environment);
+    const ProcessResult run = runBundle(environment);
     QVERIFY2(run.err.contains("mysql.password contains ${"), run.err.constData());
 }
 
 void TestKeyringPasswords::password_is_reported_missing_if_the_keyring_is_locked()
 {
     QVERIFY(m_session.startKeyring(false));
-    const ProcessResult run = runDiff(m_session.environment());
+    const ProcessResult run = runBundle(m_session.environment());
     QCOMPARE(run.exitCode, 2);
-    QVERIFY2(run.err.startsWith(kMissingPasswordMessage), run.err.constData());
+    QVERIFY2(run.err.contains(kMissingPasswordMessage), run.err.constData());
 }
 
 void TestKeyringPasswords::password_is_reported_missing_without_a_keyring_data()
@@ -154,9 +154,9 @@ void TestKeyringPasswords::password_is_reported_missing_without_a_keyring()
     QFETCH(QString, address);
     QProcessEnvironment environment = m_session.environment();
     environment.insert(u"DBUS_SESSION_BUS_ADDRESS"_s, address);
-    const ProcessResult run = runDiff(environment);
+    const ProcessResult run = runBundle(environment);
     QCOMPARE(run.exitCode, 2);
-    QVERIFY2(run.err.startsWith(kMissingPasswordMessage), run.err.constData());
+    QVERIFY2(run.err.contains(kMissingPasswordMessage), run.err.constData());
 }
 
 void TestKeyringPasswords::silent_keyring_times_out()
@@ -164,9 +164,9 @@ void TestKeyringPasswords::silent_keyring_times_out()
     const test::SilentKeyring silentKeyring(m_session.address());
     QVERIFY(silentKeyring.isRegistered());
     const test::HangGuard hangGuard;
-    const ProcessResult run = runDiff(m_session.environment());
+    const ProcessResult run = runBundle(m_session.environment());
     QCOMPARE(run.exitCode, 2);
-    QVERIFY2(run.err.startsWith(kMissingPasswordMessage), run.err.constData());
+    QVERIFY2(run.err.contains(kMissingPasswordMessage), run.err.constData());
     QVERIFY(silentKeyring.callCount() > 0);
 }
 

@@ -225,7 +225,7 @@ void TestPasswordLeaks::diff_bundle_and_apply_leak_no_password(test::PasswordSou
         0);
     const TracedRun applyRun = run({u"deploy"_s, u"--local"_s, planFile()}, passwordSource);
     QVERIFY2(applyRun.exitCode == 0, applyRun.err.constData());
-    QCOMPARE(run({u"diff"_s, planFile(), u"--sides"_s}, passwordSource).exitCode, 0);
+    QCOMPARE(run({u"diff"_s, planFile()}, passwordSource).exitCode, 0);
     QCOMPARE(run({u"undo"_s, m_plan.nodes.first().home, u"--list"_s}).exitCode, 0);
     QStringList homes;
     for (const NodePlan &node : m_plan.nodes)
@@ -249,9 +249,10 @@ void TestPasswordLeaks::password_change_and_restore_leak_no_password()
     const QByteArray bytes = *readFile(editedFile);
     QVERIFY_OK(writeFile(editedFile, QByteArray(bytes).replace("<password>", "<!-- --><password>x"),
                          kPrivateFileMode));
-    QCOMPARE(run({u"diff"_s, planFile(), u"--sides"_s}, File, PasswordLeakChecker::kNewPasswords)
+    QCOMPARE(run({u"deploy"_s, u"--local"_s, u"--dry-run"_s, planFile()}, File,
+                 PasswordLeakChecker::kNewPasswords)
                  .exitCode,
-             1);
+             0);
     QCOMPARE(run({u"diff"_s, planFile()}, File, PasswordLeakChecker::kNewPasswords).exitCode, 1);
     QCOMPARE(run({u"undo"_s, home}).exitCode, 1);
     QCOMPARE(run({u"undo"_s, home, u"--force"_s}).exitCode, 0);

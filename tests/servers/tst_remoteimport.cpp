@@ -195,7 +195,7 @@ private slots:
         const PlannedChanges &changes = PlannedChanges::of(driver.session());
         QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready,
                                   test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(changes.preview().lineCount(), 6);
+        QCOMPARE(changes.diffs().lineCount(), 6);
         driver.saveScreenshot(u"changes-of-snapshots"_s);
     }
 

@@ -175,9 +175,8 @@ private slots:
         DAS_RUN_STEP(colleague_finds_nothing_to_change());
         DAS_RUN_STEP(colleague_changes_a_setting_without_any_password());
         DAS_RUN_STEP(older_plan_is_recognized_as_a_revert());
-        DAS_RUN_STEP(removed_setting_returns_or_is_said_to_stay());
+        DAS_RUN_STEP(colleague_removes_a_setting_without_any_password());
         DAS_RUN_STEP(undo_shows_the_history_and_what_it_reverts());
-        DAS_RUN_STEP(value_that_stays_is_not_forgotten());
         DAS_RUN_STEP(edited_file_is_named());
         DAS_RUN_STEP(mistyped_password_is_not_written());
         DAS_RUN_STEP(remembered_password_does_not_replace_that_of_the_nodes());
@@ -291,19 +290,14 @@ private:
         QCOMPARE(startAndStopCount(), countBefore);
     }
 
-    void removed_setting_returns_or_is_said_to_stay()
+    void colleague_removes_a_setting_without_any_password()
     {
-        const test::CliRun diffRun = run({m_bob.planFile, m_alice.plan}, u"diff"_s);
-        VERIFY_PRINTS(diffRun,
-                      "stay in effect, at least in these files: analytics-config.xml. Only a "
-                      "deployment with the product pack");
-        const test::CliRun deployRun = run(m_alice, u"deploy"_s, {kYes});
+        const test::CliRun deployRun = run({m_bob.planFile, m_alice.plan}, u"deploy"_s, {kYes});
         VERIFY_EXIT(deployRun, ExitDone);
-        QVERIFY2(!deployRun.err.contains("stay in effect"), deployRun.err.constData());
         QCOMPARE(fileOf(firstNode(), kAnalyticsConfiguration), m_firstAnalyticsConfiguration);
-        const test::CliRun laterRun = run({m_bob.planFile, m_alice.plan}, u"diff"_s);
-        VERIFY_EXIT(laterRun, ExitDone);
-        QVERIFY(!(laterRun.out + laterRun.err).contains("stay in effect"));
+        QCOMPARE(secretsOfCluster(), m_deployedSecrets);
+        const test::CliRun diffRun = run(m_alice, u"diff"_s);
+        VERIFY_EXIT(diffRun, ExitDone);
     }
 
     void undo_shows_the_history_and_what_it_reverts()
@@ -321,32 +315,6 @@ private:
         VERIFY_PRINTS(undoRun, "<data-retention-days>30<");
         QVERIFY(fileOf(firstNode(), kAnalyticsConfiguration).contains(">30<"));
         m_alice.plan = m_bob.plan;
-    }
-
-    void value_that_stays_is_not_forgotten()
-    {
-        Desk bob = m_bob;
-        bob.plan.eventStore.eventRetentionDays = 0;
-        const test::CliRun deployRun = run(bob, u"deploy"_s, {kYes});
-        VERIFY_EXIT(deployRun, ExitDone);
-        const test::CliRun listRun = run(bob, u"undo"_s, {u"--list"_s});
-        VERIFY_PRINTS(listRun, "30 → none\n    The plan was stored, but no configuration file");
-        const test::CliRun diffRun = run(bob, u"diff"_s);
-        VERIFY_PRINTS(diffRun, "stay in effect, at least in these files: analytics-config.xml");
-        const test::CliRun withPack = run({m_alice.planFile, bob.plan, "db-Passw0rd"}, u"diff"_s);
-        VERIFY_EXIT(withPack, ExitIssuesFound);
-        VERIFY_PRINTS(withPack, "<data-retention-days>30<");
-
-        // Events are still deleted after a later deployment has changed another file.
-        bob.plan.cluster.failoverSeconds += 5;
-        const test::CliRun otherChangeRun = run(bob, u"deploy"_s, {kYes});
-        VERIFY_EXIT(otherChangeRun, ExitDone);
-        const test::CliRun laterRun = run(bob, u"diff"_s);
-        VERIFY_PRINTS(laterRun, "stay in effect, at least in these files: analytics-config.xml");
-        for (int i = 0; i < 2; ++i) {
-            const test::CliRun undoRun = run(m_bob, u"undo"_s, {kYes});
-            VERIFY_EXIT(undoRun, ExitDone);
-        }
     }
 
     void edited_file_is_named()
@@ -384,7 +352,7 @@ private:
                              "{ \"admin.password\": \"out-of-date\" }", kPrivateFileMode));
         const test::CliRun deployRun = run(erin, u"deploy"_s, {kYes});
         VERIFY_EXIT(deployRun, ExitDone);
-        VERIFY_PRINTS(deployRun, "The nodes keep their administrator's password");
+        VERIFY_PRINTS(deployRun, "The nodes have another administrator's password");
         QCOMPARE(secretsOfCluster(), m_deployedSecrets);
     }
 

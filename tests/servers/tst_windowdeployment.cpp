@@ -89,10 +89,10 @@ class TestWindowDeployment : public QObject {
     }
 
     /// Returns the files of `preview`, as "HOST/PATH".
-    QStringList filesOfPreview(const ClusterPreview &preview)
+    QStringList filesOfPreview(const ReviewDiffs &preview)
     {
         QStringList files;
-        for (const NodePreview &node : preview.nodes) {
+        for (const NodeDiffs &node : preview.nodes) {
             // Look up the host by its address, because an import gives the nodes other IDs.
             const QString address = driver().session().plan().node(node.nodeId)->ip;
             for (const FilePreview &file : node.files)
@@ -160,7 +160,7 @@ class TestWindowDeployment : public QObject {
     void deployReviewedChange(const QString &expectedFile)
     {
         waitForComparisonWithNodes();
-        const QStringList reviewedFiles = filesOfPreview(comparison().preview());
+        const QStringList reviewedFiles = filesOfPreview(comparison().diffs());
         QCOMPARE(reviewedFiles, QStringList(expectedFile));
         const test::FolderSnapshot before = snapshotFilesOnAllHosts();
         startDeployment();
@@ -301,7 +301,7 @@ private:
     {
         acceptRootServers();
         QTRY_VERIFY_WITH_TIMEOUT(driver().isNextEnabled(), kDeploymentTimeoutMs);
-        const QStringList pathsShownOnReviewPage = filesOfPreview(comparison().preview());
+        const QStringList pathsShownOnReviewPage = filesOfPreview(comparison().diffs());
         press(Qt::Key_D, Qt::AltModifier);
         QTRY_VERIFY(driver().wizard().isNavigationBlocked());
         waitForEndOfRun();

@@ -110,7 +110,8 @@ struct InMemoryHomes {
     Result<NodeChanges> changes(qsizetype node,
                                 const Secrets &secrets = kPasswordsInConfigFiles) const
     {
-        return computeChanges(*opened.profile, plan, plan.nodes[node], secrets, *edited[node]);
+        return computeChanges(*opened.profile, plan, plan.nodes[node], secrets, *edited[node],
+                              origin);
     }
 
     /// Applies the changes of `plan` to the files of all nodes. Aborts if the changes cannot be
@@ -152,6 +153,7 @@ struct InMemoryHomes {
     }
 
     ClusterPlan plan;
+    FileOrigin origin;
     StandInPack pack;
     OpenedInstallations opened;
     QList<EditedPack *> edited;

@@ -1,5 +1,6 @@
 #include "support/fakenodes.h"
 
+#include "change/changecalculator.h"
 #include "support/fileio.h"
 #include "support/sha256.h"
 
@@ -17,6 +18,7 @@ constexpr char kFakeNodeScript[] = R"sh(#!/bin/sh
 here=${0%/*}
 state=$here/$1
 shift
+case $1 in /*) set -- snapshot "$@" ;; esac # The snapshot script gets only the installation folder.
 echo "$*" >"$state.$1-arguments"
 case " $* " in
 *" --no-host-check "*) exit ;;
@@ -45,6 +47,7 @@ start | restart)
     ;;
 stop) rm -f "$state.server" "$state.member" "$state.installed" ;;
 lock | unlock | undo | standby) ;;
+snapshot) cat "$state.snapshot" ;;
 *) exit 2 ;;
 esac
 )sh";
@@ -92,6 +95,23 @@ shift 3
 exec "$@"
 )sh";
 
+/// Returns a snapshot of the configuration in `files`, in which nothing is masked.
+QByteArray snapshotOf(const PackSource &files, const ProductProfile &profile)
+{
+    QStringList paths = deployedKeystorePaths(profile) << u"bin/version.txt"_s;
+    for (const EditRule &rule : profile.settingRules)
+        paths.append(rule.path);
+    for (const QString &name : files.fileNames(profile.driverFolder))
+        paths.append(profile.driverFolder + u'/' + name);
+    paths.removeDuplicates();
+    QByteArray snapshot = "das-setup-snapshot 1\nsecrets sent\n";
+    for (const QString &path : std::as_const(paths)) {
+        if (const QByteArray bytes = bytesOrEmpty(files, path); !bytes.isEmpty())
+            snapshot += u"file %1 %2\n"_s.arg(bytes.size()).arg(path).toUtf8() + bytes + '\n';
+    }
+    return snapshot + "end";
+}
+
 QByteArray nodeIdentityLine(const ClusterPlan &plan, const QString &address, const QString &home)
 {
     return u"own=%1\t%2\t%3\n"_s.arg(plan.cluster.domain, address, home).toUtf8();
@@ -118,7 +138,8 @@ FakeNodes::~FakeNodes()
 
 void FakeNodes::prepareForDeployment(const DeploymentInput &work) const
 {
-    DeploymentChangeCalculator changes(work);
+    const std::unique_ptr<PackSource> pack = openPack(work.source).value();
+    ChangeCalculator changes(work, {});
     for (const NodePlan &node : work.plan.nodes) {
         const NodeChanges bundle = changes.changesFor({node, work.source}).value();
         QByteArray lines;
@@ -127,6 +148,8 @@ void FakeNodes::prepareForDeployment(const DeploymentInput &work) const
         lines += "backup=1\nbackup_record=" + nodeIdentityLine(work.plan, node.ip, node.home) +
                  "backup_record=id=1";
         writeStateFile(node.ip, u"deployed"_s, lines);
+        writeStateFile(node.ip, u"snapshot"_s,
+                       snapshotOf(withChanges(*pack, bundle.files), *work.profile));
         writeStateFile(node.ip, u"endpoint"_s, "member=" + node.endpoint().toUtf8());
     }
 }

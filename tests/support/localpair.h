@@ -2,6 +2,7 @@
 
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
+#include "profile/profilecatalog.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
 #include "support/standinpack.h"
@@ -40,6 +41,18 @@ struct LocalPair {
         if (!isInstallationCreated)
             qFatal("The product pack cannot be unpacked.");
         return path(name);
+    }
+    /// Adds a stand-in for the launcher to the pack and to the nodes. WSO2's original files, which
+    /// the tests have, do not include it.
+    void addLaunchers() const
+    {
+        const QString launcher = profileById(plan.product)->launcher;
+        const QByteArray script = bytesOrEmpty(StandInPack(plan.product), launcher);
+        for (const QString &name : {u"pack"_s, u"node1"_s, u"node2"_s}) {
+            const QFileInfo file(path(name + u'/' + launcher));
+            if (!file.dir().mkpath(u"."_s) || !writeFile(file.filePath(), script, kPublicFileMode))
+                qFatal("The launcher cannot be added.");
+        }
     }
     QString path(const QString &name) const { return folder.filePath(name); }
     /// Returns the content of a file in the configuration folder of `node`.

@@ -1,9 +1,11 @@
 #include "support/samplehomes.h"
 
+#include "change/changecalculator.h"
 #include "change/deploymentinput.h"
 #include "pack/packsource.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
+#include "plan/storedplan.h"
 #include "profile/profilecatalog.h"
 #include "support/fileio.h"
 
@@ -73,9 +75,10 @@ QString samplePlanPath(const QString &folder)
 void configureByHand(const ClusterPlan &plan, const Secrets &secrets)
 {
     const DeploymentInput work{plan, secrets, {}, profileById(plan.product)};
-    DeploymentChangeCalculator calculator(work);
+    ChangeCalculator calculator(work, {});
     for (const NodePlan &node : plan.nodes) {
-        const Result<NodeChanges> changes = calculator.changesFor({node, node.home});
+        const Result<NodeChanges> changes =
+            calculator.changesFor({node, node.home, BaselineKind::Folder});
         if (!changes)
             qFatal("%s", qPrintable(changes.error().text()));
         for (const FileChange &file : changes->files) {
@@ -86,6 +89,15 @@ void configureByHand(const ClusterPlan &plan, const Secrets &secrets)
                 qFatal("cannot write %s", qPrintable(path));
         }
     }
+}
+
+ClusterPlan asImported(ClusterPlan plan)
+{
+    plan.source.clear();
+    plan.hosts.clear();
+    for (qsizetype i = 0; i < plan.nodes.size(); ++i)
+        plan.nodes[i].importedSettings = optionalSettingsOfNode(plan, i);
+    return plan;
 }
 
 void giveNodesDistinctPorts(ClusterPlan &plan)

@@ -19,6 +19,10 @@ QString samplePlanPath(const QString &folder);
 /// would who configures the nodes by hand. Aborts on failure.
 void configureByHand(const ClusterPlan &plan, const Secrets &secrets);
 
+/// Returns `plan` as an import finds it in folders that were configured by hand: without the values
+/// that no file has, and with the record of the imported settings.
+ClusterPlan asImported(ClusterPlan plan);
+
 /// Gives each node of `plan` its own ports. Simulated hosts that share a network need this, because
 /// the host check would find the ports of the other nodes in use.
 void giveNodesDistinctPorts(ClusterPlan &plan);

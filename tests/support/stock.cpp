@@ -23,6 +23,11 @@ QStringList unpackedPackNames()
     return QDir(unpackedPacksFolder()).entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name);
 }
 
+QString fieldCasesFolder()
+{
+    return unpackedPacksFolder() + u"/../field-cases"_s;
+}
+
 QString testSourcesFolder()
 {
     return QStringLiteral(DAS_TEST_DIR);

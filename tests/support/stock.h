@@ -17,6 +17,9 @@ QString unpackedPacksFolder();
 /// partly skipped.
 QStringList unpackedPackNames();
 
+/// Returns the folder with the cases of real users, which is beside the unpacked product packs.
+QString fieldCasesFolder();
+
 /// Returns the absolute path of the project's `tests` folder.
 QString testSourcesFolder();
 

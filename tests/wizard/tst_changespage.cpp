@@ -93,13 +93,13 @@ private slots:
         fixture.openFileChangesView();
         ChangeTreeModel model;
         const QAbstractItemModelTester tester(&model);
-        model.show(fixture.changes().preview(), ChangeTreeModel::Grouping::ByNode);
+        model.show(fixture.changes().diffs(), ChangeTreeModel::Grouping::ByNode);
         QCOMPARE(model.rowCount(), fixture.driver.session().plan().nodes.size());
         const QModelIndex node = model.index(0, 0);
         QCOMPARE(node.data().toString(), fixture.driver.session().plan().nodes.first().id);
         QCOMPARE_GT(model.rowCount(node), 5);
         QCOMPARE_GT(model.rowCount(model.index(0, 0, node)), 0);
-        model.show(fixture.changes().preview(), ChangeTreeModel::Grouping::ByFile);
+        model.show(fixture.changes().diffs(), ChangeTreeModel::Grouping::ByFile);
         QCOMPARE_GT(model.rowCount(), 5);
         QCOMPARE(model.index(0, 0).data(ChangeTreeModel::CountRole).toString(), u"7 nodes"_s);
     }
@@ -110,7 +110,7 @@ private slots:
         fixture.openFileChangesView();
         ChangeTreeModel model;
         const QAbstractItemModelTester tester(&model);
-        model.show(fixture.changes().preview(), ChangeTreeModel::Grouping::ByNode);
+        model.show(fixture.changes().diffs(), ChangeTreeModel::Grouping::ByNode);
         const int fileCount = model.rowCount(model.index(0, 0));
         // A node that matches the search is listed with all its files.
         model.search(u"RECEIVER1"_s);

@@ -205,7 +205,7 @@ private slots:
         QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
         QTRY_VERIFY_WITH_TIMEOUT(fixture.driver.find<QTextEdit>(u"reviewSummary"_s)
                                      ->toPlainText()
-                                     .startsWith(u"indexer1: moves from "_s),
+                                     .contains(u"indexer1: moves from "_s),
                                  test::kBackgroundWorkTimeoutMs);
         fixture.driver.saveScreenshot(u"review-move"_s);
         QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
@@ -275,7 +275,7 @@ private slots:
         fixture.deployAndWait();
         const QString file =
             fixture.home(u"receiver1"_s) + u"/repository/conf/datasources/master-datasources.xml"_s;
-        const QByteArray edited = readFile(file).value().replace("<maxAge>", "<maxAge>9");
+        const QByteArray edited = readFile(file).value().replace("<username>", "<username>x");
         QVERIFY_OK(writeFile(file, edited, kPrivateFileMode));
         fixture.driver.session().update(
             {}, [](ClusterPlan &plan) { plan.cluster.domain = u"changed.domain"_s; });

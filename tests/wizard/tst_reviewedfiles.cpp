@@ -71,7 +71,7 @@ public:
         QTRY_VERIFY2_WITH_TIMEOUT(changes().state() == PlannedChanges::State::Ready,
                                   qPrintable(changes().error().text()), kBackgroundWorkTimeoutMs);
         reviewedFiles.clear();
-        for (const NodePreview &node : changes().preview().nodes) {
+        for (const NodeDiffs &node : changes().diffs().nodes) {
             for (const FilePreview &file : node.files)
                 reviewedFiles.insert(node.nodeId + u'/' + file.change.path, file.change.after);
         }
@@ -213,8 +213,9 @@ private slots:
         window.driver.session().setSecrets({});
         window.changeDatabaseHost();
         window.collectReviewedFiles();
-        QCOMPARE(window.driver.find<QTextEdit>(u"reviewSummary"_s)->toPlainText(),
-                 u"Database host: %1 → db2"_s.arg(window.plan.connection().host));
+        QCOMPARE(
+            window.driver.find<QTextEdit>(u"reviewSummary"_s)->toPlainText().section(u'\n', -1),
+            u"Database host: %1 → db2"_s.arg(window.plan.connection().host));
         window.driver.saveScreenshot(u"review-second"_s);
         window.deployAndVerifyReviewedFiles(way);
         QCOMPARE_LT(window.reviewedFiles.size(), firstDeploymentFileCount);
@@ -270,7 +271,9 @@ private slots:
         QTRY_VERIFY(window.labelText(u"newPasswordState"_s).contains(u"Access denied"_s));
         window.collectReviewedFiles();
         QVERIFY(window.reviewedFiles.isEmpty());
-        QVERIFY(window.labelText(u"reviewNotes"_s).contains(u"another MySQL password"_s));
+        QVERIFY(window.driver.find<QTextEdit>(u"reviewSummary"_s)
+                    ->toPlainText()
+                    .contains(u"another database password"_s));
         window.driver.saveScreenshot(u"review-password-refused"_s);
 
         window.setDatabaseSignInResult(ProbeStatus::Passed);

@@ -614,6 +614,8 @@ private slots:
         deploymentInput.plan.nodes.first().snapshot = fixture.path(u"receiver1.snapshot"_s);
         QVERIFY_OK(writeFile(deploymentInput.plan.nodes.first().snapshot, "das-setup-snapshot 1\n",
                              kPrivateFileMode));
+        fixture.nodes.setCommandFailure(fixture.plan().nodes.first().ip, u"snapshot"_s,
+                                        "unreadable");
         const Result<DeploymentResult> undoResult =
             deploy(deploymentInput, {.kind = DeploymentKind::Undo});
         QVERIFY_OK(undoResult);

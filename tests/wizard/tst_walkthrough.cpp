@@ -278,8 +278,8 @@ void TestWalkthrough::reviewChanges()
     const PlannedChanges &changes = PlannedChanges::of(m_user->driver().session());
     QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready,
                               kBackgroundWorkTimeoutMs);
-    QVERIFY(changes.preview().passwords.missing.isEmpty());
-    QCOMPARE(changes.preview().nodes.size(), m_samplePlan.nodes.size());
+    QVERIFY(changes.review().passwords.missingNames.isEmpty());
+    QCOMPARE(changes.diffs().nodes.size(), m_samplePlan.nodes.size());
 }
 
 void TestWalkthrough::createBundles()

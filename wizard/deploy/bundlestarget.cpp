@@ -1,6 +1,7 @@
 #include "deploy/bundlestarget.h"
 
 #include "bundle/bundle.h"
+#include "change/changecalculator.h"
 #include "product/jardownloadbox.h"
 #include "review/plannedchanges.h"
 #include "session/sessioninput.h"
@@ -185,7 +186,6 @@ void BundlesTarget::start()
     const bool includesProductFiles =
         m_includeProductCheckBox->isChecked() && m_includeProductCheckBox->isEnabled();
     DeploymentInput work = deploymentInputFromSession(session());
-    work.secrets = changes().preview().passwordsForNodeBundles.secrets;
     work.replacesKey = m_replaceKeyCheckBox->isChecked();
     m_keepsKey = doBundlesKeepKey(work);
     startWriting([work, path = folder(), foreignExportPolicy = m_foreignFileOverwritePolicy,

@@ -146,17 +146,17 @@ StepStatus DeployPage::status() const
         return {.summary = tr("Done")};
     if (isVisible() && isComparing())
         return {.summary = tr("Comparing"), .state = StepState::Running};
-    const ClusterPreview *preview = hasComparison() ? m_reviewView->preview() : nullptr;
-    if (preview == nullptr)
+    const Review *review = hasComparison() ? m_reviewView->review() : nullptr;
+    if (review == nullptr)
         return {.state = StepState::NotVisited};
-    if (preview->fileCount() > 0)
-        return {.summary = tr("%n files will change", nullptr, preview->fileCount()),
+    if (review->changedFileCount() > 0)
+        return {.summary = tr("%n files will change", nullptr, review->changedFileCount()),
                 .state = StepState::NotVisited};
-    if (preview->hasChanges() || m_target->review().hasChanges())
+    if (review->hasChanges())
         return {.summary = tr("Pending changes"), .state = StepState::NotVisited};
-    if (preview->nodes.size() < plan().nodes.size())
+    if (review->filesByNode.size() < plan().nodes.size())
         return {.state = StepState::NotVisited};
-    return {.summary = pendingChangesHeadline(*preview)};
+    return {.summary = pendingChangesHeadline(*review)};
 }
 
 QString DeployPage::reasonNotReady() const
@@ -479,7 +479,7 @@ void DeployPage::onFixButtonClicked()
 
 bool DeployPage::isComparing() const
 {
-    if (!m_target->requiresOfflineComparison())
+    if (!m_target->requiresOfflineReview())
         return m_nodeCheck->state() == NodeCheck::State::Running;
     const PlannedChanges::State state = PlannedChanges::of(session()).state();
     return state == PlannedChanges::State::Outdated || state == PlannedChanges::State::Running;
@@ -490,7 +490,7 @@ bool DeployPage::hasComparison() const
     if (m_target ==
         m_localFoldersMethod) // That method names the folder that prevents a comparison.
         return PlannedChanges::of(session()).state() != PlannedChanges::State::NotPossible;
-    return m_target->requiresOfflineComparison() || m_nodeCheck->result().review;
+    return m_target->requiresOfflineReview() || m_nodeCheck->result().review;
 }
 
 bool DeployPage::isDeployed() const

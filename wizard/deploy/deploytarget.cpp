@@ -79,7 +79,7 @@ QStringList DeployTarget::missingPasswords() const
 {
     return changes().state() == PlannedChanges::State::NotPossible
                ? missingRequiredPasswordNames(plan(), m_session.secrets())
-               : changes().preview().passwordsForNodeBundles.missing;
+               : changes().passwordsMissingForBundles();
 }
 
 QString DeployTarget::stopButtonToolTip() const

@@ -83,7 +83,7 @@ public:
     /// Returns the review whose risks the user must accept. The page does not deploy before that.
     virtual Review review() const { return {.risks = risksOfPlan(plan())}; }
     /// Returns whether start() depends on the offline comparison in PlannedChanges.
-    virtual bool requiresOfflineComparison() const { return true; }
+    virtual bool requiresOfflineReview() const { return true; }
 
     /// Returns true if the nodes already match the plan. The Next button then goes to the next page
     /// without deploying.

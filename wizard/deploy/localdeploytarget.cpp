@@ -57,23 +57,17 @@ void assignLocalFolders(ClusterPlan &plan, const QString &parent)
     }
 }
 
-const NodePreview *previewOfNode(const ClusterPreview &preview, const QString &node)
+/// Returns true if the deployment would write exactly what the Review page has `shown`.
+bool changesFilesAsShown(const Review &review, const Review &shown)
 {
-    const auto found = std::ranges::find(preview.nodes, node, &NodePreview::nodeId);
-    return found == preview.nodes.end() ? nullptr : &*found;
-}
-
-/// Returns true if the deployment would write exactly what the Review page has shown.
-bool matchesPreview(const Review &review, const ClusterPreview &preview)
-{
-    const auto isSameChange = [](const FileChange &change, const FilePreview &shown) {
-        return change.path == shown.change.path && change.before == shown.change.before &&
-               change.after == shown.change.after;
+    const auto isSameChange = [](const FileChange &change, const FileChange &other) {
+        return change.path == other.path && change.before == other.before &&
+               change.after == other.after;
     };
     return std::ranges::all_of(review.nodes, [&](const NodeProgress &node) {
-        const NodePreview *shown = previewOfNode(preview, node.node);
-        return shown != nullptr && std::ranges::equal(review.filesByNode.value(node.node).files,
-                                                      shown->files, isSameChange);
+        return shown.filesByNode.contains(node.node) &&
+               std::ranges::equal(review.filesByNode.value(node.node).files,
+                                  shown.filesByNode[node.node].files, isSameChange);
     });
 }
 
@@ -128,11 +122,12 @@ void LocalDeployTarget::refresh()
 
 void LocalDeployTarget::addRowForNode(const NodePlan &node, QList<DeployRow> &rows)
 {
-    const NodePreview *preview = previewOfNode(changes().preview(), node.id);
+    const QMap<QString, NodeReview> &reviews = changes().review().filesByNode;
+    const NodeReview *preview = reviews.contains(node.id) ? &*reviews.find(node.id) : nullptr;
     const QString folder = node.folderOnThisComputer();
     const bool needsPack = needsUnpacking(node);
     const bool isChosen =
-        needsPack || (preview != nullptr ? preview->baseline == DiffBaseline::Folder
+        needsPack || (preview != nullptr ? preview->baseline == BaselineKind::Folder
                                          : node.snapshot.isEmpty() && QFileInfo(folder).isDir());
     if (!isChosen) {
         m_nodesWithoutFolder.append(node.id);
@@ -205,7 +200,7 @@ DeployMessage LocalDeployTarget::plannedChangesMessage() const
     if (m_countOfFoldersToUnpack > 0)
         sentences.append(tr("The product pack is unpacked into %n folders first.", nullptr,
                             m_countOfFoldersToUnpack));
-    if (changes().preview().relocatedNodeCount() > 0)
+    if (changes().review().movingNodeCount() > 0)
         sentences.append(tr("A node that moves takes its settings, node ID, index and applications "
                             "along. Its old folder remains for undo."));
     sentences.append(m_nodesToChange.isEmpty()
@@ -226,7 +221,7 @@ void LocalDeployTarget::handleSecondaryButtonClick()
 
 QStringList LocalDeployTarget::missingPasswords() const
 {
-    return changes().preview().passwords.missing;
+    return changes().review().passwords.missingNames;
 }
 
 void LocalDeployTarget::handleFixButtonClick()
@@ -253,12 +248,10 @@ void LocalDeployTarget::start()
     m_table->hideColumn(kChooseFolderColumn);
     m_table->fitColumnsToWidth();
     m_deploymentInProgressMarker.begin(session().filePath());
-    DeploymentInput work = deploymentInputFromSession(session());
-    work.secrets = changes().preview().passwords.secrets;
     m_run->start(
-        work, m_nodesWithoutFolder,
-        {.confirmChanges = [preview = changes().preview()](
-                               const Review &review) { return matchesPreview(review, preview); },
+        deploymentInputFromSession(session()), m_nodesWithoutFolder,
+        {.confirmChanges = [shown = changes().review()](
+                               const Review &review) { return changesFilesAsShown(review, shown); },
          .stopRequest =
              [isStopped = resetStopAndCreateCancelCheck()] {
                  return isStopped() ? StopRequest::AfterStep : StopRequest::None;

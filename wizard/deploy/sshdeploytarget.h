@@ -31,7 +31,7 @@ public:
     QString reasonNotReady() const override;
     Review review() const override;
     QStringList missingPasswords() const override { return {}; }
-    bool requiresOfflineComparison() const override { return false; }
+    bool requiresOfflineReview() const override { return false; }
     DeployMessage readyMessage() const override;
     void handleFixButtonClick() override;
     void handleSecondaryButtonClick() override;

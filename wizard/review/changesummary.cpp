@@ -86,9 +86,8 @@ void ChangeSummary::updateButtons()
     if (isComputing) // The button stays as it is, because it may have the focus.
         return;
     const bool isReplacingPasswords = !m_session.newPasswordNames().isEmpty();
-    const bool haveNodesPasswords =
-        isOffline ? !m_changes.preview().passwords.unchangedPasswordNames.isEmpty()
-                  : hasDeployedNodes(*m_nodeCheck.result().review);
+    const bool haveNodesPasswords = isOffline ? !m_changes.review().passwords.keptNames.isEmpty()
+                                              : hasDeployedNodes(*m_nodeCheck.result().review);
     m_changePasswordButton->setText(isReplacingPasswords ? tr("Keep old &password")
                                                          : tr("Change &password..."));
     m_changePasswordButton->setVisible(isReplacingPasswords || haveNodesPasswords);
@@ -97,17 +96,13 @@ void ChangeSummary::updateButtons()
 void ChangeSummary::showObservedChanges()
 {
     const Review &review = *m_nodeCheck.result().review;
-    const ClusterPreview &preview = m_nodeCheck.preview();
     QStringList lines = review.summary();
     lines.removeOne(review.eventLossWarning); // The page shows it with the risks.
     const bool isUpToDate = !review.hasChanges() && !review.stopsServers;
     QString icon = isUpToDate ? u"ok"_s : QString();
     if (review.revertsSettings || !review.risks.isEmpty())
         icon = u"warning"_s;
-    showText(icon,
-             !isUpToDate && !preview.hasChanges() ? tr("The plan differs from the nodes")
-                                                  : pendingChangesHeadline(preview),
-             lines,
+    showText(icon, pendingChangesHeadline(review), lines,
              {tr("Compared with the nodes at %1.")
                   .arg(review.observedAt.toLocalTime().toString(u"HH:mm"_s))});
     for (const SettingChange &setting : review.settings)
@@ -122,18 +117,22 @@ void ChangeSummary::showOfflineChanges()
                         tr("The changes cannot be computed yet"), {m_changes.error().text()}, {});
     if (m_changes.state() != Ready)
         return showText(u"running"_s, tr("Comparing the files..."), {}, {});
-    const ClusterPreview &preview = m_changes.preview();
-    QStringList values = changedSettingSummaryLines(preview);
-    const auto uncomparedNodeCount = int(m_session.plan().nodes.size() - preview.nodes.size());
+    Review review = m_changes.review();
+    review.passwords.missingNames.clear(); // The page shows a field for each.
+    QStringList values = review.summary() + describeChangesWithoutStoredPlan(review);
+    const auto uncomparedNodeCount = int(m_session.plan().nodes.size() - review.nodes.size());
     if (uncomparedNodeCount > 0)
         values.prepend(tr("%n nodes were not compared, because the product pack is missing.",
                           nullptr, uncomparedNodeCount));
-    QString icon = preview.hasChanges() ? QString() : u"ok"_s;
-    if (uncomparedNodeCount > 0)
+    QString icon = review.hasChanges() ? QString() : u"ok"_s;
+    if (uncomparedNodeCount > 0 || review.revertsSettings ||
+        !review.passwords.differingNames.isEmpty())
         icon = u"warning"_s;
-    showText(icon, pendingChangesHeadline(preview), values,
-             QStringList(restartRequirementText(preview)) + describePasswordChanges() +
-                 describeDiffBaselines(preview));
+    showText(icon, pendingChangesHeadline(review), values,
+             QStringList(restartRequirementText(review))
+                 << describePasswordChanges() << review.describeBaselines());
+    for (const SettingChange &setting : std::as_const(review.settings))
+        m_summaryView->emphasize(setting.text());
 }
 
 void ChangeSummary::showText(const QString &iconName, const QString &headline,
@@ -151,22 +150,16 @@ void ChangeSummary::showText(const QString &iconName, const QString &headline,
 
 QStringList ChangeSummary::describePasswordChanges() const
 {
-    const DeploymentPasswords &passwords = m_changes.preview().passwords;
+    const SecretChoice &passwords = m_changes.review().passwords;
     QStringList sentences;
-    const auto addSentencePerPassword = [&](const QStringList &names, const QString &sentence) {
-        for (const QString &name : names)
-            sentences.append(sentence.arg(serviceTitlesForPasswords(m_session.plan(), {name})));
-    };
-    const QStringList &replacedPasswordNames = m_session.newPasswordNames();
-    addSentencePerPassword(replacedPasswordNames, tr("The nodes get the new %1 password."));
-    addSentencePerPassword(passwords.ignoredPasswordNames,
-                           tr("The nodes have another %1 password than you entered."));
-    if (!passwords.unchangedPasswordNames.isEmpty() && replacedPasswordNames.isEmpty() &&
-        passwords.missing.isEmpty())
+    for (const QString &name : m_session.newPasswordNames())
+        sentences.append(tr("The nodes get the new %1 password.")
+                             .arg(serviceTitlesForPasswords(m_session.plan(), {name})));
+    if (!passwords.keptNames.isEmpty() && sentences.isEmpty() && passwords.missingNames.isEmpty())
         sentences.append(tr("The nodes keep their passwords."));
-    if (m_changes.preview().fileCount() > 0 && !passwords.missing.isEmpty())
+    if (m_changes.review().changedFileCount() > 0 && !passwords.missingNames.isEmpty())
         sentences.append(
-            tr("Deploy asks for %n passwords.", nullptr, int(passwords.missing.size())));
+            tr("Deploy asks for %n passwords.", nullptr, int(passwords.missingNames.size())));
     sentences.removeDuplicates();
     return sentences;
 }

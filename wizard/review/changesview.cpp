@@ -55,9 +55,9 @@ ChangesView::~ChangesView()
     m_diffView->disconnect(this);
 }
 
-void ChangesView::setPreview(const ClusterPreview &preview)
+void ChangesView::setDiffs(const ReviewDiffs &diffs)
 {
-    m_preview = preview;
+    m_diffs = diffs;
     populateChangeTree();
 }
 
@@ -179,9 +179,9 @@ void ChangesView::populateChangeTree()
     const bool isGroupedByNode = m_groupByComboBox->currentIndex() == 0;
     m_selectedNodeIndex = -1;
     m_selectedFileIndex = -1;
-    m_model->show(m_preview, isGroupedByNode ? ChangeTreeModel::Grouping::ByNode
-                                             : ChangeTreeModel::Grouping::ByFile);
-    m_changedLineCountLabel->setText(tr("%n lines", nullptr, m_preview.lineCount()));
+    m_model->show(m_diffs, isGroupedByNode ? ChangeTreeModel::Grouping::ByNode
+                                           : ChangeTreeModel::Grouping::ByFile);
+    m_changedLineCountLabel->setText(tr("%n lines", nullptr, m_diffs.lineCount()));
     m_tree->goToFirstFile();
     if (!m_tree->currentIndex().isValid())
         showSelectedFileDiff();
@@ -206,14 +206,14 @@ void ChangesView::showDiffForTreeRow(const QModelIndex &index)
 
 void ChangesView::showSelectedFileDiff()
 {
-    const QList<NodePreview> &nodes = m_preview.nodes;
+    const QList<NodeDiffs> &nodes = m_diffs.nodes;
     if (m_selectedNodeIndex < 0 || m_selectedNodeIndex >= nodes.size()) {
         m_fileLabel->setText({});
         m_nodeLabel->clear();
         m_diffView->show({});
         return;
     }
-    const NodePreview &node = nodes[m_selectedNodeIndex];
+    const NodeDiffs &node = nodes[m_selectedNodeIndex];
     const FilePreview &file = node.files[m_selectedFileIndex];
     m_fileLabel->setText(file.change.path);
     m_nodeLabel->setText(tr("on %1").arg(node.nodeId));
@@ -246,7 +246,7 @@ void ChangesView::copyDiff() const
     // Copy the diff with masked passwords even if the view shows them, because other programs can
     // read the clipboard.
     QGuiApplication::clipboard()->setText(
-        m_preview.nodes[m_selectedNodeIndex].files[m_selectedFileIndex].maskedDiff.unified);
+        m_diffs.nodes[m_selectedNodeIndex].files[m_selectedFileIndex].maskedDiff.unified);
 }
 
 } // namespace das

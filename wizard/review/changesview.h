@@ -1,6 +1,6 @@
 #pragma once
 
-#include "review/changesjob.h"
+#include "review/reviewdiffs.h"
 
 #include <QModelIndex>
 #include <QSplitter>
@@ -25,7 +25,7 @@ public:
     ChangesView();
     ~ChangesView() override;
 
-    void setPreview(const ClusterPreview &preview);
+    void setDiffs(const ReviewDiffs &diffs);
     /// Selects the next or previous change, which may be in another file.
     void goToNextChange(bool forward);
 
@@ -42,7 +42,7 @@ private:
     void updateHunkPositionLabel();
     void copyDiff() const;
 
-    ClusterPreview m_preview;
+    ReviewDiffs m_diffs;
     ChangeTreeModel *m_model;
     ChangeTree *m_tree;
     QLineEdit *m_searchEdit = nullptr;

@@ -39,10 +39,10 @@ QString titleOfEdit(const QString &editId)
 
 } // namespace
 
-void ChangeTreeModel::show(const ClusterPreview &preview, Grouping grouping)
+void ChangeTreeModel::show(const ReviewDiffs &diffs, Grouping grouping)
 {
     beginResetModel();
-    m_preview = preview;
+    m_diffs = diffs;
     m_root.children =
         grouping == Grouping::ByNode ? buildRowsGroupedByNode() : buildRowsGroupedByFile();
     setParentPointersRecursively(m_root);
@@ -93,7 +93,7 @@ void ChangeTreeModel::setParentPointersRecursively(Row &row)
 std::vector<ChangeTreeModel::Row> ChangeTreeModel::buildRowsGroupedByNode() const
 {
     std::vector<Row> rows;
-    for (int node = 0; const NodePreview &preview : m_preview.nodes) {
+    for (int node = 0; const NodeDiffs &preview : m_diffs.nodes) {
         Row &topRow = rows.emplace_back(Row{.kind = Kind::Node, .node = node});
         for (int file = 0; const FilePreview &filePreview : preview.files) {
             Row &row =
@@ -124,7 +124,7 @@ std::vector<ChangeTreeModel::Row> ChangeTreeModel::buildRowsGroupedByFile() cons
         (rowWithSameChange == changes.end() ? changes.emplace_back(row) : *rowWithSameChange)
             .nodeIds.append(nodePreviewForRow(row).nodeId);
     };
-    for (int node = 0; const NodePreview &preview : m_preview.nodes) {
+    for (int node = 0; const NodeDiffs &preview : m_diffs.nodes) {
         for (int file = 0; const FilePreview &filePreview : preview.files) {
             if (!rowIndexByPath.contains(filePreview.change.path)) {
                 rowIndexByPath.insert(filePreview.change.path, rows.size());

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "review/changesjob.h"
+#include "review/reviewdiffs.h"
 
 #include <QAbstractItemModel>
 
@@ -32,7 +32,7 @@ public:
 
     using QAbstractItemModel::QAbstractItemModel;
 
-    void show(const ClusterPreview &preview, Grouping grouping);
+    void show(const ReviewDiffs &diffs, Grouping grouping);
     /// Filters the tree, so that it shows only the rows that contain `text`, together with their
     /// ancestors and descendants.
     void search(const QString &text);
@@ -48,7 +48,7 @@ public:
 private:
     struct Row {
         Kind kind = Kind::Node;
-        /// The index of this row's cluster node in ClusterPreview::nodes. If the row describes
+        /// The index of this row's cluster node in ReviewDiffs::nodes. If the row describes
         /// several nodes, the index is that of the first node.
         int node = 0;
         int file = -1;
@@ -70,7 +70,7 @@ private:
     static void setParentPointersRecursively(Row &row);
     static const Row &rowForIndex(const QModelIndex &index);
 
-    const NodePreview &nodePreviewForRow(const Row &row) const { return m_preview.nodes[row.node]; }
+    const NodeDiffs &nodePreviewForRow(const Row &row) const { return m_diffs.nodes[row.node]; }
     const FilePreview &filePreviewForRow(const Row &row) const
     {
         return nodePreviewForRow(row).files[row.file];
@@ -84,7 +84,7 @@ private:
     QString changeCountText(const Row &row) const;
     QString toolTipText(const Row &row) const;
 
-    ClusterPreview m_preview;
+    ReviewDiffs m_diffs;
     Row m_root;         ///< The invisible root of the complete tree.
     Row m_filteredRoot; ///< The invisible root of the tree that matches the search.
     QString m_searchText;

@@ -5,8 +5,8 @@
 #include "page/clustertasks.h"
 #include "page/dialogs.h"
 #include "plan/secretsfile.h"
-#include "review/changesjob.h"
 #include "review/reviewdialog.h"
+#include "review/reviewdiffs.h"
 #include "session/generatedpasswords.h"
 #include "session/plansession.h"
 #include "support/text.h"
@@ -100,9 +100,9 @@ bool InteractiveRun::acceptRisks(QList<Risk> risks)
 bool InteractiveRun::showReview(const QList<Risk> &risks)
 {
     m_isReviewConfirmed =
-        m_task.ask<bool>([&tasks = m_tasks, review = m_review, preview = previewOfReview(m_review),
+        m_task.ask<bool>([&tasks = m_tasks, review = m_review, diffs = diffsOfReview(m_review),
                           risks](const std::function<void(bool)> &answer) {
-            auto *dialog = new ReviewDialog(review, preview, risks, tasks.window());
+            auto *dialog = new ReviewDialog(review, diffs, risks, tasks.window());
             QObject::connect(dialog, &QDialog::finished, dialog,
                              [answer](int result) { answer(result == QDialog::Accepted); });
             dialog->open();

@@ -60,8 +60,8 @@ void NodeCheck::start(const RunRequest &request)
         const DeploymentResult result =
             InteractiveRun(m_tasks, task).deploy(work, signedInRequest, callbacks);
         task.postToGuiThread(
-            [this, result, preview = previewOfReview(result.review.value_or(Review()))] {
-                finish(result, preview);
+            [this, result, diffs = diffsOfReview(result.review.value_or(Review()))] {
+                finish(result, diffs);
             });
     });
     emit changed();
@@ -73,7 +73,7 @@ void NodeCheck::invalidate()
         return;
     m_tasks.cancelAll();
     m_result = {};
-    m_preview = {};
+    m_diffs = {};
     emit changed();
 }
 
@@ -101,10 +101,10 @@ QMap<QString, QString> NodeCheck::proposedJavaFolders() const
     return folders;
 }
 
-void NodeCheck::finish(const DeploymentResult &result, const ClusterPreview &preview)
+void NodeCheck::finish(const DeploymentResult &result, const ReviewDiffs &diffs)
 {
     m_result = result;
-    m_preview = preview;
+    m_diffs = diffs;
     m_state = stateOfResult();
     DeploymentState &deployment = DeploymentState::of(m_session);
     if (m_state == State::Unreachable)

@@ -2,7 +2,7 @@
 
 #include "deploy/deployment.h"
 #include "page/clustertasks.h"
-#include "review/changesjob.h"
+#include "review/reviewdiffs.h"
 
 namespace das {
 
@@ -43,7 +43,7 @@ public:
     State state() const { return m_state; }
     const DeploymentResult &result() const { return m_result; }
     /// Returns the diffs of the result's review.
-    const ClusterPreview &preview() const { return m_preview; }
+    const ReviewDiffs &diffs() const { return m_diffs; }
     /// Returns the JDK that the check proposes for each node whose Java is unsuitable, by node ID.
     QMap<QString, QString> proposedJavaFolders() const;
 
@@ -51,13 +51,13 @@ signals:
     void changed();
 
 private:
-    void finish(const DeploymentResult &result, const ClusterPreview &preview);
+    void finish(const DeploymentResult &result, const ReviewDiffs &diffs);
     State stateOfResult() const;
 
     PlanSession &m_session;
     State m_state = State::NotAsked;
     DeploymentResult m_result;
-    ClusterPreview m_preview;
+    ReviewDiffs m_diffs;
     QStringList m_trustedHostKeys;
     /// This member is declared last so that its worker threads end before the others are destroyed.
     ClusterTasks m_tasks;

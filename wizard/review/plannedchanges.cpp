@@ -1,9 +1,13 @@
 #include "review/plannedchanges.h"
 
+#include "deploy/offlinereview.h"
 #include "session/clusterkeys.h"
 #include "session/plansession.h"
 #include "session/sessioninput.h"
 #include "steps/stepnames.h"
+
+#include <QFileInfo>
+#include <QtConcurrentRun>
 
 namespace das {
 
@@ -42,14 +46,41 @@ void PlannedChanges::request()
     const DeploymentInput input = deploymentInputFromSession(m_session);
     if (input.profile == nullptr)
         return setPreviewError({tr("Choose a supported product")}, u"product"_s);
-    const auto hasExistingFiles = [](const NodeSource &source) { return !source.path.isEmpty(); };
-    if (input.source.isEmpty() && std::ranges::none_of(currentNodeSources(input), hasExistingFiles))
+    if (input.source.isEmpty() &&
+        std::ranges::all_of(knownBaselines(input), &QString::isEmpty, &Baseline::path))
         return setPreviewError({tr("Choose a product pack")}, u"source"_s);
     if (input.plan.nodes.isEmpty())
         return setPreviewError({tr("Add nodes to the plan")}, u"nodes"_s);
     m_state = State::Running;
-    m_watcher.setFuture(computePreviewAsync(input));
+    m_watcher.setFuture(QtConcurrent::run([input](QPromise<Result<OfflineResult>> &promise) {
+        promise.addResult(
+            compute(input, [&promise](int /*node*/) { return !promise.isCanceled(); }));
+    }));
     emit changed();
+}
+
+/// Reviews the plan for the newest files that are known of each node. Without the product pack,
+/// the nodes that would need it are left out.
+Result<PlannedChanges::OfflineResult> PlannedChanges::compute(const DeploymentInput &input,
+                                                              const ProgressCallback &progress)
+{
+    const auto needsPack = [](const Baseline &baseline) {
+        return baseline.kind == BaselineKind::Pack;
+    };
+    const bool hasPack = QFileInfo::exists(input.source);
+    QList<Baseline> baselines = knownBaselines(input);
+    if (!hasPack && !std::ranges::all_of(baselines, needsPack))
+        baselines.removeIf(needsPack);
+    return reviewOffline(input, baselines, progress).map([&](const OfflineReview &known) {
+        const bool hasFolders =
+            std::ranges::count(baselines, BaselineKind::Folder, &Baseline::kind) > 0;
+        const OfflineReview bundles =
+            hasPack && hasFolders
+                ? reviewOffline(input, bundleBaselines(input), progress).value_or(known)
+                : known;
+        return OfflineResult{known.review, diffsOfReview(known.review),
+                             bundles.missingPasswords.requiredNames};
+    });
 }
 
 void PlannedChanges::invalidate()
@@ -58,7 +89,7 @@ void PlannedChanges::invalidate()
         return;
     m_watcher.cancel();
     m_state = State::Outdated;
-    m_preview = {};
+    m_result = {};
     m_error = {};
     emit changed();
 }
@@ -67,10 +98,10 @@ void PlannedChanges::finish()
 {
     if (m_state != State::Running || m_watcher.isCanceled())
         return;
-    const Result<ClusterPreview> result = m_watcher.result();
+    const Result<OfflineResult> result = m_watcher.result();
     if (!result)
         return setPreviewError(result.error(), result.error().where);
-    m_preview = *result;
+    m_result = *result;
     m_state = State::Ready;
     emit changed();
 }

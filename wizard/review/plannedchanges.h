@@ -1,13 +1,15 @@
 #pragma once
 
-#include "review/changesjob.h"
+#include "deploy/review.h"
+#include "review/reviewdiffs.h"
+#include "support/progresscallbacks.h"
 
 #include <QFutureWatcher>
 #include <QObject>
 
 namespace das {
 
-/// Holds the offline comparison of the plan with the files on this computer. A deployment into
+/// Holds the offline review of the plan with the files on this computer. A deployment into
 /// folders and the bundles are based on it, and the Review page shows it unless it has asked the
 /// nodes. It is computed in a worker thread when a page calls request().
 class PlannedChanges : public QObject {
@@ -28,8 +30,15 @@ public:
     void invalidate();
 
     State state() const { return m_state; }
-    /// Returns the pending changes. They are empty unless the state is Ready.
-    const ClusterPreview &preview() const { return m_preview; }
+    /// Returns the pending changes and their diffs. They are empty unless the state is Ready.
+    const Review &review() const { return m_result.review; }
+    const ReviewDiffs &diffs() const { return m_result.diffs; }
+    /// Returns the names of the passwords that bundles need. Bundles can need more than review(),
+    /// because they do not start from the folders on this computer.
+    const QStringList &passwordsMissingForBundles() const
+    {
+        return m_result.passwordsMissingForBundles;
+    }
     /// Returns why the changes cannot be computed. Valid if the state is NotPossible.
     const Error &error() const { return m_error; }
     /// Returns the ID of the wizard page, such as "start", on which the user can correct the
@@ -40,15 +49,24 @@ signals:
     void changed();
 
 private:
+    struct OfflineResult {
+        Review review;
+        ReviewDiffs diffs;
+        QStringList passwordsMissingForBundles;
+    };
+
+    static Result<OfflineResult> compute(const DeploymentInput &input,
+                                         const ProgressCallback &progress);
+
     explicit PlannedChanges(PlanSession &session);
     void finish();
     void setPreviewError(const Error &error, const QString &settingPath);
 
     PlanSession &m_session;
     /// Delivers the result of the latest background computation of the file changes.
-    QFutureWatcher<Result<ClusterPreview>> m_watcher;
+    QFutureWatcher<Result<OfflineResult>> m_watcher;
     State m_state = State::Outdated;
-    ClusterPreview m_preview;
+    OfflineResult m_result;
     /// The path of the plan file when the changes were computed. If the plan is saved elsewhere,
     /// its relative paths change their meaning, so the changes must be computed again.
     QString m_planFile;

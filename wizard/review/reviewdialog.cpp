@@ -3,9 +3,9 @@
 #include "deploy/review.h"
 #include "look/appstyle.h"
 #include "look/grid.h"
-#include "review/changesjob.h"
 #include "review/changesview.h"
 #include "review/changetexts.h"
+#include "review/reviewdiffs.h"
 #include "review/reviewsummaryview.h"
 #include "support/text.h"
 #include "widgets/controls.h"
@@ -38,8 +38,8 @@ QString questionOfReview(const Review &review)
 
 } // namespace
 
-ReviewDialog::ReviewDialog(const Review &review, const ClusterPreview &preview,
-                           const QList<Risk> &risks, QWidget *parent)
+ReviewDialog::ReviewDialog(const Review &review, const ReviewDiffs &diffs, const QList<Risk> &risks,
+                           QWidget *parent)
     : QDialog(parent),
       m_summary(new ReviewSummaryView(kSummaryLinesWithoutDiffs)),
       m_changesView(new ChangesView),
@@ -66,7 +66,7 @@ ReviewDialog::ReviewDialog(const Review &review, const ClusterPreview &preview,
     layout->addStretch();
     for (const Risk risk : risks)
         layout->addLayout(createRiskRow(risk));
-    const bool hasDiffs = preview.fileCount() > 0;
+    const bool hasDiffs = review.changedFileCount() > 0;
     layout->addLayout(createButtonRow(hasDiffs));
     QStringList lines = review.summary();
     if (!review.unmanagedServers.isEmpty())
@@ -76,9 +76,9 @@ ReviewDialog::ReviewDialog(const Review &review, const ClusterPreview &preview,
                     tr("%n servers are running", nullptr, int(review.unmanagedServers.size())),
                     review.unmanagedServers.join(u", "_s))));
     if (hasDiffs)
-        lines.append(pendingChangesHeadline(preview));
+        lines.append(pendingChangesHeadline(review));
     m_summary->setLines(lines);
-    m_changesView->setPreview(preview);
+    m_changesView->setDiffs(diffs);
     m_changesView->hide();
     for (const bool isForward : {true, false})
         connect(new QShortcut(QKeySequence(isForward ? u"F8"_s : u"Shift+F8"_s), m_changesView),

@@ -11,7 +11,7 @@ namespace das {
 
 class ChangesView;
 class ReviewSummaryView;
-struct ClusterPreview;
+struct ReviewDiffs;
 struct Review;
 
 /// Asks the user to confirm what a run has found on the nodes. It shows the summary, the diffs on
@@ -21,7 +21,7 @@ class ReviewDialog : public QDialog {
 
 public:
     /// `preview` has the diffs of `review`. The user can accept only after selecting all `risks`.
-    ReviewDialog(const Review &review, const ClusterPreview &preview, const QList<Risk> &risks,
+    ReviewDialog(const Review &review, const ReviewDiffs &diffs, const QList<Risk> &risks,
                  QWidget *parent);
 
 private:

@@ -43,23 +43,26 @@ void ReviewView::refresh(bool showsSummary)
     m_drawing->reload();
     m_summary->setVisible(showsSummary);
     m_summary->refresh();
-    const ClusterPreview *shown = showsSummary ? preview() : nullptr;
-    if (std::exchange(m_previewInView, shown) != shown)
-        m_changesView->setPreview(shown == nullptr ? ClusterPreview() : *shown);
+    const ReviewDiffs *shown =
+        showsSummary && review() != nullptr
+            ? &(m_nodeCheck.result().review ? m_nodeCheck.diffs() : m_changes.diffs())
+            : nullptr;
+    if (std::exchange(m_diffsInView, shown) != shown)
+        m_changesView->setDiffs(shown == nullptr ? ReviewDiffs() : *shown);
     if (shown != nullptr || !showsSummary ||
         m_changes.state() == PlannedChanges::State::NotPossible) {
-        const bool hasDiff = shown != nullptr && shown->fileCount() > 0;
+        const bool hasDiff = shown != nullptr && review()->changedFileCount() > 0;
         m_toggleDiffButton->setVisible(hasDiff);
         if (!hasDiff)
             setDiffShown(false);
     }
 }
 
-const ClusterPreview *ReviewView::preview() const
+const Review *ReviewView::review() const
 {
-    if (m_nodeCheck.result().review)
-        return &m_nodeCheck.preview();
-    return m_changes.state() == PlannedChanges::State::Ready ? &m_changes.preview() : nullptr;
+    if (const std::optional<Review> &observed = m_nodeCheck.result().review)
+        return &*observed;
+    return m_changes.state() == PlannedChanges::State::Ready ? &m_changes.review() : nullptr;
 }
 
 bool ReviewView::goToNextChange(bool forward)

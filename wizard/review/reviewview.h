@@ -13,7 +13,8 @@ class PlanDrawing;
 class PlanPage;
 class PlanSession;
 class PlannedChanges;
-struct ClusterPreview;
+struct Review;
+struct ReviewDiffs;
 
 /// Shows what the next deployment will change: a summary above the drawing of the cluster. On
 /// request, the diff takes the place of the drawing.
@@ -31,7 +32,7 @@ public:
     /// needs another comparison than the one that is at hand.
     void refresh(bool showsSummary);
     /// Returns the diffs of the comparison, or nullptr if there are none yet.
-    const ClusterPreview *preview() const;
+    const Review *review() const;
     /// Moves to the next change. Returns false if the diff is not shown.
     bool goToNextChange(bool forward);
     void testConnections();
@@ -49,7 +50,7 @@ private:
     ChangesView *m_changesView;
     QPushButton *m_toggleDiffButton;
     /// The preview that m_changesView has. It is only compared, to detect that another one is due.
-    const ClusterPreview *m_previewInView = nullptr;
+    const ReviewDiffs *m_diffsInView = nullptr;
 };
 
 } // namespace das

@@ -1,0 +1,340 @@
+#include "change/changecalculator.h"
+
+#include "change/ownfiles.h"
+#include "change/peerfiles.h"
+#include "change/withdrawal.h"
+#include "pack/packinspection.h"
+#include "plan/storedplan.h"
+#include "support/text.h"
+
+#include <QFileInfo>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+bool hasOriginalSettings(const PackSource &files, const ProductProfile &profile)
+{
+    return PackFiles(files, profile).editedFiles().isEmpty();
+}
+
+/// Returns the changes that `calculator` computes for `node` with the passwords that it needs.
+Result<NodeChanges> changesWithPasswords(NodeChangeCalculator &calculator,
+                                         const DeploymentInput &input, const NodePlan &node,
+                                         const NodeFiles *configured, bool keepsPasswords)
+{
+    return calculator.neededPasswordNames(node).and_then([&](const QStringList &neededNames) {
+        const ChosenSecrets secrets =
+            chooseSecrets(input, node, neededNames, configured, keepsPasswords);
+        return calculator.changesFor(node, secrets.values).map([&secrets](NodeChanges changes) {
+            changes.passwords = secrets.choice;
+            return changes;
+        });
+    });
+}
+
+} // namespace
+
+ChangeCalculator::ChangeCalculator(const DeploymentInput &input, QList<Baseline> known)
+    : m_input(input),
+      m_profile(*input.profile),
+      m_known(std::move(known))
+{
+}
+
+Result<NodeChanges> ChangeCalculator::changesFor(const Baseline &baseline)
+{
+    Result<NodeChanges> changes = chooseStartAndCompute(baseline);
+    if (!changes)
+        return changes;
+    if (baseline.kind == BaselineKind::Snapshot && !m_input.replacesKey &&
+        replacesOwnKey(*changes, m_profile))
+        changes->refusalReason =
+            Text::tr("%1 has a key of its own, which the plan's keystore would replace. To confirm "
+                     "that, use --accept key-change")
+                .arg(baseline.node.id);
+    if (!m_input.isPreview && !changes->passwords.missingNames.isEmpty())
+        return fail(Text::tr("%1 is missing; use --secrets FILE")
+                        .arg(changes->passwords.missingNames.first()));
+    if (!m_input.isPreview && !changes->refusalReason.isEmpty())
+        return fail(changes->refusalReason);
+    if (changes->isNew)
+        changes->effects = {.usesNewDatabase = changes->effects.usesNewDatabase,
+                            .enablesClustering = true,
+                            .newRetentionDays = m_input.plan.eventStore.eventRetentionDays};
+    if (!changes->startsFromSnapshot) { // A snapshot shows what its node has.
+        changes->keepsAdminPassword = !m_input.newPasswordNames.contains(kAdminPasswordName);
+        changes->keepsKey = !m_input.replacesKey;
+    }
+    return changes;
+}
+
+bool ChangeCalculator::hasClusterOwnAdminPassword()
+{
+    return std::ranges::any_of(members(), [this](const Member &member) {
+        return hasOwnAdminPassword(member.files.current(), m_profile);
+    });
+}
+
+/// Returns the nodes that have been deployed or imported, or whose files have clustering turned on,
+/// and those that the plan names as a peer. A node whose files cannot be read is left out,
+/// because its own changes report that.
+const QList<ChangeCalculator::Member> &ChangeCalculator::members()
+{
+    if (m_members)
+        return *m_members;
+    m_members.emplace();
+    for (const Baseline &baseline : std::as_const(m_known)) {
+        const Result<NodeFiles> files =
+            baseline.kind == BaselineKind::Pack || baseline.belongsToOtherCluster
+                ? fail({})
+                : openBaseline(baseline, m_profile);
+        if (!files)
+            continue;
+        PackFiles settings(files->current(), m_profile);
+        const bool isMember = !files->backups().isEmpty() || baseline.node.wasImported() ||
+                              settings.value(u"clustering.enable"_s).text != "false"_L1;
+        const bool isNamed =
+            std::ranges::count(m_input.plan.nodes, baseline.node.id, &NodePlan::templateNodeId) > 0;
+        const bool isConfigured = isMember && !settings.editedFiles().isEmpty();
+        if (isConfigured || isNamed)
+            m_members->append({baseline, *files, isConfigured,
+                               hasOriginalSettings(files->original(), m_profile)});
+    }
+    return *m_members;
+}
+
+/// Returns the value of InstalledSettings::isManaged for a member with `files`.
+bool ChangeCalculator::isManaged(const NodeFiles &files)
+{
+    return !files.backups().isEmpty() &&
+           std::ranges::none_of(m_input.plan.nodes, &NodePlan::wasImported) &&
+           (!m_input.source.isEmpty() || !files.backups().last().plan.isEmpty()) &&
+           std::ranges::all_of(members(), &Member::wasSetUpFromPack);
+}
+
+/// Returns the member whose files `node` should equal, or nullptr. That is the one which the plan
+/// names, or else the node itself, or else preferably one with the same roles.
+const ChangeCalculator::Member *ChangeCalculator::findPeer(const NodePlan &node)
+{
+    const Member *peer = nullptr;
+    const auto rank = [&node](const Member &member) {
+        const NodePlan &other = member.baseline.node;
+        return std::tuple(other.id == node.templateNodeId, other.id == node.id,
+                          other.roles == node.roles);
+    };
+    for (const Member &member : members()) {
+        if ((member.isConfigured || member.baseline.node.id == node.templateNodeId) &&
+            (peer == nullptr || rank(member) > rank(*peer)))
+            peer = &member;
+    }
+    return peer;
+}
+
+Result<NodeFiles> ChangeCalculator::openPack()
+{
+    if (m_pack)
+        return *m_pack;
+    return openBaseline({{}, m_input.source}, m_profile).map([this](const NodeFiles &pack) {
+        m_packCalculator.emplace(m_profile, m_input.plan, m_pack.emplace(pack).current(),
+                                 FileOrigin{.isNew = true});
+        return pack;
+    });
+}
+
+Result<NodeChanges> ChangeCalculator::chooseStartAndCompute(const Baseline &baseline)
+{
+    const bool isPack = baseline.kind == BaselineKind::Pack;
+    return (isPack ? openPack() : openBaseline(baseline, m_profile))
+        .and_then([&](const NodeFiles &files) {
+            if (!isPack &&
+                !(files.backups().isEmpty() && hasOriginalSettings(files.current(), m_profile)))
+                return changesFromOwnFiles(
+                    m_input, baseline.node, files,
+                    {.isNew = baseline.belongsToOtherCluster, .isManaged = isManaged(files)});
+            return changesOfNewNode(baseline, files);
+        });
+}
+
+/// Returns the changes of a node whose `files` are those of the product pack.
+Result<NodeChanges> ChangeCalculator::changesOfNewNode(const Baseline &baseline,
+                                                       const NodeFiles &files)
+{
+    const NodePlan &node = baseline.node;
+    const Member *peer = findPeer(node);
+    const bool namesPeer = !node.templateNodeId.isEmpty();
+    const bool isOriginal =
+        (namesPeer || peer != nullptr) && hasOriginalSettings(files.current(), m_profile);
+    if (isOriginal && namesPeer &&
+        (peer == nullptr || peer->baseline.node.id != node.templateNodeId))
+        return fail(Text::tr("%1 takes the settings of %2, whose files are not on this computer; "
+                             "deploy over SSH, or enter a snapshot of %2")
+                        .arg(node.id, node.templateNodeId));
+    if (isOriginal && (namesPeer || canCopyUnasked(baseline, *peer))) {
+        // A snapshot lacks most of the files that the copies replace.
+        if (files.snapshot() != nullptr && !QFileInfo::exists(m_input.source))
+            return fail(describeMissingPack(m_input, node.id));
+        Result<NodeChanges> copied = (files.snapshot() == nullptr ? files : openPack())
+                                         .and_then([&](const NodeFiles &original) {
+                                             return changesFromPeer(node, original, *peer);
+                                         });
+        if (namesPeer || !copied || baseline.kind != BaselineKind::Folder ||
+            !replacesEditedFile(*copied, *peer))
+            return copied;
+    }
+
+    Result<NodeChanges> changes =
+        baseline.kind == BaselineKind::Pack
+            ? changesWithPasswords(*m_packCalculator, m_input, node,
+                                   peer == nullptr ? nullptr : &peer->files, false)
+            : changesFromOwnFiles(m_input, node, files, {.isNew = !node.wasImported()});
+    if (changes && isOriginal)
+        noteDifferencesFromPeer(files, *peer, *changes);
+    else if (changes && baseline.kind == BaselineKind::Pack && node.wasImported())
+        changes->notes.append(
+            Text::tr("The imported files are not on this computer, so it starts from the product "
+                     "pack, and lacks what was changed in them by hand"));
+    return changes;
+}
+
+/// Returns true if the new node of `baseline` copies `peer` although the plan does not ask for it.
+bool ChangeCalculator::canCopyUnasked(const Baseline &baseline, const Member &peer) const
+{
+    // The copies would replace the node's own edits. A later bundle fits a node only if it starts
+    // from the same files as the first one.
+    if (baseline.differsFromPack || (baseline.isForBundle && peer.wasSetUpFromPack))
+        return false;
+    // A running deployment asks the peer for its secrets, but a saved snapshot lacks them.
+    const bool hasSecrets = peer.baseline.kind == BaselineKind::Node || !peer.files.isMasked();
+    return hasSecrets &&
+           (baseline.kind == BaselineKind::Pack || baseline.kind == BaselineKind::Folder ||
+            QFileInfo::exists(m_input.source));
+}
+
+/// Returns true if the copies of `peer` in `changes` replace a file that somebody has edited in the
+/// new node's folder. That is known only if the product pack or the peer has the original file.
+bool ChangeCalculator::replacesEditedFile(const NodeChanges &changes, const Member &peer)
+{
+    const Result<NodeFiles> pack = openPack();
+    const OverlayPack original = peer.files.original();
+    return (pack || peer.wasSetUpFromPack) &&
+           std::ranges::any_of(changes.files, [&](const FileChange &file) {
+               return !file.isNew && file.before != bytesOrEmpty(original, file.path) &&
+                      !(pack && file.before == bytesOrEmpty(pack->current(), file.path));
+           });
+}
+
+Result<NodeChanges> ChangeCalculator::changesFromPeer(const NodePlan &node,
+                                                      const NodeFiles &original, const Member &peer)
+{
+    const NodePlan &peerNode = peer.baseline.node;
+    const Result<NodeFiles> peerFiles = peer.baseline.sentFilesWithSecrets
+                                            ? NodeFiles::read(peer.baseline.sentFilesWithSecrets)
+                                            : peer.files;
+    // The values that belong to the peer alone, such as its heap size, are the model for the node.
+    const QStringList importedSettings = peerNode.id == node.id
+                                             ? peerNode.importedSettings
+                                             : withoutSettingsOfNode(peerNode.importedSettings);
+    const Result<Snapshot> copies = peerFiles.and_then([&](const NodeFiles &files) {
+        return withdrawSettings(m_profile, m_input.plan, node, files, peerNode.id, importedSettings)
+            .and_then([&](const QList<FileChange> &withdrawn) {
+                return filesToCopyFromPeer(m_profile, m_input.plan, peerNode, files, withdrawn,
+                                           node);
+            });
+    });
+    if (!copies)
+        return tl::unexpected(copies.error());
+
+    OverlayPack start(original.current());
+    for (const auto &[path, bytes] : copies->files.asKeyValueRange())
+        start.setFile(path, PackFile{bytes});
+    NodeChangeCalculator calculator(
+        m_profile, m_input.plan, start,
+        {.isManaged = isManaged(*peerFiles),
+         .isCopyOfPeer = peerNode.id != node.id,
+         .keepsKey = !reasonToKeepKey(m_profile, m_input.plan, *peerFiles).isEmpty()});
+    return changesWithPasswords(calculator, m_input, node, &*peerFiles, true)
+        .and_then([&](NodeChanges changes) {
+            changes.isNew = true;
+            // A deployment asks a node for its secrets, but a saved snapshot cannot be completed.
+            if (!copies->hasSecrets && peer.baseline.kind != BaselineKind::Node)
+                changes.refusalReason = Text::tr("%1 needs the passwords and keystores of %2; "
+                                                 "deploy over SSH, or create its "
+                                                 "snapshot with the option --with-secrets")
+                                            .arg(node.id, peerNode.id);
+            return addCopiedFiles(m_profile, m_input.plan, peerNode, *copies, original.current(),
+                                  changes)
+                .map([&changes] { return changes; });
+        });
+}
+
+/// Names what a node that starts from its `original` files lacks, compared with `peer`. Refuses the
+/// changes if that is a user store, because the node would then not know the cluster's users.
+void ChangeCalculator::noteDifferencesFromPeer(const NodeFiles &original, const Member &peer,
+                                               NodeChanges &changes)
+{
+    const NodePlan &peerNode = peer.baseline.node;
+    const QStringList userStores = customUserStores(peer.files.current(), m_profile);
+    if (changes.refusalReason.isEmpty() && !peer.wasSetUpFromPack && !userStores.isEmpty() &&
+        userStores != customUserStores(original.current(), m_profile))
+        changes.refusalReason =
+            Text::tr("%1 would lack the user stores of %2 (%3). Choose the node whose settings it "
+                     "takes (\"like\")")
+                .arg(changes.nodeId, peerNode.id, userStores.join(u", "_s));
+
+    QStringList paths = peer.files.editedPaths();
+    if (!peer.wasSetUpFromPack && peer.files.snapshot() != nullptr && !original.isMasked()) {
+        NodeChangeCalculator calculator(m_profile, m_input.plan, original.current(),
+                                        {.isNew = true});
+        const Result<NodeChanges> asPlanned =
+            changesWithPasswords(calculator, m_input, peerNode, nullptr, false);
+        paths += filesWithOwnSettings(
+            m_profile, *peer.files.snapshot(),
+            withChanges(original.current(), asPlanned.value_or(NodeChanges()).files));
+    }
+    paths.removeDuplicates();
+    if (!paths.isEmpty())
+        changes.notes.append(Text::tr("It starts from the product pack, so it lacks what was "
+                                      "changed by hand on %1, in: %2")
+                                 .arg(peerNode.id, paths.join(u", "_s)));
+}
+
+QString describeMissingPack(const DeploymentInput &input, const QString &nodeId)
+{
+    return input.source.isEmpty()
+               ? Text::tr("%1 is a new node; choose a product pack").arg(nodeId)
+               : Text::tr("%1 is a new node, and needs the product pack, which is missing: %2")
+                     .arg(nodeId, input.source);
+}
+
+Result<> forEachNode(ChangeCalculator &calculator, const QList<Baseline> &baselines,
+                     const NodeTask &task, const ProgressCallback &progress)
+{
+    bool wasCancelled = false;
+    Result<> result;
+    for (int index = 0; result && index < baselines.size(); ++index) {
+        const CancelCheck isCancelled = [&] {
+            wasCancelled = wasCancelled || (progress && !progress(index));
+            return wasCancelled;
+        };
+        if (!isCancelled())
+            result =
+                calculator.changesFor(baselines[index]).and_then([&](const NodeChanges &changes) {
+                    return task(index, changes, isCancelled);
+                });
+        if (wasCancelled)
+            return fail(Text::tr("stopped; nothing was changed"));
+    }
+    return result;
+}
+
+bool doBundlesKeepKey(const DeploymentInput &input)
+{
+    return hasKeystoreFile(input.plan) && !input.replacesKey &&
+           !input.plan.cluster.usesSecureVault &&
+           std::ranges::any_of(input.plan.nodes, &QString::isEmpty, &NodePlan::snapshot);
+}
+
+} // namespace das

@@ -1,0 +1,35 @@
+#pragma once
+
+/// \file
+/// Decides which passwords are written into the files of a node, for every way to deploy. A node
+/// keeps the passwords that it has, unless the user asks for a new one or a change needs one. A
+/// password that was mistyped for a connection test, or that a colleague has changed since,
+/// therefore cannot replace one that works.
+
+#include "change/deploymentinput.h"
+#include "change/nodechanges.h"
+#include "node/nodefiles.h"
+
+namespace das {
+
+/// The passwords that are written into the files of one node.
+struct ChosenSecrets {
+    Secrets values; ///< A password that the user must still enter has a dummy value.
+    SecretChoice choice;
+};
+
+/// Returns the passwords for `node`. `neededNames` is the result of
+/// NodeChangeCalculator::neededPasswordNames().
+///
+/// `configured` has the files of the node or of a peer, or is nullptr if no such files are known. A
+/// password that can be read there need not be entered for the same server and user. If
+/// `keepsPasswords` is true, the changes start from these files. Otherwise, the node gets all
+/// passwords that are at hand.
+ChosenSecrets chooseSecrets(const DeploymentInput &input, const NodePlan &node,
+                            const QStringList &neededNames, const NodeFiles *configured,
+                            bool keepsPasswords);
+
+/// Returns true if `files` have another administrator's password than the default.
+bool hasOwnAdminPassword(const PackSource &files, const ProductProfile &profile);
+
+} // namespace das

@@ -1,0 +1,61 @@
+#pragma once
+
+/// \file
+/// Reads the files of a node together with their earlier versions. The same code reads an
+/// installation folder on this computer and a snapshot, which is how a node is read over SSH.
+
+#include "node/nodehistory.h"
+#include "pack/packsource.h"
+#include "pack/snapshot.h"
+
+namespace das {
+
+/// The folder of an installation that contains its backups.
+inline const QString kBackupFolderName = u"das-setup-backup"_s;
+
+/// Returns the backups in an installation folder or a snapshot, oldest first. A snapshot has
+/// neither restored nor interrupted ones. Fails if a backup is damaged or cannot be read.
+Result<QList<Backup>> readBackups(const PackSource &files);
+
+/// Returns the JSON of the plan that is in effect according to `backups`, or an empty array.
+QByteArray lastStoredPlan(const QList<Backup> &backups);
+
+/// Returns the path at which `backup` keeps the file `path` as it was before the deployment. Both
+/// paths are relative to the installation folder.
+QString savedFilePath(const Backup &backup, const QString &path);
+
+/// The current files of a node, and the versions that they had before and after each deployment. A
+/// product pack is a node without deployments.
+class NodeFiles {
+public:
+    /// Fails in the same cases as readBackups().
+    static Result<NodeFiles> read(std::shared_ptr<const PackSource> files);
+
+    const PackSource &current() const { return *m_files; }
+    /// Returns the snapshot that the files come from, or nullptr.
+    const Snapshot *snapshot() const { return dynamic_cast<const Snapshot *>(m_files.get()); }
+    /// Returns true if placeholders stand for all text that may be secret.
+    bool isMasked() const { return snapshot() != nullptr && !snapshot()->hasSecrets; }
+    /// Returns the backups of the deployments that are in effect, oldest first.
+    const QList<Backup> &backups() const { return m_backups; }
+
+    /// Returns the files as they were before the deployment with this index in backups(). The
+    /// result refers to this object.
+    OverlayPack before(qsizetype backupIndex) const;
+    /// Returns the files as they were before the first deployment.
+    OverlayPack original() const { return before(0); }
+    /// Returns what the last deployment wrote into the file `path`, if somebody has edited the file
+    /// since.
+    std::optional<QByteArray> deployedVersionIfEdited(const QString &path) const;
+    /// Returns the sorted paths of the deployed files that somebody has edited since.
+    QStringList editedPaths() const;
+
+    /// Returns the files with each of `values` in the places where the node has masked it.
+    NodeFiles withValuesUnmasked(const Secrets &values) const;
+
+private:
+    std::shared_ptr<const PackSource> m_files;
+    QList<Backup> m_backups;
+};
+
+} // namespace das
