@@ -59,9 +59,9 @@ bool acceptRisks(const QList<Risk> &risks, CommandContext &context)
     return missingOptions.isEmpty();
 }
 
-void printKeptKeyNotice(const DeploymentInput &work, const CommandContext &context)
+void printKeptKeyNotice(const DeploymentInput &input, const CommandContext &context)
 {
-    if (doBundlesKeepKey(work))
+    if (doBundlesKeepKey(input))
         context.printMessage(
             Text::tr("A node that was deployed before keeps its key and its old certificate. To "
                      "install a renewed certificate or another key, add --accept key-change."));

@@ -10,25 +10,25 @@ namespace {
 
 void runAnsible(CommandContext &context)
 {
-    std::optional<DeploymentInput> work = loadValidPlan(context);
-    if (!work)
+    std::optional<DeploymentInput> input = loadValidPlan(context);
+    if (!input)
         return;
-    if (const Result<> deployable = checkSshDeploymentSupport(work->plan); !deployable)
+    if (const Result<> deployable = checkSshDeploymentSupport(input->plan); !deployable)
         return context.reportError(ExitUsage, deployable.error());
     const std::optional<PackInspectionResults> packs =
-        inspectBaselines(bundleBaselines(*work), *work, context);
-    if (!packs || !fetchMissingJars(*work, context))
+        inspectBaselines(bundleBaselines(*input), *input, context);
+    if (!packs || !fetchMissingJars(*input, context))
         return;
-    printPackWarnings(*work, *packs, context);
-    if (!acceptRisks(risksOfPlan(work->plan), context))
+    printPackWarnings(*input, *packs, context);
+    if (!acceptRisks(risksOfPlan(input->plan), context))
         return;
-    work->newPasswordNames = context.streams.environment.keys();
-    work->replacesKey = isRiskAccepted(Risk::KeyChange, context);
-    const Result<ExportResult> written = writeAnsible(*work, context.text(u"--out"_s));
+    input->newPasswordNames = context.streams.environment.keys();
+    input->replacesKey = isRiskAccepted(Risk::KeyChange, context);
+    const Result<ExportResult> written = writeAnsible(*input, context.text(u"--out"_s));
     if (!written)
         return context.reportError(ExitFailure, written.error());
     context.printWrittenPaths(written->paths, written->notes);
-    printKeptKeyNotice(*work, context);
+    printKeptKeyNotice(*input, context);
 }
 
 } // namespace

@@ -16,11 +16,11 @@ namespace das {
 
 namespace {
 
-/// Prints the review of the bundles, and asks about its risks and for the passwords that `work`
+/// Prints the review of the bundles, and asks about its risks and for the passwords that `input`
 /// lacks. Returns false after an error, or if the user declines.
-bool reviewBundles(DeploymentInput &work, CommandContext &context)
+bool reviewBundles(DeploymentInput &input, CommandContext &context)
 {
-    Result<OfflineReview> offline = reviewOffline(work, bundleBaselines(work));
+    Result<OfflineReview> offline = reviewOffline(input, bundleBaselines(input));
     if (!offline) {
         context.reportError(offline.error());
         return false;
@@ -33,13 +33,13 @@ bool reviewBundles(DeploymentInput &work, CommandContext &context)
         context.exitCode = ExitUsage;
     if (context.exitCode != ExitDone || !acceptRisks(review.risks, context))
         return false;
-    work.replacesKey =
+    input.replacesKey =
         review.risks.contains(Risk::KeyChange) || isRiskAccepted(Risk::KeyChange, context);
 
     const Result<Secrets> passwords =
-        requestPasswords(offline->missingPasswords, work.plan, true, context);
+        requestPasswords(offline->missingPasswords, input.plan, true, context);
     if (passwords)
-        addRequestedPasswords(work, offline->missingPasswords, *passwords);
+        addRequestedPasswords(input, offline->missingPasswords, *passwords);
     else
         context.reportError(ExitUsage, passwords.error());
     return passwords.has_value();
@@ -47,28 +47,28 @@ bool reviewBundles(DeploymentInput &work, CommandContext &context)
 
 void runBundle(CommandContext &context)
 {
-    std::optional<DeploymentInput> work = loadValidPlan(context);
-    if (!work)
+    std::optional<DeploymentInput> input = loadValidPlan(context);
+    if (!input)
         return;
     const bool wantsFullBundles = context.hasFlag(u"--full"_s);
     if (const Result<> packIsZipResult =
-            wantsFullBundles ? checkPackIsNotFolder(work->source) : Result<>();
+            wantsFullBundles ? checkPackIsNotFolder(input->source) : Result<>();
         !packIsZipResult)
         return context.reportError(ExitUsage, packIsZipResult.error());
-    if (!loadStoredSecrets(*work, context))
+    if (!loadStoredSecrets(*input, context))
         return;
     const std::optional<PackInspectionResults> packs =
-        inspectBaselines(bundleBaselines(*work), *work, context);
-    if (!packs || !fetchMissingJars(*work, context))
+        inspectBaselines(bundleBaselines(*input), *input, context);
+    if (!packs || !fetchMissingJars(*input, context))
         return;
-    printPackWarnings(*work, *packs, context);
-    if (!reviewBundles(*work, context))
+    printPackWarnings(*input, *packs, context);
+    if (!reviewBundles(*input, context))
         return;
 
     const Interruption interruption;
     const auto shouldContinue = [&](int /*doneCount*/) { return !interruption.isStopRequested(); };
     const Result<ExportResult> exportResult =
-        writeBundles(*work, context.text(u"--out"_s), shouldContinue,
+        writeBundles(*input, context.text(u"--out"_s), shouldContinue,
                      wantsFullBundles ? BundleKind::WholePack : BundleKind::ChangedFiles);
     if (!exportResult && interruption.isStopRequested())
         return context.reportError(ExitFailure, exportResult.error());
@@ -78,7 +78,7 @@ void runBundle(CommandContext &context)
     context.printMessage(
         Text::tr("The bundles are ready. Continue with %1")
             .arg(QDir(context.text(u"--out"_s)).filePath(u"cluster/RUNBOOK.md"_s)));
-    printKeptKeyNotice(*work, context);
+    printKeptKeyNotice(*input, context);
 }
 
 } // namespace

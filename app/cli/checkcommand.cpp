@@ -25,27 +25,27 @@ Issue missingPackIssue(const QString &path)
 
 void runCheck(CommandContext &context)
 {
-    std::optional<DeploymentInput> work = loadPlan(context.planFile(), context);
-    if (!work)
+    std::optional<DeploymentInput> input = loadPlan(context.planFile(), context);
+    if (!input)
         return;
-    const bool hasKeystore = hasKeystoreFile(work->plan);
-    if (hasKeystore && !loadSecrets(*work, {}, context, {kKeystorePasswordName}))
+    const bool hasKeystore = hasKeystoreFile(input->plan);
+    if (hasKeystore && !loadSecrets(*input, {}, context, {kKeystorePasswordName}))
         return;
-    const QString &packPath = work->source;
-    addDownloadedJars(work->plan, packPath); // A deployment uses them too.
+    const QString &packPath = input->source;
+    addDownloadedJars(input->plan, packPath); // A deployment uses them too.
     JarSearchPaths jarSearchPaths{{}, packPath, {}};
-    for (const NodePlan &node : work->plan.nodes)
+    for (const NodePlan &node : input->plan.nodes)
         jarSearchPaths.installationFolders.append(node.currentConfigurationPath());
-    for (const QString &jar : jarPathsInPlan(work->plan))
+    for (const QString &jar : jarPathsInPlan(input->plan))
         jarSearchPaths.localPathByPlanPath.insert(jar, jar);
     PackInspectionResults packs{
-        inspectPackAtPath(packPath, work->plan.product),
-        inspectInstallationFolders(jarSearchPaths.installationFolders, work->plan.product),
+        inspectPackAtPath(packPath, input->plan.product),
+        inspectInstallationFolders(jarSearchPaths.installationFolders, input->plan.product),
         scanForJars(jarSearchPaths)};
     if (hasKeystore)
-        packs.keystore = inspectKeystoreFile(work->plan.security.keystore,
-                                             work->secrets.value(kKeystorePasswordName));
-    QList<Issue> issues = validate(work->plan, work->profile, packs);
+        packs.keystore = inspectKeystoreFile(input->plan.security.keystore,
+                                             input->secrets.value(kKeystorePasswordName));
+    QList<Issue> issues = validate(input->plan, input->profile, packs);
     const qsizetype errorCount = std::ranges::count(issues, Severity::Error, &Issue::severity);
     const bool isPackMissing = !packs.source && !packPath.isEmpty();
     if (isPackMissing)

@@ -145,67 +145,68 @@ Result<> updatePlanFile(const QString &planFile, const std::function<void(Cluste
 
 std::optional<DeploymentInput> loadSupportedPlan(const QString &file, CommandContext &context)
 {
-    std::optional<DeploymentInput> work = loadPlan(file, context);
-    if (work && work->profile == nullptr) {
+    std::optional<DeploymentInput> input = loadPlan(file, context);
+    if (input && input->profile == nullptr) {
         const QString unsupportedProductText =
             Text::tr("product: \"%1\" is not supported; see `das-setup products`");
-        context.reportError(ExitUsage, {unsupportedProductText.arg(work->plan.product), file});
+        context.reportError(ExitUsage, {unsupportedProductText.arg(input->plan.product), file});
         return std::nullopt;
     }
     const QStringList addedJars =
-        work ? addDownloadedJars(work->plan, work->source) : QStringList();
+        input ? addDownloadedJars(input->plan, input->source) : QStringList();
     if (!addedJars.isEmpty())
         context.printMessage(Text::tr("Using these downloaded jars from %1: %2")
                                  .arg(jarDownloadFolder(), addedJars.join(u", "_s)));
-    return work;
+    return input;
 }
 
-QList<Issue> findPlanErrors(const DeploymentInput &work)
+QList<Issue> findPlanErrors(const DeploymentInput &input)
 {
-    QList<Issue> errors = validate(work.plan, work.profile);
+    QList<Issue> errors = validate(input.plan, input.profile);
     errors.removeIf([](const Issue &issue) { return issue.severity != Severity::Error; });
     if (errors.isEmpty())
         return errors;
     QStringList folders;
-    for (const NodePlan &node : work.plan.nodes)
+    for (const NodePlan &node : input.plan.nodes)
         folders.append(node.currentConfigurationPath());
-    const QList<Issue> issues = validate(
-        work.plan, work.profile, {{}, inspectInstallationFolders(folders, work.plan.product), {}});
+    const QList<Issue> issues =
+        validate(input.plan, input.profile,
+                 {{}, inspectInstallationFolders(folders, input.plan.product), {}});
     errors.removeIf([&issues](const Issue &error) {
         return std::ranges::count(issues, error.id, &Issue::id) == 0;
     });
     return errors;
 }
 
-bool requireValidPlan(const DeploymentInput &work, CommandContext &context)
+bool requireValidPlan(const DeploymentInput &input, CommandContext &context)
 {
-    for (const Issue &issue : findPlanErrors(work)) {
+    for (const Issue &issue : findPlanErrors(input)) {
         const QString text =
             u"%1: %2 (%3: %4)"_s.arg(issue.where, issue.message, issue.id, issue.fix.label);
-        context.reportError(ExitUsage, {text, work.planFile});
+        context.reportError(ExitUsage, {text, input.planFile});
     }
     return context.exitCode == ExitDone;
 }
 
 std::optional<DeploymentInput> loadValidPlan(CommandContext &context)
 {
-    const std::optional<DeploymentInput> work = loadSupportedPlan(context.planFile(), context);
-    return work && requireValidPlan(*work, context) ? work : std::nullopt;
+    const std::optional<DeploymentInput> input = loadSupportedPlan(context.planFile(), context);
+    return input && requireValidPlan(*input, context) ? input : std::nullopt;
 }
 
-std::unique_ptr<PackSource> openProductPack(const DeploymentInput &work, const QString &path,
+std::unique_ptr<PackSource> openProductPack(const DeploymentInput &input, const QString &path,
                                             CommandContext &context)
 {
     if (path.isEmpty()) {
         context.reportError(
             ExitUsage,
             {Text::tr("source: enter the product pack: the zip from WSO2, or its unpacked folder"),
-             work.planFile});
+             input.planFile});
         return nullptr;
     }
     Result<std::unique_ptr<PackSource>> pack = openPack(path);
     const Result<std::optional<Error>> productMismatchResult = pack.and_then(
-        [&](const auto &openedPack) { return findProductMismatch(*openedPack, *work.profile); });
+        [&](const auto &openedPack) { return findProductMismatch(*openedPack, *input.profile); });
     if (!productMismatchResult)
         context.reportError(ExitFailure, productMismatchResult.error());
     else if (*productMismatchResult)
@@ -216,7 +217,7 @@ std::unique_ptr<PackSource> openProductPack(const DeploymentInput &work, const Q
 }
 
 std::optional<PackInspectionResults> inspectBaselines(const QList<Baseline> &baselines,
-                                                      const DeploymentInput &work,
+                                                      const DeploymentInput &input,
                                                       CommandContext &context)
 {
     PackInspectionResults packs;
@@ -224,17 +225,17 @@ std::optional<PackInspectionResults> inspectBaselines(const QList<Baseline> &bas
         const NodePlan &node = baseline.node;
         const QString &path = baseline.path;
         const bool startsFromProductPack =
-            path == work.source && path != node.currentConfigurationPath();
+            path == input.source && path != node.currentConfigurationPath();
         const bool isPartOfFolder = baseline.kind == BaselineKind::Folder && !openPack(path) &&
-                                    PartialHome::open(path, *work.profile);
+                                    PartialHome::open(path, *input.profile);
         if (isPartOfFolder)
             continue;
         if (startsFromProductPack ? packs.source.has_value() : packs.homes.contains(path))
             continue;
-        const std::unique_ptr<PackSource> pack = openProductPack(work, path, context);
+        const std::unique_ptr<PackSource> pack = openProductPack(input, path, context);
         if (!pack)
             return std::nullopt;
-        const PackInspectionResult packInspectionResult = inspectPackFiles(*pack, *work.profile);
+        const PackInspectionResult packInspectionResult = inspectPackFiles(*pack, *input.profile);
         if (startsFromProductPack)
             packs.source = packInspectionResult;
         else
@@ -246,17 +247,17 @@ std::optional<PackInspectionResults> inspectBaselines(const QList<Baseline> &bas
     for (const Baseline &baseline : baselines) {
         const NodePlan &node = baseline.node;
         const QString &path = baseline.path;
-        if (work.plan.cluster.membership == Membership::KeepExisting && path == work.source)
+        if (input.plan.cluster.membership == Membership::KeepExisting && path == input.source)
             packs.homes.insert(
-                inspectInstallationFolders({node.folderOnThisComputer()}, work.plan.product));
+                inspectInstallationFolders({node.folderOnThisComputer()}, input.plan.product));
     }
     return packs;
 }
 
-void printPackWarnings(const DeploymentInput &work, const PackInspectionResults &packs,
+void printPackWarnings(const DeploymentInput &input, const PackInspectionResults &packs,
                        const CommandContext &context)
 {
-    for (const Issue &issue : validate(work.plan, work.profile, packs)) {
+    for (const Issue &issue : validate(input.plan, input.profile, packs)) {
         if (isPackContentRule(issue.id) && issue.severity == Severity::Warning)
             context.printMessage(formatIssue(issue));
     }

@@ -84,11 +84,11 @@ std::optional<DeploymentInput> loadSupportedPlan(const QString &file, CommandCon
 
 /// Returns the errors of the plan itself. A missing value is no error if the nodes' files have
 /// their own, as those of an imported cluster can.
-QList<Issue> findPlanErrors(const DeploymentInput &work);
+QList<Issue> findPlanErrors(const DeploymentInput &input);
 
 /// Returns true if the plan has no errors. Otherwise prints them, and sets the exit code to
 /// ExitUsage.
-bool requireValidPlan(const DeploymentInput &work, CommandContext &context);
+bool requireValidPlan(const DeploymentInput &input, CommandContext &context);
 
 /// Loads and validates the plan file that is named on the command line. If the plan is unreadable
 /// or has errors, prints the errors, sets the exit code to ExitUsage and returns std::nullopt.
@@ -99,17 +99,17 @@ std::optional<DeploymentInput> loadValidPlan(CommandContext &context);
 ///
 /// The exit code is ExitUsage for an empty path or a wrong product, and ExitFailure for a read
 /// error.
-std::unique_ptr<PackSource> openProductPack(const DeploymentInput &work, const QString &path,
+std::unique_ptr<PackSource> openProductPack(const DeploymentInput &input, const QString &path,
                                             CommandContext &context);
 
 /// Reads the details that plan validation needs from the product pack (the zip from WSO2) and from
 /// the nodes' installation folders. Returns std::nullopt if the pack or a folder cannot be opened.
 std::optional<PackInspectionResults> inspectBaselines(const QList<Baseline> &baselines,
-                                                      const DeploymentInput &work,
+                                                      const DeploymentInput &input,
                                                       CommandContext &context);
 
 /// Prints the warnings about the product pack and the installation folders to standard error.
-void printPackWarnings(const DeploymentInput &work, const PackInspectionResults &packs,
+void printPackWarnings(const DeploymentInput &input, const PackInspectionResults &packs,
                        const CommandContext &context);
 
 /// Formats a validation issue as one line: severity, rule ID, affected plan field, message and

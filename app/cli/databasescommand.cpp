@@ -45,47 +45,47 @@ void printDatabaseCreationResults(const ClusterPlan &plan,
 
 /// Prints SQL and instructions for the administrator of each database server on which das-setup
 /// cannot create the databases itself.
-void printSqlForAdministrators(const DeploymentInput &work, const CommandContext &context)
+void printSqlForAdministrators(const DeploymentInput &input, const CommandContext &context)
 {
-    for (const ClusterPlan &planForDatabaseServer : serverPlansNeedingAdministrator(work.plan)) {
+    for (const ClusterPlan &planForDatabaseServer : serverPlansNeedingAdministrator(input.plan)) {
         const DatabaseConnection &connection = planForDatabaseServer.connection();
-        const QString file = creationSqlFileName(work.plan, connection);
+        const QString file = creationSqlFileName(input.plan, connection);
         context.printMessage(
             Text::tr("%1 on %2: the administrator must save the SQL below as %3 and run: %4")
                 .arg(connection.type->title, connection.host, file,
                      createDatabasesCommand(planForDatabaseServer, file).trimmed()));
         context.printMessage(Text::tr("To create the tables as well, run %1 of `das-setup bundle`")
                                  .arg(kDatabaseScriptFileName));
-        context.printMultilineText(createDatabasesSql(*work.profile, planForDatabaseServer));
+        context.printMultilineText(createDatabasesSql(*input.profile, planForDatabaseServer));
     }
 }
 
-void createDatabases(DeploymentInput &work, CommandContext &context)
+void createDatabases(DeploymentInput &input, CommandContext &context)
 {
-    if (!loadSecrets(work, passwordNamesToCreateDatabases(work.plan), context))
+    if (!loadSecrets(input, passwordNamesToCreateDatabases(input.plan), context))
         return;
     const Result<PreparedDatabases> preparedDatabases =
         context.hasFlag(u"--tables"_s)
-            ? prepareDatabases(work)
-            : createMissingDatabases({work.plan, work.profile, work.secrets})
+            ? prepareDatabases(input)
+            : createMissingDatabases({input.plan, input.profile, input.secrets})
                   .map([](const QStringList &createdDatabaseNames) {
                       return PreparedDatabases{createdDatabaseNames, {}};
                   });
     if (!preparedDatabases)
         return context.reportError(ExitFailure, preparedDatabases.error());
-    printDatabaseCreationResults(work.plan, *preparedDatabases, context);
-    printSqlForAdministrators(work, context);
+    printDatabaseCreationResults(input.plan, *preparedDatabases, context);
+    printSqlForAdministrators(input, context);
     context.suggestNextCommand(u"test"_s, context.planFile());
 }
 
 void runDatabases(CommandContext &context)
 {
-    std::optional<DeploymentInput> work = loadSupportedPlan(context.planFile(), context);
-    if (!work)
+    std::optional<DeploymentInput> input = loadSupportedPlan(context.planFile(), context);
+    if (!input)
         return;
     if (context.hasFlag(u"--create"_s))
-        return createDatabases(*work, context);
-    context.printMultilineText(createDatabasesSql(*work->profile, work->plan));
+        return createDatabases(*input, context);
+    context.printMultilineText(createDatabasesSql(*input->profile, input->plan));
 }
 
 } // namespace

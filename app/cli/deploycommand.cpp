@@ -13,75 +13,77 @@ namespace das {
 
 namespace {
 
-void deployOverSsh(DeploymentInput work, DeploymentKind kind, CommandContext &context)
+void deployOverSsh(DeploymentInput input, DeploymentKind kind, CommandContext &context)
 {
-    if (const Result<> supported = checkSshDeploymentSupport(work.plan); !supported)
+    if (const Result<> supported = checkSshDeploymentSupport(input.plan); !supported)
         return context.reportError(ExitUsage, supported.error());
     // Only a new node needs the pack, and the deployment asks for the passwords that it needs.
-    if ((QFileInfo::exists(work.source) && !openProductPack(work, work.source, context)) ||
-        !fetchMissingJars(work, context) ||
-        (kind != DeploymentKind::Check && !loadStoredSecrets(work, context)))
+    if ((QFileInfo::exists(input.source) && !openProductPack(input, input.source, context)) ||
+        !fetchMissingJars(input, context) ||
+        (kind != DeploymentKind::Check && !loadStoredSecrets(input, context)))
         return;
-    runDeployment(work, {.kind = kind, .skipsHostChecks = context.hasFlag(u"--skip-host-checks"_s)},
+    runDeployment(input,
+                  {.kind = kind, .skipsHostChecks = context.hasFlag(u"--skip-host-checks"_s)},
                   context);
 }
 
 /// Returns the ID `selectedNodeId`, or the IDs of all nodes if it is empty. Fails if no node
 /// matches, or if a node has no installation folder.
-Result<QStringList> nodesToDeployLocally(const DeploymentInput &work, const QString &selectedNodeId)
+Result<QStringList> nodesToDeployLocally(const DeploymentInput &input,
+                                         const QString &selectedNodeId)
 {
     QStringList nodes;
-    for (const NodePlan &node : work.plan.nodes) {
+    for (const NodePlan &node : input.plan.nodes) {
         if (!selectedNodeId.isEmpty() && node.id != selectedNodeId)
             continue;
         if (node.folderOnThisComputer().isEmpty())
             return fail(Text::tr("the installation folder of %1 is missing; add its \"home\" to "
                                  "the plan, or create bundles")
                             .arg(node.id),
-                        work.planFile);
+                        input.planFile);
         nodes.append(node.id);
     }
     if (nodes.isEmpty())
         return fail(selectedNodeId.isEmpty()
                         ? Text::tr("the plan has no nodes")
                         : Text::tr("node \"%1\" is not in the plan").arg(selectedNodeId),
-                    work.planFile);
+                    input.planFile);
     return nodes;
 }
 
 /// Loads the passwords, and prints the warnings about the folders of `nodes`. Returns false after
 /// an error.
-bool prepareLocalFolders(DeploymentInput &work, const QStringList &nodes, CommandContext &context)
+bool prepareLocalFolders(DeploymentInput &input, const QStringList &nodes, CommandContext &context)
 {
-    QList<Baseline> baselines = folderBaselines(work);
+    QList<Baseline> baselines = folderBaselines(input);
     baselines.removeIf(
         [&nodes](const Baseline &baseline) { return !nodes.contains(baseline.node.id); });
-    if (!loadStoredSecrets(work, context))
+    if (!loadStoredSecrets(input, context))
         return false;
-    std::optional<PackInspectionResults> packs = inspectBaselines(baselines, work, context);
+    std::optional<PackInspectionResults> packs = inspectBaselines(baselines, input, context);
     if (!packs)
         return false;
     // The deployment warns of a running server itself, but only if that server's files change.
     for (PackInspectionResult &folder : packs->homes)
         folder.isRunning = false;
-    printPackWarnings(work, *packs, context);
+    printPackWarnings(input, *packs, context);
     return true;
 }
 
-void deployToLocalFolders(DeploymentInput work, DeploymentKind kind, CommandContext &context)
+void deployToLocalFolders(DeploymentInput input, DeploymentKind kind, CommandContext &context)
 {
-    const Result<QStringList> nodes = nodesToDeployLocally(work, context.text(u"--node"_s));
+    const Result<QStringList> nodes = nodesToDeployLocally(input, context.text(u"--node"_s));
     if (!nodes)
         return context.reportError(ExitUsage, nodes.error());
-    if (kind != DeploymentKind::Check && !prepareLocalFolders(work, *nodes, context))
+    if (kind != DeploymentKind::Check && !prepareLocalFolders(input, *nodes, context))
         return;
     RunRequest request{
         .kind = kind, .isLocal = true, .skipsHostChecks = context.hasFlag(u"--skip-host-checks"_s)};
-    for (const NodePlan &node : std::as_const(work.plan.nodes)) {
+    for (const NodePlan &node : std::as_const(input.plan.nodes)) {
         if (!nodes->contains(node.id))
             request.skippedNodes.append(node.id);
     }
-    runDeployment(work, request, context);
+    runDeployment(input, request, context);
 }
 
 void runDeploy(CommandContext &context)
@@ -100,11 +102,11 @@ void runDeploy(CommandContext &context)
         return;
     if (!isLocal && !context.text(u"--node"_s).isEmpty())
         return context.reportError(ExitUsage, {Text::tr("--node can only be used with --local")});
-    const std::optional<DeploymentInput> work = loadValidPlan(context);
-    if (work && isLocal)
-        deployToLocalFolders(*work, kind, context);
-    else if (work)
-        deployOverSsh(*work, kind, context);
+    const std::optional<DeploymentInput> input = loadValidPlan(context);
+    if (input && isLocal)
+        deployToLocalFolders(*input, kind, context);
+    else if (input)
+        deployOverSsh(*input, kind, context);
 }
 
 } // namespace

@@ -13,13 +13,13 @@ namespace {
 void drawDiagram(CommandContext &context)
 {
     const QString file = context.planFile();
-    const std::optional<DeploymentInput> work = loadPlan(file, context);
-    if (!work)
+    const std::optional<DeploymentInput> input = loadPlan(file, context);
+    if (!input)
         return;
-    const TopologyState state = topologyState(work->plan, validate(work->plan, work->profile));
+    const TopologyState state = topologyState(input->plan, validate(input->plan, input->profile));
     const QString name = QFileInfo(file).completeBaseName();
-    const QByteArray svg = topologySvg(layoutTopology(work->plan, work->profile, state),
-                                       diagramHeading(name, work->plan, work->profile, {}));
+    const QByteArray svg = topologySvg(layoutTopology(input->plan, input->profile, state),
+                                       diagramHeading(name, input->plan, input->profile, {}));
     context.write(context.text(u"--out"_s), svg);
 }
 

@@ -31,15 +31,15 @@ QJsonObject toJson(const QString &nodeId, const FileChange &file, const FileDiff
 }
 
 /// Returns true if node.sh can inspect the folder of each node on this computer.
-bool canInspectFolders(const DeploymentInput &work)
+bool canInspectFolders(const DeploymentInput &input)
 {
     return std::ranges::all_of(
-               knownBaselines(work),
+               knownBaselines(input),
                [](const Baseline &baseline) {
                    return baseline.kind == BaselineKind::Folder && isPackRoot(baseline.path) &&
                           (geteuid() == 0 || QFileInfo(baseline.path).ownerId() == geteuid());
                }) &&
-           findPlanErrors(work).isEmpty();
+           findPlanErrors(input).isEmpty();
 }
 
 bool shouldAskNodes(const ClusterPlan &plan, const CommandContext &context)
@@ -79,55 +79,55 @@ void printDiffs(Review review, const ClusterPlan &plan, const QString &deployCom
 }
 
 /// Compares the plan with the nodes over SSH, or with their folders on this computer.
-void compareInRun(const DeploymentInput &work, bool isLocal, CommandContext &context)
+void compareInRun(const DeploymentInput &input, bool isLocal, CommandContext &context)
 {
     const auto printReview = [&](const Review &review) {
-        printDiffs(review, work.plan, isLocal ? u"deploy --local"_s : u"deploy"_s, context);
+        printDiffs(review, input.plan, isLocal ? u"deploy --local"_s : u"deploy"_s, context);
     };
-    const std::optional<DeploymentResult> result =
-        askNodes(work, {.kind = DeploymentKind::Compare, .isLocal = isLocal}, context, printReview);
+    const std::optional<DeploymentResult> result = askNodes(
+        input, {.kind = DeploymentKind::Compare, .isLocal = isLocal}, context, printReview);
     if (result && reportFailedNodes(*result, context))
         context.printMessage(Text::tr("The nodes were not compared. To compare the plan with the "
                                       "files on this computer, use --offline."));
 }
 
-void compareOnThisComputer(const DeploymentInput &work, CommandContext &context)
+void compareOnThisComputer(const DeploymentInput &input, CommandContext &context)
 {
-    QList<Baseline> baselines = knownBaselines(work);
+    QList<Baseline> baselines = knownBaselines(input);
     const bool areAllFolders =
         std::ranges::count(baselines, BaselineKind::Folder, &Baseline::kind) == baselines.size();
     const QString node = context.text(u"--node"_s);
     baselines.removeIf(
         [&node](const Baseline &baseline) { return !node.isEmpty() && baseline.node.id != node; });
-    const std::optional<PackInspectionResults> packs = inspectBaselines(baselines, work, context);
+    const std::optional<PackInspectionResults> packs = inspectBaselines(baselines, input, context);
     if (!packs)
         return;
-    printPackWarnings(work, *packs, context);
-    if (node.isEmpty() && !context.hasFlag(u"--offline"_s) && canInspectFolders(work))
-        return compareInRun(work, true, context);
-    const Result<OfflineReview> offline = reviewOffline(work, baselines);
+    printPackWarnings(input, *packs, context);
+    if (node.isEmpty() && !context.hasFlag(u"--offline"_s) && canInspectFolders(input))
+        return compareInRun(input, true, context);
+    const Result<OfflineReview> offline = reviewOffline(input, baselines);
     if (!offline)
         return context.reportError(offline.error());
-    printDiffs(offline->review, work.plan, areAllFolders ? u"deploy --local"_s : u"deploy"_s,
+    printDiffs(offline->review, input.plan, areAllFolders ? u"deploy --local"_s : u"deploy"_s,
                context);
 }
 
 void runDiff(CommandContext &context)
 {
-    std::optional<DeploymentInput> work = loadSupportedPlan(context.planFile(), context);
-    if (!work)
+    std::optional<DeploymentInput> input = loadSupportedPlan(context.planFile(), context);
+    if (!input)
         return;
     if (const QString node = context.text(u"--node"_s);
-        !node.isEmpty() && work->plan.node(node) == nullptr) {
+        !node.isEmpty() && input->plan.node(node) == nullptr) {
         const QString text = Text::tr("node \"%1\" is not in the plan");
-        return context.reportError(ExitUsage, {text.arg(node), work->planFile});
+        return context.reportError(ExitUsage, {text.arg(node), input->planFile});
     }
-    if (!loadStoredSecrets(*work, context))
+    if (!loadStoredSecrets(*input, context))
         return;
-    if (!shouldAskNodes(work->plan, context))
-        compareOnThisComputer(*work, context);
-    else if (requireValidPlan(*work, context))
-        compareInRun(*work, false, context);
+    if (!shouldAskNodes(input->plan, context))
+        compareOnThisComputer(*input, context);
+    else if (requireValidPlan(*input, context))
+        compareInRun(*input, false, context);
 }
 
 } // namespace

@@ -64,22 +64,22 @@ CommandOption fetchJarsOption()
             Text::tr("Downloads missing jars with Maven and includes them")};
 }
 
-bool fetchMissingJars(DeploymentInput &work, CommandContext &context)
+bool fetchMissingJars(DeploymentInput &input, CommandContext &context)
 {
     if (!context.hasFlag(u"--fetch-jars"_s))
         return true;
     const std::optional<PackInspectionResults> packs = inspectBaselines(
-        work.source.isEmpty() ? knownBaselines(work) : bundleBaselines(work), work, context);
+        input.source.isEmpty() ? knownBaselines(input) : bundleBaselines(input), input, context);
     if (!packs)
         return false;
-    if (const Result<> downloadResult = downloadMissingJars(work.plan, *packs, context);
+    if (const Result<> downloadResult = downloadMissingJars(input.plan, *packs, context);
         !downloadResult) {
         context.reportError(ExitFailure, downloadResult.error());
         return false;
     }
     // Validate the plan again, because some database settings can only be checked once the JDBC
     // driver jar is known.
-    for (const Issue &issue : validate(work.plan, nullptr)) {
+    for (const Issue &issue : validate(input.plan, nullptr)) {
         if (issue.severity == Severity::Warning && issue.where.startsWith("connections/"_L1))
             context.printMessage(formatIssue(issue));
     }

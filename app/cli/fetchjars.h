@@ -8,9 +8,9 @@ namespace das {
 /// Returns the --fetch-jars option. A command that has it calls fetchMissingJars().
 CommandOption fetchJarsOption();
 
-/// Downloads the jars that the nodes lack and adds them to the plan in `work`, without changing the
-/// plan file. Does nothing unless --fetch-jars was given. If a jar can neither be downloaded nor
-/// found on this computer, prints the error, sets the exit code and returns false.
-bool fetchMissingJars(DeploymentInput &work, CommandContext &context);
+/// Downloads the jars that the nodes lack and adds them to the plan in `input`, without changing
+/// the plan file. Does nothing unless --fetch-jars was given. If a jar can neither be downloaded
+/// nor found on this computer, prints the error, sets the exit code and returns false.
+bool fetchMissingJars(DeploymentInput &input, CommandContext &context);
 
 } // namespace das

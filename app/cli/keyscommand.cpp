@@ -19,15 +19,15 @@ namespace {
 
 /// Fails if the plan has a validation error in its node list, IP addresses or host names, because
 /// the certificate is issued for those addresses and names.
-Result<> checkCertificateHostNamesAreValid(const DeploymentInput &work)
+Result<> checkCertificateHostNamesAreValid(const DeploymentInput &input)
 {
     static const QStringList planKeysForHostAddresses{u"nodes"_s, u"ip"_s, u"hostName"_s,
                                                       u"managementHostName"_s, u"publicName"_s};
-    for (const Issue &issue : validate(work.plan, work.profile)) {
+    for (const Issue &issue : validate(input.plan, input.profile)) {
         if (issue.severity == Severity::Error &&
             planKeysForHostAddresses.contains(issue.where.section(u'/', -1)))
             return fail(u"%1: %2. %3"_s.arg(issue.where, issue.message, issue.fix.label),
-                        work.planFile);
+                        input.planFile);
     }
     return {};
 }
@@ -42,20 +42,20 @@ Result<> saveKeystorePathInPlanFile(const QString &planFile, const QString &keys
 
 /// Fails if the key pair cannot be created or renewed, for example because keytool is missing. The
 /// keystore is not opened, so its password is not needed yet.
-Result<> checkKeyPairPrerequisites(const DeploymentInput &work, CertificateRenewal renewal)
+Result<> checkKeyPairPrerequisites(const DeploymentInput &input, CertificateRenewal renewal)
 {
-    const QString &keystore = work.plan.security.keystore;
-    if (!hasKeystoreFile(work.plan) && renewal == CertificateRenewal::Renew)
+    const QString &keystore = input.plan.security.keystore;
+    if (!hasKeystoreFile(input.plan) && renewal == CertificateRenewal::Renew)
         return fail(Text::tr("The plan has no keystore to renew. Run `das-setup keys` without "
                              "--renew, or enter the nodes' keystore as security/keystore"));
-    if (hasKeystoreFile(work.plan) && !QFileInfo::exists(keystore))
+    if (hasKeystoreFile(input.plan) && !QFileInfo::exists(keystore))
         return fail(
             Text::tr(
                 "The plan's keystore does not exist. If the cluster is deployed, fetch it with "
                 "--from-nodes. Otherwise, remove security/keystore from the plan to "
                 "create a new key pair"),
             keystore);
-    return checkCertificateHostNamesAreValid(work).and_then(
+    return checkCertificateHostNamesAreValid(input).and_then(
         [] { return findKeytool().map([](const QString & /*path*/) {}); });
 }
 
@@ -144,18 +144,18 @@ Result<> saveKeystorePassword(const QString &password, const CommandContext &con
             [&] { return saveSecretForPlan(context.planFile(), kKeystorePasswordName, password); });
 }
 
-Result<KeyPair> saveKeystore(const DeploymentInput &work, const NodeKeystore &keystore,
+Result<KeyPair> saveKeystore(const DeploymentInput &input, const NodeKeystore &keystore,
                              const CommandContext &context)
 {
     const Result<> savedPassword =
         keystore.password.isEmpty() ? Result<>() : saveKeystorePassword(keystore.password, context);
     return savedPassword
-        .and_then([&] { return saveKeystoreOfNodes(work.plan, work.planFile, keystore.bytes); })
-        .and_then([&work](const KeyPair &keyPair) {
+        .and_then([&] { return saveKeystoreOfNodes(input.plan, input.planFile, keystore.bytes); })
+        .and_then([&input](const KeyPair &keyPair) {
             const Result<> entered =
-                keyPair.keystore == work.plan.security.keystore
+                keyPair.keystore == input.plan.security.keystore
                     ? Result<>()
-                    : saveKeystorePathInPlanFile(work.planFile, keyPair.keystore);
+                    : saveKeystorePathInPlanFile(input.planFile, keyPair.keystore);
             return entered.map([&keyPair] { return keyPair; });
         });
 }
@@ -164,16 +164,16 @@ void fetchKeystore(CommandContext &context)
 {
     if (rejectOptions({u"--renew"_s}, u"--from-nodes"_s, context))
         return;
-    const std::optional<DeploymentInput> work = loadValidPlan(context);
-    if (!work)
+    const std::optional<DeploymentInput> input = loadValidPlan(context);
+    if (!input)
         return;
-    const Result<SshAccess> access = sshAccessFromPlan(work->plan, context);
+    const Result<SshAccess> access = sshAccessFromPlan(input->plan, context);
     if (!access)
         return context.reportError(ExitUsage, access.error());
     const Result<NodeKeystore> keystore = readKeystoreFromNodes(
-        *work, {.access = *access, .signIn = terminalSignInCallbacks(context)});
+        *input, {.access = *access, .signIn = terminalSignInCallbacks(context)});
     const Result<KeyPair> keyPair = keystore.and_then(
-        [&](const NodeKeystore &read) { return saveKeystore(*work, read, context); });
+        [&](const NodeKeystore &read) { return saveKeystore(*input, read, context); });
     if (!keyPair)
         return context.reportError(ExitFailure, keyPair.error());
     context.printMessage(Text::tr("Fetched the keystore from %1. Keep it private, and back it up.")
@@ -181,7 +181,7 @@ void fetchKeystore(CommandContext &context)
     context.printMessage(keystore->password.isEmpty()
                              ? Text::tr("Its password could not be read from carbon.xml.")
                              : Text::tr("Its password was saved in %1.")
-                                   .arg(secretsFilePathForPlan(work->planFile)));
+                                   .arg(secretsFilePathForPlan(input->planFile)));
     context.print(Text::tr("Keystore: %1").arg(keyPair->keystore));
     context.print(Text::tr("Certificate: %1").arg(certificatePathForKeystore(keyPair->keystore)));
 }
@@ -195,36 +195,36 @@ void runKeys(CommandContext &context)
         return context.reportError(
             ExitUsage,
             {Text::tr("--user, --owner and --new-keys can only be used with --from-nodes")});
-    const std::optional<DeploymentInput> work = loadPlan(context.planFile(), context);
-    if (!work)
+    const std::optional<DeploymentInput> input = loadPlan(context.planFile(), context);
+    if (!input)
         return;
     const CertificateRenewal renewal =
         context.hasFlag(u"--renew"_s) ? CertificateRenewal::Renew : CertificateRenewal::Keep;
-    const Result<QString> password = checkKeyPairPrerequisites(*work, renewal).and_then([&] {
-        return keystorePassword(work->plan, context);
+    const Result<QString> password = checkKeyPairPrerequisites(*input, renewal).and_then([&] {
+        return keystorePassword(input->plan, context);
     });
     if (!password)
         return context.reportError(ExitUsage, password.error());
     const std::optional<ServerCertificate> previousCertificate =
         renewal == CertificateRenewal::Renew
-            ? inspectKeystoreFile(work->plan.security.keystore, *password).certificate
+            ? inspectKeystoreFile(input->plan.security.keystore, *password).certificate
             : std::nullopt;
     const Result<KeyPair> keyPair =
-        ensureKeyPairExists(work->plan, work->planFile, *password, renewal);
+        ensureKeyPairExists(input->plan, input->planFile, *password, renewal);
     if (!keyPair)
         return context.reportError(ExitFailure, keyPair.error());
-    if (keyPair->keystore != work->plan.security.keystore) {
-        if (const Result<> entered = saveKeystorePathInPlanFile(work->planFile, keyPair->keystore);
+    if (keyPair->keystore != input->plan.security.keystore) {
+        if (const Result<> entered = saveKeystorePathInPlanFile(input->planFile, keyPair->keystore);
             !entered) {
             QFile::remove(keyPair->keystore);
             QFile::remove(certificatePathForKeystore(keyPair->keystore));
             return context.reportError(ExitFailure, entered.error());
         }
     }
-    printKeystoreOutcome(work->plan, *keyPair, renewal, context);
+    printKeystoreOutcome(input->plan, *keyPair, renewal, context);
     if (renewal == CertificateRenewal::Renew)
         printRenewalResult(previousCertificate, *keyPair, context);
-    printKeyPair(work->plan, *keyPair, context);
+    printKeyPair(input->plan, *keyPair, context);
 }
 
 } // namespace

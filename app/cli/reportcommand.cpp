@@ -14,16 +14,17 @@ namespace {
 void writeReport(CommandContext &context)
 {
     const QString file = context.planFile();
-    const std::optional<DeploymentInput> work = loadPlan(file, context);
-    if (!work)
+    const std::optional<DeploymentInput> input = loadPlan(file, context);
+    if (!input)
         return;
     const QString reportTimestamp =
         QLocale::c().toString(QDateTime::currentDateTime(), u"d MMMM yyyy, HH:mm"_s);
-    context.write(context.text(u"--out"_s),
-                  clusterReport(work->profile, work->plan,
-                                {QFileInfo(file).completeBaseName(), reportTimestamp,
-                                 deploymentHistoryHtml(work->plan),
-                                 topologyState(work->plan, validate(work->plan, work->profile))}));
+    context.write(
+        context.text(u"--out"_s),
+        clusterReport(input->profile, input->plan,
+                      {QFileInfo(file).completeBaseName(), reportTimestamp,
+                       deploymentHistoryHtml(input->plan),
+                       topologyState(input->plan, validate(input->plan, input->profile))}));
 }
 
 } // namespace

@@ -208,10 +208,10 @@ void printCauses(const ClusterDiagnosis &diagnosis, const CommandContext &contex
 }
 
 /// Prints the URLs of the management console and the dashboards, and suggests the test event.
-void printNextSteps(const DeploymentInput &work, const CommandContext &context)
+void printNextSteps(const DeploymentInput &input, const CommandContext &context)
 {
-    context.print(Text::tr("Management console: %1").arg(consoleUrl(*work.profile, work.plan)));
-    if (const QString url = dashboardUrl(*work.profile, work.plan); !url.isEmpty())
+    context.print(Text::tr("Management console: %1").arg(consoleUrl(*input.profile, input.plan)));
+    if (const QString url = dashboardUrl(*input.profile, input.plan); !url.isEmpty())
         context.print(Text::tr("Dashboards: %1").arg(url));
     context.print(
         Text::tr("To check that events arrive, run the command \"status\" with --event."));
@@ -235,29 +235,29 @@ void printNodes(const DeploymentResult &result, const RunRequest &request, Comma
 
 /// Enters the values of --user and --owner in the plan file if it has none, so that later commands
 /// and other administrators need no options.
-void saveSignInOptions(const DeploymentInput &work, const CommandContext &context)
+void saveSignInOptions(const DeploymentInput &input, const CommandContext &context)
 {
-    SshPlan ssh = work.plan.ssh;
+    SshPlan ssh = input.plan.ssh;
     if (ssh.user.isEmpty())
         ssh.user = context.text(u"--user"_s);
     if (ssh.owner.isEmpty())
         ssh.owner = context.text(u"--owner"_s);
-    if (ssh == work.plan.ssh)
+    if (ssh == input.plan.ssh)
         return;
-    const Result<> saved = updatePlanFile(work.planFile, [&ssh](ClusterPlan &plan) {
+    const Result<> saved = updatePlanFile(input.planFile, [&ssh](ClusterPlan &plan) {
         plan.ssh.user = ssh.user;
         plan.ssh.owner = ssh.owner;
     });
     context.printMessage(
         saved ? Text::tr("The options --user and --owner were saved in %1, so later commands do "
                          "not need them.")
-                    .arg(work.planFile)
+                    .arg(input.planFile)
               : Text::tr("The options --user and --owner were not saved in the plan: %1")
                     .arg(saved.error().text()));
 }
 
 void printResult(const DeploymentResult &result, const RunRequest &request,
-                 const DeploymentInput &work, CommandContext &context)
+                 const DeploymentInput &input, CommandContext &context)
 {
     // An error that has already been reported, such as a missing confirmation, replaces the result.
     if (context.exitCode != ExitDone) {
@@ -276,7 +276,7 @@ void printResult(const DeploymentResult &result, const RunRequest &request,
     if (!result.outcome.isComplete())
         context.exitCode = ExitIssuesFound;
     else if (request.kind == DeploymentKind::Deploy && !request.isLocal)
-        printNextSteps(work, context);
+        printNextSteps(input, context);
 }
 
 } // namespace
@@ -309,19 +309,19 @@ QStringList optionsThatNeedHosts()
             u"--new-keys"_s};
 }
 
-std::optional<DeploymentResult> askNodes(DeploymentInput work, RunRequest request,
+std::optional<DeploymentResult> askNodes(DeploymentInput input, RunRequest request,
                                          CommandContext &context,
                                          const std::function<void(const Review &)> &showReview)
 {
     const Result<SshAccess> access =
-        request.isLocal ? SshAccess() : sshAccessFromPlan(work.plan, context);
+        request.isLocal ? SshAccess() : sshAccessFromPlan(input.plan, context);
     if (!access) {
         context.reportError(ExitUsage, access.error());
         return std::nullopt;
     }
     if (!request.isLocal) { // The nodes store these two with the plan.
-        work.plan.ssh.user = access->user;
-        work.plan.ssh.owner = access->owner;
+        input.plan.ssh.user = access->user;
+        input.plan.ssh.owner = access->owner;
     }
     const Interruption interruption;
     request.access = *access;
@@ -330,7 +330,7 @@ std::optional<DeploymentResult> askNodes(DeploymentInput work, RunRequest reques
     RunCallbacks callbacks{.reportReview = showReview};
     callbacks.signIn = terminalSignInCallbacks(context);
     callbacks.requestPasswords = [&](const PasswordRequest &passwords) {
-        return requestPasswords(passwords, work.plan, request.isLocal, context);
+        return requestPasswords(passwords, input.plan, request.isLocal, context);
     };
     callbacks.confirmSignIn = [&](const QStringList &nodes) {
         return confirmSignIn(nodes, request.kind, context);
@@ -345,29 +345,29 @@ std::optional<DeploymentResult> askNodes(DeploymentInput work, RunRequest reques
     if (!callbacks.reportReview)
         callbacks.reportReview = [&](const Review &review) {
             printReview(review, context);
-            printEventPortsHint(review, work.plan, context);
+            printEventPortsHint(review, input.plan, context);
         };
     const bool onlyReads =
         request.kind == DeploymentKind::Compare || request.kind == DeploymentKind::History;
     callbacks.reportProgress = ProgressPrinter(context, !changesOnlyFiles(request) && !onlyReads);
     callbacks.stopRequest = createStopRequestCallback(interruption, context);
-    const Result<DeploymentResult> result = deploy(work, request, callbacks);
+    const Result<DeploymentResult> result = deploy(input, request, callbacks);
     if (!result)
         context.reportError(result.error());
     return result ? std::optional(*result) : std::nullopt;
 }
 
-void runDeployment(const DeploymentInput &work, const RunRequest &request, CommandContext &context)
+void runDeployment(const DeploymentInput &input, const RunRequest &request, CommandContext &context)
 {
-    const std::optional<DeploymentResult> result = askNodes(work, request, context);
+    const std::optional<DeploymentResult> result = askNodes(input, request, context);
     if (!result)
         return;
     const auto isConfigured = [](const NodeProgress &node) {
         return node.step >= DeploymentStep::Configured;
     };
     if (request.kind == DeploymentKind::Deploy && std::ranges::any_of(result->nodes, isConfigured))
-        saveSignInOptions(work, context);
-    printResult(*result, request, work, context);
+        saveSignInOptions(input, context);
+    printResult(*result, request, input, context);
 }
 
 bool reportFailedNodes(const DeploymentResult &result, CommandContext &context)

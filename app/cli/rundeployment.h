@@ -20,11 +20,12 @@ QStringList optionsThatNeedHosts();
 /// the plan and the command line. After an error on this computer, the function reports it and
 /// returns std::nullopt.
 std::optional<DeploymentResult>
-askNodes(DeploymentInput work, RunRequest request, CommandContext &context,
+askNodes(DeploymentInput input, RunRequest request, CommandContext &context,
          const std::function<void(const Review &)> &showReview = {});
 
 /// Calls askNodes(), prints the result, and sets the exit code.
-void runDeployment(const DeploymentInput &work, const RunRequest &request, CommandContext &context);
+void runDeployment(const DeploymentInput &input, const RunRequest &request,
+                   CommandContext &context);
 
 /// For a run that only reads: prints the nodes that have failed. If the run has not reached its
 /// end, sets the exit code to ExitFailure and returns true.

@@ -27,7 +27,7 @@ QString shortSandboxPath(const QString &path)
 Result<> runSubcommandForSandbox(const Sandbox &sandbox, const QStringList &command,
                                  const CommandContext &context)
 {
-    const QStringList files{sandbox.work().planFile, u"--secrets"_s, sandbox.secretsFile()};
+    const QStringList files{sandbox.input().planFile, u"--secrets"_s, sandbox.secretsFile()};
     std::istringstream emptyInputStream;
     std::ostringstream output;
     if (runCli(QStringList{u"das-setup"_s} + command + files, {emptyInputStream, output, output}) ==
@@ -39,12 +39,12 @@ Result<> runSubcommandForSandbox(const Sandbox &sandbox, const QStringList &comm
 
 void printSandboxSummary(const Sandbox &sandbox, const CommandContext &context)
 {
-    const ClusterPlan &plan = sandbox.work().plan;
+    const ClusterPlan &plan = sandbox.input().plan;
     const auto printRow = [&context](const QString &name, const QString &value) {
         context.print(u"  "_s + name.leftJustified(12) + u' ' + value);
     };
     context.print(Text::tr("The connection tests have passed, and the plan is deployed."));
-    printRow(Text::tr("Plan"), shortSandboxPath(sandbox.work().planFile));
+    printRow(Text::tr("Plan"), shortSandboxPath(sandbox.input().planFile));
     printRow(Text::tr("Passwords"), shortSandboxPath(sandbox.secretsFile()));
     printRow(u"MariaDB"_s, u"%1:%2"_s.arg(plan.connection().host).arg(plan.connection().port));
     printRow(u"Subversion"_s, plan.deploymentSync.url);
@@ -62,7 +62,7 @@ void printSandboxSummary(const Sandbox &sandbox, const CommandContext &context)
 Result<> waitForInterruption(Sandbox &sandbox, const Interruption &interruption,
                              const CommandContext &context)
 {
-    const QString plan = shellQuoted(shortSandboxPath(sandbox.work().planFile));
+    const QString plan = shellQuoted(shortSandboxPath(sandbox.input().planFile));
     context.print(Text::tr("The sandbox runs until you press Ctrl-C. In another terminal, try:"));
     context.print(sandbox.packContainsServer()
                       ? u"  das-setup status "_s + plan

@@ -207,16 +207,16 @@ Result<QString> readSshPassword(const ClusterPlan &plan, const CommandContext &c
         .map([](const Secrets &secrets) { return secrets.value(kSshPasswordName); });
 }
 
-bool loadSecrets(DeploymentInput &work, const QStringList &requiredNames, CommandContext &context,
+bool loadSecrets(DeploymentInput &input, const QStringList &requiredNames, CommandContext &context,
                  const QStringList &optionalPasswordNames)
 {
     const Result<Secrets> secrets = readSecrets(context.text(u"--secrets"_s), requiredNames,
-                                                work.plan, context, optionalPasswordNames);
+                                                input.plan, context, optionalPasswordNames);
     if (secrets)
-        work.secrets = *secrets;
+        input.secrets = *secrets;
     else
         context.reportError(ExitUsage, secrets.error());
-    work.secrets.remove(kSshPasswordName);
+    input.secrets.remove(kSshPasswordName);
     return secrets.has_value();
 }
 
@@ -250,17 +250,17 @@ QStringList passwordNamesOfCommand(const ClusterPlan &plan, const CommandContext
 
 } // namespace
 
-bool loadStoredSecrets(DeploymentInput &work, CommandContext &context)
+bool loadStoredSecrets(DeploymentInput &input, CommandContext &context)
 {
-    QStringList names = missingRequiredPasswordNames(work.plan, {}) +
-                        optionalSecretNames(work.plan) + QStringList(kAdminPasswordName);
+    QStringList names = missingRequiredPasswordNames(input.plan, {}) +
+                        optionalSecretNames(input.plan) + QStringList(kAdminPasswordName);
     names.removeDuplicates();
     const Result<Secrets> secrets =
-        readStoredSecrets(context.text(u"--secrets"_s), names, work.plan, context);
+        readStoredSecrets(context.text(u"--secrets"_s), names, input.plan, context);
     if (!secrets)
         context.reportError(ExitUsage, secrets.error());
-    work.secrets = secrets.value_or(Secrets());
-    work.newPasswordNames = passwordNamesOfCommand(work.plan, context);
+    input.secrets = secrets.value_or(Secrets());
+    input.newPasswordNames = passwordNamesOfCommand(input.plan, context);
     return secrets.has_value();
 }
 

@@ -26,15 +26,15 @@ Result<QString> generateAndSavePassword(const QString &name, const CommandContex
 /// string if neither has it. Never prompts. Fails if the secrets file cannot be used.
 Result<QString> readSshPassword(const ClusterPlan &plan, const CommandContext &context);
 
-/// Collects the named passwords and stores them in `work`. On failure, prints the error, sets the
+/// Collects the named passwords and stores them in `input`. On failure, prints the error, sets the
 /// exit code to ExitUsage and returns false.
-bool loadSecrets(DeploymentInput &work, const QStringList &requiredNames, CommandContext &context,
+bool loadSecrets(DeploymentInput &input, const QStringList &requiredNames, CommandContext &context,
                  const QStringList &optionalPasswordNames = {});
 
-/// Stores in `work` the passwords of the plan that can be found without a prompt. Those from
+/// Stores in `input` the passwords of the plan that can be found without a prompt. Those from
 /// --secrets and from the environment count as new passwords, and the others as remembered ones. On
 /// failure, prints the error, sets the exit code to ExitUsage and returns false.
-bool loadStoredSecrets(DeploymentInput &work, CommandContext &context);
+bool loadStoredSecrets(DeploymentInput &input, CommandContext &context);
 
 /// Prompts for the passwords that a deployment lacks. The administrator's password is generated and
 /// saved instead if `request` allows that. A command that `isOffline` cannot see whether that has

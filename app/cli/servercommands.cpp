@@ -12,23 +12,23 @@ namespace {
 
 void controlServers(DeploymentKind kind, CommandContext &context)
 {
-    const std::optional<DeploymentInput> work = loadValidPlan(context);
-    if (!work)
+    const std::optional<DeploymentInput> input = loadValidPlan(context);
+    if (!input)
         return;
     const QString node = context.text(u"--node"_s);
-    if (!node.isEmpty() && work->plan.node(node) == nullptr)
+    if (!node.isEmpty() && input->plan.node(node) == nullptr)
         return context.reportError(
-            ExitUsage, {Text::tr("node \"%1\" is not in the plan").arg(node), work->planFile});
-    const Result<SshAccess> access = sshAccessFromPlan(work->plan, context);
+            ExitUsage, {Text::tr("node \"%1\" is not in the plan").arg(node), input->planFile});
+    const Result<SshAccess> access = sshAccessFromPlan(input->plan, context);
     if (!access)
         return context.reportError(ExitUsage, access.error());
     // A folder on this computer can be a copy for another host, and such a copy must not be
     // started.
-    const bool isLocal = (isStandalone(work->plan) || areAllNodeAddressesLocal(work->plan)) &&
-                         areNodesOnThisComputer(work->plan, *access);
-    if (!isLocal && isStandalone(work->plan))
-        return context.reportError(ExitUsage, checkSshDeploymentSupport(work->plan).error());
-    runDeployment(*work, {.kind = kind, .isLocal = isLocal, .selectedNode = node}, context);
+    const bool isLocal = (isStandalone(input->plan) || areAllNodeAddressesLocal(input->plan)) &&
+                         areNodesOnThisComputer(input->plan, *access);
+    if (!isLocal && isStandalone(input->plan))
+        return context.reportError(ExitUsage, checkSshDeploymentSupport(input->plan).error());
+    runDeployment(*input, {.kind = kind, .isLocal = isLocal, .selectedNode = node}, context);
 }
 
 QList<CommandOption> serverCommandOptions(const QList<CommandOption> &ownOptions)

@@ -26,23 +26,23 @@ constexpr unsigned long kInterruptionPollMilliseconds = 100;
 /// Parses the NODE=FILE values of the --logs option, and returns the log files by node ID. Older,
 /// rotated versions of a log are included before it. Fails if a value is malformed or its node is
 /// not in the plan.
-Result<FilesByNode> parseLogsOption(const QStringList &values, const DeploymentInput &work)
+Result<FilesByNode> parseLogsOption(const QStringList &values, const DeploymentInput &input)
 {
     FilesByNode logFiles;
     for (const QString &value : values) {
         const auto node =
-            std::ranges::find_if(work.plan.nodes, [&value](const NodePlan &candidate) {
+            std::ranges::find_if(input.plan.nodes, [&value](const NodePlan &candidate) {
                 return value.startsWith(candidate.id + u'=');
             });
-        if (node == work.plan.nodes.end())
+        if (node == input.plan.nodes.end())
             return fail(
                 Text::tr("--logs: \"%1\" is not valid; use NODE=FILE with a node of the plan")
                     .arg(value),
-                work.planFile);
+                input.planFile);
         const QString file = value.mid(node->id.size() + 1);
         if (file.isEmpty())
             return fail(Text::tr("--logs: the file is missing in \"%1\"").arg(value),
-                        work.planFile);
+                        input.planFile);
         const QStringList files = findLogFiles(file);
         logFiles[node->id] += files.isEmpty() ? QStringList{file} : files;
         logFiles[node->id].removeDuplicates();
@@ -52,7 +52,7 @@ Result<FilesByNode> parseLogsOption(const QStringList &values, const DeploymentI
 
 /// Diagnoses the cluster from log files alone. Sets ExitFailure if a file cannot be read, or if
 /// no file contains a message of a server.
-ClusterDiagnosis diagnoseLogFiles(const DeploymentInput &work, const FilesByNode &files,
+ClusterDiagnosis diagnoseLogFiles(const DeploymentInput &input, const FilesByNode &files,
                                   CommandContext &context)
 {
     ClusterState state;
@@ -66,15 +66,15 @@ ClusterDiagnosis diagnoseLogFiles(const DeploymentInput &work, const FilesByNode
     };
     if (std::ranges::none_of(state.nodes, hasMessages))
         context.exitCode = ExitFailure;
-    return diagnose(*work.profile, work.plan, state);
+    return diagnose(*input.profile, input.plan, state);
 }
 
 std::optional<DeploymentInput> loadNonEmptyPlan(CommandContext &context)
 {
-    std::optional<DeploymentInput> work = loadSupportedPlan(context.planFile(), context);
-    if (!work || !work->plan.nodes.isEmpty())
-        return work;
-    context.reportError(ExitUsage, {Text::tr("the plan has no nodes"), work->planFile});
+    std::optional<DeploymentInput> input = loadSupportedPlan(context.planFile(), context);
+    if (!input || !input->plan.nodes.isEmpty())
+        return input;
+    context.reportError(ExitUsage, {Text::tr("the plan has no nodes"), input->planFile});
     return std::nullopt;
 }
 
@@ -125,12 +125,12 @@ ClusterDiagnosis watchCluster(ClusterMonitor &monitor, const Interruption &inter
     }
 }
 
-void printStatusFromLogFiles(const DeploymentInput &work, CommandContext &context)
+void printStatusFromLogFiles(const DeploymentInput &input, CommandContext &context)
 {
-    const Result<FilesByNode> files = parseLogsOption(context.optionValues(u"--logs"_s), work);
+    const Result<FilesByNode> files = parseLogsOption(context.optionValues(u"--logs"_s), input);
     if (!files)
         return context.reportError(ExitUsage, files.error());
-    const ClusterDiagnosis diagnosis = diagnoseLogFiles(work, *files, context);
+    const ClusterDiagnosis diagnosis = diagnoseLogFiles(input, *files, context);
     printStatus(diagnosis, context);
     if (context.exitCode == ExitDone && diagnosis.count(Severity::Error) > 0)
         context.exitCode = ExitIssuesFound;
@@ -163,17 +163,17 @@ void runStatus(CommandContext &context)
         return context.reportError(
             ExitUsage, {Text::tr("%1 cannot be used with %2")
                             .arg(mutuallyExclusiveOptions[0], mutuallyExclusiveOptions[1])});
-    const std::optional<DeploymentInput> work = loadNonEmptyPlan(context);
-    if (!work)
+    const std::optional<DeploymentInput> input = loadNonEmptyPlan(context);
+    if (!input)
         return;
     if (!context.optionValues(u"--logs"_s).isEmpty())
-        return printStatusFromLogFiles(*work, context);
-    Result<NodeAccess> options = readNodeAccess(work->plan, context);
+        return printStatusFromLogFiles(*input, context);
+    Result<NodeAccess> options = readNodeAccess(input->plan, context);
     if (!options)
         return context.reportError(ExitUsage, options.error());
     const Interruption interruption;
     options->isCancelled = [&interruption] { return interruption.isStopRequested(); };
-    ClusterMonitor monitor(*work, *options);
+    ClusterMonitor monitor(*input, *options);
     const bool isWatching = context.hasFlag(u"--watch"_s);
     const ClusterDiagnosis diagnosis =
         isWatching ? watchCluster(monitor, interruption, context) : monitor.refresh();

@@ -55,7 +55,7 @@ bool confirmDeployingTestStream(const QString &question, const CommandContext &c
 Result<TestEventResult> runTestEvent(ClusterMonitor &monitor, const CancelCheck &isCancelled,
                                      const CommandContext &context)
 {
-    const ClusterPlan &plan = monitor.work().plan;
+    const ClusterPlan &plan = monitor.input().plan;
     const Result<Secrets> secrets =
         readSecrets(context.text(u"--secrets"_s), {}, plan, context, {kAdminPasswordName});
     if (!secrets)

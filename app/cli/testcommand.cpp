@@ -184,12 +184,12 @@ void runProbe(CommandContext &context)
     const Result<std::chrono::milliseconds> timeout = parseTimeout(context.text(u"--timeout"_s));
     if (!timeout)
         return context.reportError(ExitUsage, timeout.error());
-    std::optional<DeploymentInput> work = loadSupportedPlan(context.planFile(), context);
-    if (!work || !loadSecrets(*work, requiredPasswordNames(work->plan, *probesToRun), context,
-                              {kAdminPasswordName}))
+    std::optional<DeploymentInput> input = loadSupportedPlan(context.planFile(), context);
+    if (!input || !loadSecrets(*input, requiredPasswordNames(input->plan, *probesToRun), context,
+                               {kAdminPasswordName}))
         return;
     const QList<ProbeTask> tasks =
-        probeTasks({work->plan, work->profile, work->secrets}, *probesToRun);
+        probeTasks({input->plan, input->profile, input->secrets}, *probesToRun);
     for (const QString &name : *probesToRun) {
         if (std::ranges::count(tasks, name, &ProbeTask::probe) == 0)
             context.printMessage(

@@ -69,27 +69,27 @@ void printEditedFiles(const QStringList &homes, const CommandContext &context)
             Text::tr("To restore the edited files anyway, use --force. A backup of them is kept."));
 }
 
-void undoInLocalFolders(DeploymentInput work, CommandContext &context)
+void undoInLocalFolders(DeploymentInput input, CommandContext &context)
 {
-    work.plan.nodes.removeIf(
+    input.plan.nodes.removeIf(
         [](const NodePlan &node) { return !QFileInfo(node.folderOnThisComputer()).isDir(); });
-    if (work.plan.nodes.isEmpty())
+    if (input.plan.nodes.isEmpty())
         return context.reportError(
-            ExitUsage, {Text::tr("has no installation folder on this computer"), work.planFile});
+            ExitUsage, {Text::tr("has no installation folder on this computer"), input.planFile});
     QStringList homes;
-    for (const NodePlan &node : std::as_const(work.plan.nodes))
+    for (const NodePlan &node : std::as_const(input.plan.nodes))
         homes.append(node.folderOnThisComputer());
     if (context.hasFlag(u"--list"_s))
         return printBackupList(homes, context);
     if (context.hasFlag(u"--remove-restored"_s)) {
-        const Result<QStringList> removedPaths = removeRestoredBackups(work);
+        const Result<QStringList> removedPaths = removeRestoredBackups(input);
         if (!removedPaths)
             return context.reportError(ExitFailure, removedPaths.error());
         for (const QString &path : *removedPaths)
             context.print(path);
         return;
     }
-    runDeployment(work,
+    runDeployment(input,
                   {.kind = DeploymentKind::Undo,
                    .isLocal = true,
                    .restoresEditedFiles = context.hasFlag(u"--force"_s)},
@@ -111,10 +111,10 @@ QJsonObject deploymentToJson(const PastDeployment &deployment)
 }
 
 /// Prints the deployments that are in effect, starting with the one that the next undo reverts.
-void printHistory(const DeploymentInput &work, CommandContext &context)
+void printHistory(const DeploymentInput &input, CommandContext &context)
 {
     const std::optional<DeploymentResult> result =
-        askNodes(work, {.kind = DeploymentKind::History}, context);
+        askNodes(input, {.kind = DeploymentKind::History}, context);
     if (!result)
         return;
     QList<PastDeployment> newestFirst = result->history;
@@ -139,14 +139,14 @@ void undoOverSsh(CommandContext &context)
 {
     if (rejectOptions({u"--force"_s, u"--remove-restored"_s}, u"SSH"_s, context))
         return;
-    const std::optional<DeploymentInput> work = loadValidPlan(context);
-    if (!work)
+    const std::optional<DeploymentInput> input = loadValidPlan(context);
+    if (!input)
         return;
-    if (const Result<> supported = checkSshDeploymentSupport(work->plan); !supported)
+    if (const Result<> supported = checkSshDeploymentSupport(input->plan); !supported)
         return context.reportError(ExitUsage, supported.error());
     if (context.hasFlag(u"--list"_s))
-        return printHistory(*work, context);
-    runDeployment(*work, {.kind = DeploymentKind::Undo}, context);
+        return printHistory(*input, context);
+    runDeployment(*input, {.kind = DeploymentKind::Undo}, context);
 }
 
 /// Reports an option that the chosen task would ignore. Returns true if it did.
@@ -173,13 +173,13 @@ void runUndo(CommandContext &context)
     if (rejectOptions(optionsThatNeedHosts(), isPlanFile ? u"--local"_s : u"FOLDER"_s, context))
         return;
     if (isPlanFile) {
-        if (const std::optional<DeploymentInput> work =
+        if (const std::optional<DeploymentInput> input =
                 loadSupportedPlan(context.planFile(), context))
-            undoInLocalFolders(*work, context);
-    } else if (const Result<DeploymentInput> work = inputForFolders(arguments)) {
-        undoInLocalFolders(*work, context);
+            undoInLocalFolders(*input, context);
+    } else if (const Result<DeploymentInput> input = inputForFolders(arguments)) {
+        undoInLocalFolders(*input, context);
     } else {
-        context.reportError(ExitUsage, work.error());
+        context.reportError(ExitUsage, input.error());
     }
 }
 

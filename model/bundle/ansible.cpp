@@ -75,31 +75,31 @@ Secrets passwordPlaceholders(const ClusterPlan &plan)
 
 class AnsibleExport {
 public:
-    AnsibleExport(const DeploymentInput &work, const QString &folder,
+    AnsibleExport(const DeploymentInput &input, const QString &folder,
                   ForeignExportPolicy foreignExportPolicy)
-        : m_profile(*work.profile),
-          m_plan(work.plan),
-          m_stagedOutput(folder, work, foreignExportPolicy),
+        : m_profile(*input.profile),
+          m_plan(input.plan),
+          m_stagedOutput(folder, input, foreignExportPolicy),
           m_bundles(m_profile, m_plan, BundlePasswords::Placeholders)
     {
         stagePlaybooksAndVariables();
     }
 
-    Result<> stageBundles(DeploymentInput work, const ProgressCallback &progress)
+    Result<> stageBundles(DeploymentInput input, const ProgressCallback &progress)
     {
         // An imported node already has the optional passwords in its files. Replace such a password
         // with a placeholder only if the user has entered a new one.
-        DeploymentInput inputForImportedNodes = work;
+        DeploymentInput inputForImportedNodes = input;
         inputForImportedNodes.secrets = passwordPlaceholders(m_plan);
         for (const QString &name : optionalSecretNames(m_plan)) {
-            if (!work.secrets.contains(name) && !work.isPreview)
+            if (!input.secrets.contains(name) && !input.isPreview)
                 inputForImportedNodes.secrets.remove(name);
         }
         inputForImportedNodes.newPasswordNames += inputForImportedNodes.secrets.keys();
-        work.secrets = passwordPlaceholders(m_plan);
-        ChangeCalculator newNodeChangeCalculator(work, {});
+        input.secrets = passwordPlaceholders(m_plan);
+        ChangeCalculator newNodeChangeCalculator(input, {});
         ChangeCalculator importedNodeChangeCalculator(inputForImportedNodes);
-        const QList<Baseline> baselines = bundleBaselines(work);
+        const QList<Baseline> baselines = bundleBaselines(input);
         for (qsizetype i = 0; i < m_inventoryHostNames.size() && m_stagedOutput.check(); ++i) {
             const NodePlan &node = m_plan.nodes[i];
             if (progress && !progress(int(i)))
@@ -216,21 +216,21 @@ Result<> checkSshDeploymentSupport(const ClusterPlan &plan)
         "password on each host; create bundles and follow the runbook, or turn Secure Vault off"));
 }
 
-Result<ExportResult> writeAnsible(const DeploymentInput &work, const QString &folder,
+Result<ExportResult> writeAnsible(const DeploymentInput &input, const QString &folder,
                                   const ProgressCallback &progress,
                                   ForeignExportPolicy foreignExportPolicy)
 {
-    if (const Result<> supported = checkSshDeploymentSupport(work.plan); !supported)
+    if (const Result<> supported = checkSshDeploymentSupport(input.plan); !supported)
         return tl::unexpected(supported.error());
     QStringList hosts;
-    for (const NodePlan &node : work.plan.nodes)
+    for (const NodePlan &node : input.plan.nodes)
         hosts.append(node.ip);
     // The playbooks start ssh without DAS Setup, so the check of SshTransport does not cover them.
-    if (const QList<InvalidSshValue> invalidValues = findInvalidSshValues(work.plan.ssh, hosts);
+    if (const QList<InvalidSshValue> invalidValues = findInvalidSshValues(input.plan.ssh, hosts);
         !invalidValues.isEmpty())
         return fail(invalidValues.first().message + u". "_s + invalidValues.first().remedy);
-    AnsibleExport ansibleExport(work, folder, foreignExportPolicy);
-    return ansibleExport.stageBundles(work, progress).and_then([&] {
+    AnsibleExport ansibleExport(input, folder, foreignExportPolicy);
+    return ansibleExport.stageBundles(input, progress).and_then([&] {
         return ansibleExport.place();
     });
 }

@@ -23,7 +23,7 @@ Result<> checkSshDeploymentSupport(const ClusterPlan &plan);
 /// cannot be computed, if `folder` cannot be written, or if `progress` cancels the export. By
 /// default, it also fails if `folder` contains the export of another plan.
 Result<ExportResult>
-writeAnsible(const DeploymentInput &work, const QString &folder,
+writeAnsible(const DeploymentInput &input, const QString &folder,
              const ProgressCallback &progress = {},
              ForeignExportPolicy foreignExportPolicy = ForeignExportPolicy::Refuse);
 

@@ -64,9 +64,9 @@ Result<> checkFreeDiskSpace(const StagedFolder &stage, const ProductPackZip &pac
 /// same for all nodes, are compressed only once.
 class BundleWriter {
 public:
-    BundleWriter(const DeploymentInput &work, const std::optional<ProductPackZip> &pack)
+    BundleWriter(const DeploymentInput &input, const std::optional<ProductPackZip> &pack)
         : m_pack(pack),
-          m_bundles(*work.profile, work.plan)
+          m_bundles(*input.profile, input.plan)
     {
     }
 
@@ -122,28 +122,28 @@ QStringList collectNodeNotes(const QList<NodeChanges> &changes)
     return notes;
 }
 
-Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &folder,
+Result<ExportResult> writeBundles(const DeploymentInput &input, const QString &folder,
                                   const ProgressCallback &progress, BundleKind kind,
                                   ForeignExportPolicy foreignExportPolicy)
 {
     std::optional<ProductPackZip> pack;
     if (kind == BundleKind::WholePack) {
-        for (const NodePlan &node : work.plan.nodes) {
+        for (const NodePlan &node : input.plan.nodes) {
             if (!node.snapshot.isEmpty())
                 return fail(Text::tr("%1 is installed already; create bundles without the whole "
                                      "product")
                                 .arg(node.id));
         }
-        const Result<ProductPackZip> opened = openProductPackZip(work.source);
+        const Result<ProductPackZip> opened = openProductPackZip(input.source);
         if (!opened)
             return tl::unexpected(opened.error());
         pack = *opened;
     }
-    StagedFolder stage(folder, work, foreignExportPolicy);
+    StagedFolder stage(folder, input, foreignExportPolicy);
     if (const Result<> ready = stage.check(); !ready)
         return tl::unexpected(ready.error());
-    const QList<NodePlan> &nodes = work.plan.nodes;
-    const Result<QStringList> paths = temporaryBundlePaths(stage, work.plan);
+    const QList<NodePlan> &nodes = input.plan.nodes;
+    const Result<QStringList> paths = temporaryBundlePaths(stage, input.plan);
     if (!paths)
         return tl::unexpected(paths.error());
     if (const Result<> spaceCheck =
@@ -161,14 +161,14 @@ Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &fo
                 *pack, [&isIntegrityCheckCancelled] { return isIntegrityCheckCancelled.load(); });
         });
     WrittenBundlesSummary bundlesSummary;
-    BundleWriter writer(work, pack);
+    BundleWriter writer(input, pack);
     const auto writeBundle = [&](int index, const NodeChanges &changes,
                                  const CancelCheck &isCancelled) {
         bundlesSummary.add(changes);
         return writer.write(nodes[index], changes, paths->at(index), isCancelled);
     };
-    ChangeCalculator calculator(work);
-    const Result<> written = forEachNode(calculator, bundleBaselines(work), writeBundle, progress);
+    ChangeCalculator calculator(input);
+    const Result<> written = forEachNode(calculator, bundleBaselines(input), writeBundle, progress);
     isIntegrityCheckCancelled = !written;
     const Result<> packIntegrityResult =
         packIntegrityFuture.valid() ? packIntegrityFuture.get() : Result<>();
@@ -181,7 +181,7 @@ Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &fo
         !unchanged)
         return tl::unexpected(unchanged.error());
     for (const BundleFile &file :
-         clusterWideFiles(*work.profile, work.plan, bundlesSummary.changes))
+         clusterWideFiles(*input.profile, input.plan, bundlesSummary.changes))
         stage.add(kClusterFolderName + u'/' + file.path, file.bytes, kPublicFileMode);
     stage.markFilesAsOutdated({}, u"*.zip"_s); // Any other zip is the bundle of a removed node.
     stage.markFilesAsOutdated(kClusterFolderName + u'/', kCreationSqlFilePattern);

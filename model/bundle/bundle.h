@@ -85,7 +85,7 @@ enum class BundleKind : quint8 { ChangedFiles, WholePack };
 /// BundleKind::WholePack also fails if the product pack is not an intact zip, if the disk is too
 /// full, or if a node was imported from an existing installation.
 Result<ExportResult>
-writeBundles(const DeploymentInput &work, const QString &folder,
+writeBundles(const DeploymentInput &input, const QString &folder,
              const ProgressCallback &progress = {}, BundleKind kind = BundleKind::ChangedFiles,
              ForeignExportPolicy foreignExportPolicy = ForeignExportPolicy::Refuse);
 

@@ -39,16 +39,16 @@ QByteArray checksumLineForFile(const QString &name, const QByteArray &bytes)
     return sha256HexDigest(bytes).toLatin1() + checksumLineSuffix(name);
 }
 
-QJsonObject planIdentity(const DeploymentInput &work)
+QJsonObject planIdentity(const DeploymentInput &input)
 {
     QJsonArray addresses;
-    for (const NodePlan &node : work.plan.nodes)
+    for (const NodePlan &node : input.plan.nodes)
         addresses.append(node.ip);
-    QJsonObject owner{{u"domain"_s, work.plan.cluster.domain}, {u"nodes"_s, addresses}};
-    if (work.planFile.isEmpty())
-        owner.insert(u"draft"_s, work.unsavedPlanId);
+    QJsonObject owner{{u"domain"_s, input.plan.cluster.domain}, {u"nodes"_s, addresses}};
+    if (input.planFile.isEmpty())
+        owner.insert(u"draft"_s, input.unsavedPlanId);
     else
-        owner.insert(u"file"_s, QFileInfo(work.planFile).absoluteFilePath());
+        owner.insert(u"file"_s, QFileInfo(input.planFile).absoluteFilePath());
     return owner;
 }
 
@@ -174,12 +174,12 @@ void removeAbandonedStagingFolders(const QString &target)
 
 } // namespace
 
-bool containsForeignFiles(const QString &folder, const DeploymentInput &work,
+bool containsForeignFiles(const QString &folder, const DeploymentInput &input,
                           const QStringList &names)
 {
     if (const QJsonObject recorded = recordedPlanIdentity(readExportFileList(folder));
         !recorded.isEmpty())
-        return !isSamePlan(planIdentity(work), recorded);
+        return !isSamePlan(planIdentity(input), recorded);
     return std::ranges::any_of(
         names, [&folder](const QString &name) { return QFileInfo::exists(folder + u'/' + name); });
 }
@@ -199,7 +199,7 @@ FolderCreationGuard::~FolderCreationGuard()
         QDir().rmdir(folder);
 }
 
-StagedFolder::StagedFolder(const QString &target, const DeploymentInput &work,
+StagedFolder::StagedFolder(const QString &target, const DeploymentInput &input,
                            ForeignExportPolicy foreignExportPolicy)
     : m_targetFolder(QDir::cleanPath(QFileInfo(target).absoluteFilePath())),
       m_targetFolderGuard(m_targetFolder),
@@ -213,7 +213,7 @@ StagedFolder::StagedFolder(const QString &target, const DeploymentInput &work,
                            .arg(m_targetFolderGuard.exists() ? m_stagingFolder.errorString()
                                                              : Text::tr("it cannot be created")),
                        m_targetFolder);
-    const QJsonObject owner = planIdentity(work);
+    const QJsonObject owner = planIdentity(input);
     m_fileListLinesWithoutHash =
         kPlanIdentityLinePrefix + QJsonDocument(owner).toJson(QJsonDocument::Compact) + '\n';
     const QJsonObject previousPlanIdentity =

@@ -29,7 +29,7 @@ enum class ForeignExportPolicy : quint8 {
 /// If `folder` records which plan was last exported there, the result is true if that was another
 /// plan. Without such a record, the result is true if any of `names` exists in `folder`. `names`
 /// are the files and folders that the export will write.
-bool containsForeignFiles(const QString &folder, const DeploymentInput &work,
+bool containsForeignFiles(const QString &folder, const DeploymentInput &input,
                           const QStringList &names);
 
 /// Creates a folder and its missing parents. The destructor removes them unless keep() was called.
@@ -54,7 +54,7 @@ private:
 class StagedFolder {
 public:
     /// Creates `target` if it does not exist. Call check() to find out whether that succeeded.
-    StagedFolder(const QString &target, const DeploymentInput &work,
+    StagedFolder(const QString &target, const DeploymentInput &input,
                  ForeignExportPolicy foreignExportPolicy = ForeignExportPolicy::Refuse);
 
     /// Returns the first error that occurred while preparing the folder or in add().

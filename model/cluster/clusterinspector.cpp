@@ -98,16 +98,16 @@ SshAccess sshAccessFromPlan(const ClusterPlan &plan)
             .owner = plan.ssh.owner};
 }
 
-ClusterInspector::ClusterInspector(const DeploymentInput &work, NodeAccess access)
-    : m_work(work),
+ClusterInspector::ClusterInspector(const DeploymentInput &input, NodeAccess access)
+    : m_input(input),
       m_access(std::move(access)),
       m_transport(createTransport(m_access)),
-      m_scripts(*work.profile, work.plan),
-      m_serviceObserver(work.plan, m_access.isCancelled)
+      m_scripts(*input.profile, input.plan),
+      m_serviceObserver(input.plan, m_access.isCancelled)
 {
-    for (const NodePlan &node : work.plan.nodes)
+    for (const NodePlan &node : input.plan.nodes)
         m_nodes.insert(node.id, node);
-    for (const NodeChanges &changes : predictStartScriptChanges(*work.profile, work.plan))
+    for (const NodeChanges &changes : predictStartScriptChanges(*input.profile, input.plan))
         m_predictedStartScriptChangesByNode.insert(changes.nodeId, changes);
 }
 
@@ -156,11 +156,11 @@ QList<ServiceState> ClusterInspector::observeServices(const ClusterState &state)
 {
     QList<ObservingNode> nodes;
     for (const NodeState &reached : state.nodes) {
-        if (!reached.wasInspected() || m_work.plan.node(reached.node) == nullptr)
+        if (!reached.wasInspected() || m_input.plan.node(reached.node) == nullptr)
             continue;
         const QStringList bash = m_transport->bashCommandLine(node(reached.node).ip);
         // A folder on this computer without a server may be meant for another host.
-        if (m_access.isLocal ? reached.isRunning() || areAllNodeAddressesLocal(m_work.plan)
+        if (m_access.isLocal ? reached.isRunning() || areAllNodeAddressesLocal(m_input.plan)
                              : !bash.isEmpty())
             nodes.append({reached.node, bash, hasLoggedFailedConnection(reached)});
     }
@@ -205,7 +205,7 @@ NodeState ClusterInspector::waitUntilJoined(const QString &observerNode, const Q
 QList<NodeOutput> ClusterInspector::takeSnapshots(const QStringList &nodes, const QByteArray &salt,
                                                   bool includeSecrets)
 {
-    const QByteArray text = "digest_salt=" + salt + '\n' + snapshotScript({*m_work.profile});
+    const QByteArray text = "digest_salt=" + salt + '\n' + snapshotScript({*m_input.profile});
     QList<HostCommand> commands;
     for (const QString &name : nodes) {
         QStringList arguments{m_currentFolderByNode.value(name, installationFolder(name))};
@@ -223,7 +223,7 @@ QMap<QString, QByteArray> ClusterInspector::readMaskedFiles(const QString &node,
         return {};
     const QByteArray text =
         "wants_comparison=yes compared_paths=" + shellQuoted(paths.join(u'\n')).toUtf8() + '\n' +
-        snapshotScript({*m_work.profile});
+        snapshotScript({*m_input.profile});
     const QString folder = m_currentFolderByNode.value(node, installationFolder(node));
     const NodeOutput result = runScripts({hostCommand(node, text, {folder})}).first();
     const QList<Snapshot> snapshots =
@@ -265,7 +265,7 @@ QStringList ClusterInspector::commonArguments(const QString &name) const
         arguments.append(u"--files-only"_s);
     if (m_access.closesEventPorts)
         arguments.append(u"--close-event-ports"_s);
-    const SshPlan &ssh = m_work.plan.ssh;
+    const SshPlan &ssh = m_input.plan.ssh;
     if (m_access.scope == HostScope::Host && ssh.managesHostsFile)
         arguments += {u"--hosts-file"_s, u"/etc/hosts"_s};
     if (m_access.scope == HostScope::Host && ssh.installsService)
@@ -302,7 +302,7 @@ HostCommand ClusterInspector::hostCommand(const QString &name, const QByteArray 
             .privilege = m_access.access.owner.isEmpty() ? HostCommand::Privilege::SshUser
                                                          : HostCommand::Privilege::Root,
             .timeout =
-                std::chrono::seconds(m_work.plan.ssh.timeoutSeconds) * kCommandTimeoutMultiplier +
+                std::chrono::seconds(m_input.plan.ssh.timeoutSeconds) * kCommandTimeoutMultiplier +
                 kExtraTimeForConnecting};
 }
 
@@ -323,7 +323,7 @@ NodeState ClusterInspector::parseStatusOutput(const QString &name, const NodeOut
     const NodePlan nodePlan = node(name);
     const QList<KeyValueLine> lines = parseKeyValueOutput(result.output);
     NodeState state =
-        readNodeState(name, lines, {m_work.plan.cluster.domain, nodePlan.ip, nodePlan.home});
+        readNodeState(name, lines, {m_input.plan.cluster.domain, nodePlan.ip, nodePlan.home});
     if (!state.failure) {
         m_currentFolderByNode[name] =
             state.currentHome.isEmpty() ? installationFolder(name) : state.currentHome;

@@ -57,10 +57,10 @@ struct NodeCommandLine {
 };
 
 /// Runs node.sh on the nodes, either over SSH or on this computer, and reads their state from its
-/// output. `work` must outlive the object.
+/// output. `input` must outlive the object.
 class ClusterInspector {
 public:
-    ClusterInspector(const DeploymentInput &work, NodeAccess access);
+    ClusterInspector(const DeploymentInput &input, NodeAccess access);
 
     /// Registers a node that is no longer in the plan, under the name KnownNode::displayName().
     void addFormerNode(const KnownNode &node);
@@ -121,7 +121,7 @@ private:
     QList<NodeState> queryNodeStates(const QStringList &nodes, const QStringList &options);
     NodeState parseStatusOutput(const QString &name, const NodeOutput &result);
 
-    const DeploymentInput &m_work;
+    const DeploymentInput &m_input;
     NodeAccess m_access;
     std::unique_ptr<Transport> m_transport;
     std::map<QString, LastingShell> m_shellByHost;

@@ -24,9 +24,9 @@ bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access)
            folders.size() == plan.nodes.size();
 }
 
-ClusterMonitor::ClusterMonitor(DeploymentInput work, NodeAccess options)
-    : m_work(std::move(work)),
-      m_inspector(m_work, std::move(options))
+ClusterMonitor::ClusterMonitor(DeploymentInput input, NodeAccess options)
+    : m_input(std::move(input)),
+      m_inspector(m_input, std::move(options))
 {
 }
 
@@ -85,7 +85,7 @@ QList<ClusterPlan> ClusterMonitor::storedPlans()
 /// calls it while it holds the locks itself.
 ClusterDiagnosis ClusterMonitor::diagnoseState() const
 {
-    ClusterDiagnosis diagnosis = diagnose(*m_work.profile, m_work.plan, m_state);
+    ClusterDiagnosis diagnosis = diagnose(*m_input.profile, m_input.plan, m_state);
     for (NodeDiagnosis &node : diagnosis.nodes) {
         const std::optional<DeploymentLock> &lock = m_state.find(node.node)->lock;
         for (ClusterIssue &issue : node.issues) {
@@ -103,7 +103,7 @@ void ClusterMonitor::observeNodes()
 {
     constexpr std::chrono::seconds kInterval{60};
     QStringList nodes;
-    for (const NodePlan &node : std::as_const(m_work.plan.nodes))
+    for (const NodePlan &node : std::as_const(m_input.plan.nodes))
         nodes.append(node.id);
     m_state.nodes = m_inspector.observe(nodes);
     m_nextNodeObservation.setRemainingTime(kInterval);

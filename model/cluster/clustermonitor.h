@@ -18,7 +18,7 @@ bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access);
 /// reads only the new part of each log. Use a monitor from one thread only; its functions block.
 class ClusterMonitor {
 public:
-    ClusterMonitor(DeploymentInput work, NodeAccess options);
+    ClusterMonitor(DeploymentInput input, NodeAccess options);
     Q_DISABLE_COPY_MOVE(ClusterMonitor)
     ~ClusterMonitor() = default;
 
@@ -34,7 +34,7 @@ public:
     /// A node is asked only if its backups have changed since the last call.
     QList<ClusterPlan> storedPlans();
 
-    const DeploymentInput &work() const { return m_work; }
+    const DeploymentInput &input() const { return m_input; }
     /// Returns the state that the last refresh has observed.
     const ClusterState &state() const { return m_state; }
     /// Returns the object that runs the helper script node.sh on the nodes. Use it to run further
@@ -46,7 +46,7 @@ private:
     void observeNodes();
     void observeServices();
 
-    DeploymentInput m_work;
+    DeploymentInput m_input;
     ClusterInspector m_inspector;
     ClusterState m_state;
     QMap<QString, NodeHistory> m_historiesWithPlans; ///< The key is the ID of the node.

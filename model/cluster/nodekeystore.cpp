@@ -53,12 +53,12 @@ QString unescapedXmlText(const QString &text)
 
 } // namespace
 
-Result<NodeKeystore> readKeystoreFromNodes(const DeploymentInput &work, const NodeAccess &access)
+Result<NodeKeystore> readKeystoreFromNodes(const DeploymentInput &input, const NodeAccess &access)
 {
     QStringList ids;
-    for (const NodePlan &node : work.plan.nodes)
+    for (const NodePlan &node : input.plan.nodes)
         ids.append(node.id);
-    ClusterInspector inspector(work, access);
+    ClusterInspector inspector(input, access);
     return findNodeWithKey(inspector.observe(ids))
         .and_then([&inspector](const QString &node) -> Result<NodeKeystore> {
             const NodeOutput result = inspector.run({{node, {u"keystore"_s}}}).first();

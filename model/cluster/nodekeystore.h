@@ -15,6 +15,6 @@ struct NodeKeystore {
 /// Reads the keystore and its password from one node, for `das-setup keys --from-nodes`. Nodes that
 /// cannot be reached or have no key of their own are skipped. Fails if no node remains, or if the
 /// nodes have different keys.
-Result<NodeKeystore> readKeystoreFromNodes(const DeploymentInput &work, const NodeAccess &access);
+Result<NodeKeystore> readKeystoreFromNodes(const DeploymentInput &input, const NodeAccess &access);
 
 } // namespace das

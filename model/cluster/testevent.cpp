@@ -19,7 +19,7 @@ class TestEventRun {
 public:
     TestEventRun(ClusterMonitor &monitor, const TestEventOptions &options)
         : m_monitor(monitor),
-          m_plan(monitor.work().plan),
+          m_plan(monitor.input().plan),
           m_options(options),
           m_credentials{u"admin"_s,
                         options.password.isEmpty() ? kDefaultAdminPassword : options.password},
@@ -143,7 +143,7 @@ void TestEventRun::readAdministratorName(const QString &node)
     const Result<QList<Snapshot>> snapshots = readSnapshots(output.output, node);
     if (!snapshots || snapshots->isEmpty())
         return;
-    PackFiles files(snapshots->first(), *m_monitor.work().profile);
+    PackFiles files(snapshots->first(), *m_monitor.input().profile);
     if (const QString name = files.value(u"admin.name"_s).text.trimmed(); !name.isEmpty())
         m_credentials.user = name;
 }
@@ -309,7 +309,7 @@ EventClient TestEventRun::clientFor(const QString &node) const
         {.address = entry == m_plan.hosts.end() ? planned.ip : entry->address,
          .certificate = m_monitor.state().find(node)->certificate.value_or(ServerCertificate()).der,
          .names = {planned.ip, planned.hostName, planned.managementHostName}},
-        effectivePorts(*m_monitor.work().profile, m_plan, planned),
+        effectivePorts(*m_monitor.input().profile, m_plan, planned),
         m_credentials,
         [this] { return m_recorder.isCancelled(); }};
 }

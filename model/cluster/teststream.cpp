@@ -25,7 +25,7 @@ TestStream::TestStream(ClusterMonitor &monitor, QStringList receivers,
       m_receivers(std::move(receivers)),
       m_nodesToDeployTo(m_receivers)
 {
-    const ClusterPlan &plan = monitor.work().plan;
+    const ClusterPlan &plan = monitor.input().plan;
     const DeploymentSyncPlan &deploymentSyncPlan = plan.deploymentSync;
     if (deploymentSyncPlan.kind == DeploymentSyncKind::Svn &&
         plan.node(deploymentSyncPlan.autoCommitNodeId) != nullptr)
@@ -35,7 +35,7 @@ TestStream::TestStream(ClusterMonitor &monitor, QStringList receivers,
 bool TestStream::checkAndConfirmDeployment()
 {
     m_recorder.restartStepTimer();
-    for (const NodePlan &receiver : m_monitor.work().plan.nodesWith(Role::Receiver)) {
+    for (const NodePlan &receiver : m_monitor.input().plan.nodesWith(Role::Receiver)) {
         const NodeState *state = m_monitor.state().find(receiver.id);
         if (state == nullptr || state->failure) {
             m_recorder.end({TestEventStepKind::DeployStream, receiver.id},

@@ -115,7 +115,7 @@ QStringList nodesOfBatch(const StepBatch &batch)
 /// another deployment has locked or changed `node` since the user reviewed the changes.
 QStringList lockArguments(DeploymentRun &run, const QString &node)
 {
-    if (run.work.plan.node(node) == nullptr)
+    if (run.input.plan.node(node) == nullptr)
         return {};
     const NodeState &stateWhenScheduled = *run.clusterStateWhenScheduled.find(node);
     QStringList arguments{u"--run"_s, run.identity.id(), u"--seen-backup"_s,
@@ -194,7 +194,7 @@ QList<NodeOutput> runCommands(DeploymentRun &run, const QList<NodeCommandLine> &
 /// empty string if `node` is not part of such a pair, or if its partner is not running.
 QString findPartnerReceiver(const DeploymentRun &run, const QString &node)
 {
-    const ClusterPlan &plan = run.work.plan;
+    const ClusterPlan &plan = run.input.plan;
     if (!isHaWorker(plan, *plan.node(node)))
         return {};
     for (const NodePlan &other : plan.nodesWith(Role::Receiver)) {
@@ -406,7 +406,7 @@ bool areFailoverNodesRunning(DeploymentRun &run, const NodeStep &step)
 /// cluster. A node that was already running is preferred.
 QString chooseNodeToObserveJoins(const DeploymentRun &run, const QStringList &started)
 {
-    for (const NodeProgress &node : initialProgress(run.work.plan)) {
+    for (const NodeProgress &node : initialProgress(run.input.plan)) {
         const NodeState *state = run.state.find(node.node);
         if (state != nullptr && state->isRunning() && !started.contains(node.node))
             return node.node;
@@ -541,10 +541,10 @@ QString findIndexerMissingFromCluster(DeploymentRun &run, const QStringList &obs
     QStringList nodes = run.nodeIds();
     nodes.removeIf([&](const QString &node) {
         return !observerNodes.contains(node) &&
-               !run.work.plan.node(node)->roles.testFlag(Role::Indexer);
+               !run.input.plan.node(node)->roles.testFlag(Role::Indexer);
     });
     const ClusterState state{run.inspector.observe(nodes)};
-    for (const NodeDiagnosis &node : diagnose(*run.work.profile, run.work.plan, state).nodes) {
+    for (const NodeDiagnosis &node : diagnose(*run.input.profile, run.input.plan, state).nodes) {
         if (node.hasIssue(kDroppedIndexerIssueId))
             return node.node;
     }
@@ -558,7 +558,7 @@ QStringList deploymentHistoryArguments(const DeploymentRun &run)
         arguments += {u"--record"_s, u"removed="_s + node.toHistoryRecord()};
     QStringList indexIdRecords;
     for (const NodeState &state : run.state.nodes) {
-        if (!state.indexId.isEmpty() && run.work.plan.node(state.node) != nullptr)
+        if (!state.indexId.isEmpty() && run.input.plan.node(state.node) != nullptr)
             indexIdRecords.append(u"index=%1\t%2"_s.arg(state.node, state.indexId));
     }
     for (const QString &record : std::as_const(indexIdRecords))

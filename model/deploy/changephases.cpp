@@ -38,7 +38,7 @@ Result<> checkRunningNodesFormOneCluster(DeploymentRun &run)
         const NodeState &state = *run.state.find(node);
         return !state.isRunning() || !state.logContainsServerStart;
     });
-    const QSet<QString> members = nodesInClusterWith(running.value(0), run.work.plan, run.state);
+    const QSet<QString> members = nodesInClusterWith(running.value(0), run.input.plan, run.state);
     for (const QString &node : std::as_const(running)) {
         if (!members.contains(node))
             run.fail(node, notInClusterFailure(running.first()));
@@ -58,7 +58,7 @@ Result<> createDatabases(DeploymentRun &run)
     const auto prepare =
         run.createsDatabases ? createDatabasesForDeployment : testDatabasePasswords;
     const Result<QString> summary =
-        prepare(run.work, [&run] { return run.stopRequest() != StopRequest::None; });
+        prepare(run.input, [&run] { return run.stopRequest() != StopRequest::None; });
     if (!summary)
         run.fail(node, {summary.error().text()});
     else if (run.createsDatabases)
@@ -74,7 +74,7 @@ Result<> changeNodes(DeploymentRun &run)
         return node.needsProductUnpacked && run.comparison.pending.contains(node.node);
     };
     if (std::ranges::any_of(run.state.nodes, needsPack)) {
-        const Result<InputStream> pack = packAsTarArchive(run.work.source);
+        const Result<InputStream> pack = packAsTarArchive(run.input.source);
         if (!pack)
             return tl::unexpected(pack.error());
         run.pack = *pack;
@@ -92,7 +92,7 @@ Result<> diagnoseCluster(DeploymentRun &run)
             run.inspect(run.nodeIds());
         if (!run.request.skipsHostChecks)
             run.state.services = run.inspector.observeServices(run.state);
-        run.result.diagnosis = diagnose(*run.work.profile, run.work.plan, run.state);
+        run.result.diagnosis = diagnose(*run.input.profile, run.input.plan, run.state);
     };
     inspectAndDiagnose();
     const auto hasIndexerLeftCluster = [](const NodeDiagnosis &node) {
@@ -115,7 +115,7 @@ Result<> checkClusterAfterDeployment(DeploymentRun &run)
         }
     }
     const QString first = run.nodeIds().value(0);
-    const QSet<QString> members = nodesInClusterWith(first, run.work.plan, run.state);
+    const QSet<QString> members = nodesInClusterWith(first, run.input.plan, run.state);
     for (const QString &node : run.nodeIds()) {
         const NodeState &state = *run.state.find(node);
         NodeProgress &progress = run.progressForNode(node);
@@ -196,7 +196,7 @@ Result<> diagnoseRestoredServers(DeploymentRun &run)
         return !issue.id.startsWith("start."_L1) && !issue.id.startsWith("node."_L1) &&
                std::ranges::find(knownErrors(), issue.id, &KnownError::id) == knownErrors().end();
     };
-    const ClusterDiagnosis diagnosis = diagnose(*run.work.profile, run.work.plan, run.state);
+    const ClusterDiagnosis diagnosis = diagnose(*run.input.profile, run.input.plan, run.state);
     QList<ClusterIssue> issues;
     for (const ClusterIssue &cause : diagnosis.causes())
         issues += mayDependOnPlan(cause) ? cause.consequences : QList{cause};

@@ -59,8 +59,8 @@ bool hasFilesOfPack(const NodeState &node, const PackSource &pack)
 /// need not send them.
 Result<> readBaselinesFromNodes(DeploymentRun &run)
 {
-    const ClusterPlan &plan = run.work.plan;
-    const Result<std::unique_ptr<PackSource>> pack = openPack(run.work.source);
+    const ClusterPlan &plan = run.input.plan;
+    const Result<std::unique_ptr<PackSource>> pack = openPack(run.input.source);
     QStringList nodesToRead;
     for (const QString &id : run.nodeIds()) {
         const NodePlan &node = *plan.node(id);
@@ -68,14 +68,14 @@ Result<> readBaselinesFromNodes(DeploymentRun &run)
         if (run.skippedNodes.contains(node.templateNodeId) && !state.history.isDeployed())
             return fail(Text::tr("%1 cannot be skipped: a new node takes its settings")
                             .arg(node.templateNodeId));
-        if (!state.isInstalled && !QFileInfo::exists(run.work.source))
-            return fail(describeMissingPack(run.work, id));
+        if (!state.isInstalled && !QFileInfo::exists(run.input.source))
+            return fail(describeMissingPack(run.input, id));
         const bool isPeer = std::ranges::count(plan.nodes, id, &NodePlan::templateNodeId) > 0;
         const bool differsFromPack = state.isInstalled && pack && !hasFilesOfPack(state, **pack);
         if (differsFromPack || (state.isInstalled && (!pack || isPeer || node.wasImported())))
             nodesToRead.append(id);
         run.baselines.append(
-            {.node = node, .path = run.work.source, .differsFromPack = differsFromPack});
+            {.node = node, .path = run.input.source, .differsFromPack = differsFromPack});
     }
     return readFilesOfNodes(run, nodesToRead);
 }
@@ -86,7 +86,7 @@ Result<> compareNodes(DeploymentRun &run, const QStringList &nodes, Comparison &
     QList<Baseline> baselines = run.baselines;
     baselines.removeIf(
         [&nodes](const Baseline &baseline) { return !nodes.contains(baseline.node.id); });
-    return compareWithPlan(run.work, baselines, run.baselines, run.state)
+    return compareWithPlan(run.input, baselines, run.baselines, run.state)
         .map([&comparison](const Comparison &result) { comparison = result; });
 }
 
@@ -98,9 +98,9 @@ Result<> checkNoConfigurationIsLost(DeploymentRun &run)
         const bool isOriginal =
             baseline.kind == BaselineKind::Pack ||
             (baseline.sentFiles &&
-             PackFiles(*baseline.sentFiles, *run.work.profile).editedFiles().isEmpty());
+             PackFiles(*baseline.sentFiles, *run.input.profile).editedFiles().isEmpty());
         if (isOriginal && run.comparison.pending[id].changes.peerId.isEmpty() &&
-            hasEditedSettings(baseline.node.snapshot, *run.work.profile))
+            hasEditedSettings(baseline.node.snapshot, *run.input.profile))
             return fail(Text::tr("%1 has lost its configuration; choose the node whose settings it "
                                  "takes (\"like\")")
                             .arg(id));
@@ -115,7 +115,7 @@ Result<> requestPasswords(DeploymentRun &run, const PasswordRequest &request)
         return {};
     if (run.callbacks.requestPasswords)
         return run.callbacks.requestPasswords(request).map(
-            [&](const Secrets &secrets) { addRequestedPasswords(run.work, request, secrets); });
+            [&](const Secrets &secrets) { addRequestedPasswords(run.input, request, secrets); });
     if (request.requiredNames.isEmpty())
         return {};
     return fail(Text::tr("%1 is missing; use --secrets FILE").arg(request.requiredNames.first()));
@@ -128,11 +128,11 @@ Result<> requestAdminPasswordLast(DeploymentRun &run, PasswordRequest request)
 {
     const bool isMissing = request.requiredNames.removeOne(kAdminPasswordName);
     const bool isFirstUse = request.mayGenerateAdminPassword &&
-                            run.work.plan.security.hasCustomAdminPassword &&
-                            !run.work.newPasswordNames.contains(kAdminPasswordName);
+                            run.input.plan.security.hasCustomAdminPassword &&
+                            !run.input.newPasswordNames.contains(kAdminPasswordName);
     return requestPasswords(run, request).and_then([&]() -> Result<> {
         const bool hasNoEffect =
-            isFirstUse && !run.isFilesOnly() && hasOtherAdminPasswordInDatabase(run.work);
+            isFirstUse && !run.isFilesOnly() && hasOtherAdminPasswordInDatabase(run.input);
         if (isMissing)
             return requestPasswords(run, {.requiredNames = {kAdminPasswordName},
                                           .mayGenerateAdminPassword = isFirstUse && !hasNoEffect});
@@ -158,15 +158,15 @@ Result<> completeChanges(DeploymentRun &run)
         return isNeeded && run.canContinue() ? compareNodes(run, run.nodeIds(), run.comparison)
                                              : Result<>();
     };
-    const Secrets secretsAtHand = run.work.secrets;
+    const Secrets secretsAtHand = run.input.secrets;
     return readFilesOfNodes(run, peers, true)
         .and_then([&] { return compareAgainIf(!peers.isEmpty()); })
         .and_then([&run] {
-            return run.canContinue()
-                       ? requestAdminPasswordLast(run, passwordRequestFor(run.work, run.comparison))
-                       : Result<>();
+            return run.canContinue() ? requestAdminPasswordLast(
+                                           run, passwordRequestFor(run.input, run.comparison))
+                                     : Result<>();
         })
-        .and_then([&] { return compareAgainIf(run.work.secrets != secretsAtHand); })
+        .and_then([&] { return compareAgainIf(run.input.secrets != secretsAtHand); })
         .and_then([&run]() -> Result<> {
             for (const QString &node : run.canContinue() ? run.nodeIds() : QStringList()) {
                 if (const QString reason = run.comparison.pending[node].changes.refusalReason;
@@ -189,16 +189,16 @@ Result<> decideOnDatabases(DeploymentRun &run)
         return !run.state.find(node)->isRunning();
     };
     const bool canPrepareStart =
-        std::ranges::any_of(run.nodeIds(), isStopped) && !mayBeImported(run.work.plan) &&
-        QFileInfo::exists(run.work.source) && run.work.secrets.contains(kDatabasePasswordName) &&
+        std::ranges::any_of(run.nodeIds(), isStopped) && !mayBeImported(run.input.plan) &&
+        QFileInfo::exists(run.input.source) && run.input.secrets.contains(kDatabasePasswordName) &&
         !passwords.differingNames.contains(kDatabasePasswordName);
     run.createsDatabases =
         run.request.createsDatabases &&
         (canPrepareStart || passwords.writtenNames.contains(kDatabasePasswordName) ||
          std::ranges::any_of(run.comparison.pending, usesNewDatabase));
-    PasswordRequest request{.requiredNames = databasePasswordNames(run.work.plan)};
+    PasswordRequest request{.requiredNames = databasePasswordNames(run.input.plan)};
     request.requiredNames.removeIf(
-        [&run](const QString &name) { return run.work.secrets.contains(name); });
+        [&run](const QString &name) { return run.input.secrets.contains(name); });
     return run.createsDatabases ? requestPasswords(run, request) : Result<>();
 }
 
@@ -208,7 +208,7 @@ bool hasStoredPlan(const DeploymentRun &run, const QString &node)
     const NodeHistory &history = run.state.find(node)->history;
     const std::optional<ClusterPlan> plan = history.storedPlan();
     return plan && history.clusterId() == run.clusterId &&
-           changedSettings(*plan, run.work.plan).isEmpty();
+           changedSettings(*plan, run.input.plan).isEmpty();
 }
 
 } // namespace
@@ -216,24 +216,24 @@ bool hasStoredPlan(const DeploymentRun &run, const QString &node)
 Result<> compareFiles(DeploymentRun &run)
 {
     if (run.isFilesOnly())
-        run.baselines = folderBaselines(run.work);
+        run.baselines = folderBaselines(run.input);
     else if (Result<> read = readBaselinesFromNodes(run); !read || !run.canContinue())
         return read;
     markOtherClusters(run.baselines, run.state);
     return compareNodes(run, run.nodeIds(), run.comparison)
         .and_then(
             [&run] { return run.isFilesOnly() ? Result<>() : checkNoConfigurationIsLost(run); })
-        .and_then([&run] { return run.work.isPreview ? Result<>() : completeChanges(run); });
+        .and_then([&run] { return run.input.isPreview ? Result<>() : completeChanges(run); });
 }
 
 Result<> scheduleChanges(DeploymentRun &run)
 {
     for (const auto &[node, pending] : run.comparison.pending.asKeyValueRange())
         pending.changesStoredPlan = !hasStoredPlan(run, node);
-    return (run.work.isPreview ? Result<>() : decideOnDatabases(run))
+    return (run.input.isPreview ? Result<>() : decideOnDatabases(run))
         .and_then([&run] {
             return schedule(
-                run.work.plan, run.state,
+                run.input.plan, run.state,
                 {run.comparison.pending.values(), run.formerNodes, run.request.createsDatabases});
         })
         .map([&run](const Schedule &scheduled) { run.schedule = scheduled; });
@@ -245,7 +245,7 @@ Result<> compareFilesAgain(DeploymentRun &run)
     nodes.removeIf(
         [&run](const QString &node) { return run.comparison.pending[node].files.isEmpty(); });
     for (const QString &id : std::as_const(nodes)) {
-        const NodePlan &node = *run.work.plan.node(id);
+        const NodePlan &node = *run.input.plan.node(id);
         baselineOf(run, id) = {node, node.folderOnThisComputer(), BaselineKind::Folder};
     }
     Comparison remaining;

@@ -159,11 +159,11 @@ QString DeploymentResult::firstFailureText() const
     return node->remedy.isEmpty() ? text : text + u". "_s + node->remedy;
 }
 
-Result<DeploymentResult> deploy(const DeploymentInput &work, const RunRequest &request,
+Result<DeploymentResult> deploy(const DeploymentInput &input, const RunRequest &request,
                                 const RunCallbacks &callbacks)
 {
-    DeploymentRun run(work, request, callbacks);
-    run.work.isPreview = request.kind != DeploymentKind::Deploy;
+    DeploymentRun run(input, request, callbacks);
+    run.input.isPreview = request.kind != DeploymentKind::Deploy;
     const Result<> finished = runPhases(run);
     // A failure to release the locks can be ignored, because the next run from this computer takes
     // over any lock that remains.

@@ -118,7 +118,7 @@ struct DeploymentResult {
 ///
 /// Problems with a node are reported in the result. The function itself fails for problems on this
 /// computer, such as an unreadable product pack.
-Result<DeploymentResult> deploy(const DeploymentInput &work, const RunRequest &request,
+Result<DeploymentResult> deploy(const DeploymentInput &input, const RunRequest &request,
                                 const RunCallbacks &callbacks = {});
 
 } // namespace das

@@ -7,20 +7,20 @@
 
 namespace das {
 
-DeploymentRun::DeploymentRun(DeploymentInput clusterWork, const RunRequest &runRequest,
+DeploymentRun::DeploymentRun(DeploymentInput deploymentInput, const RunRequest &runRequest,
                              const RunCallbacks &runCallbacks)
-    : work(std::move(clusterWork)),
+    : input(std::move(deploymentInput)),
       request(runRequest),
       callbacks(runCallbacks),
-      inspector(work, nodeAccess()),
-      result{.nodes = initialProgress(work.plan)}
+      inspector(input, nodeAccess()),
+      result{.nodes = initialProgress(input.plan)}
 {
 }
 
 QStringList DeploymentRun::nodeIds() const
 {
     QStringList ids;
-    for (const NodePlan &node : work.plan.nodes) {
+    for (const NodePlan &node : input.plan.nodes) {
         if (!skippedNodes.contains(node.id))
             ids.append(node.id);
     }
@@ -112,12 +112,12 @@ void DeploymentRun::inspect(const QStringList &nodes)
 
 void DeploymentRun::identifyCluster()
 {
-    if (isFilesOnly() && work.plan.cluster.domain.isEmpty())
+    if (isFilesOnly() && input.plan.cluster.domain.isEmpty())
         return; // The user has named folders instead of a plan.
     if (clusterId.isEmpty())
-        clusterId = findClusterId(work.plan, state);
+        clusterId = findClusterId(input.plan, state);
     if (isFilesOnly())
-        foreignNodes += separateOtherClustersWithoutId(state, work.plan);
+        foreignNodes += separateOtherClustersWithoutId(state, input.plan);
     else if (clusterId.isEmpty())
         clusterId = QUuid::createUuid().toString(QUuid::WithoutBraces);
     foreignNodes += separateOtherClusters(state, clusterId);
@@ -158,7 +158,7 @@ SignInCallbacks DeploymentRun::signInCallbacks()
     const auto trustHostKeys = [this](const QList<HostKey> &keys) {
         if (callbacks.signIn.trustHostKeys && callbacks.signIn.trustHostKeys(keys))
             return true;
-        for (const NodePlan &node : std::as_const(work.plan.nodes)) {
+        for (const NodePlan &node : std::as_const(input.plan.nodes)) {
             const auto key = std::ranges::find_if(keys, [&node](const HostKey &candidate) {
                 return candidate.isJumpHost || candidate.host == node.ip;
             });

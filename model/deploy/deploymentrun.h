@@ -14,12 +14,12 @@ namespace das {
 /// The data that all stages of one deployment share, such as the connections, the nodes' state and
 /// the schedule. The request and the callbacks must outlive the object.
 struct DeploymentRun {
-    DeploymentRun(DeploymentInput clusterWork, const RunRequest &runRequest,
+    DeploymentRun(DeploymentInput deploymentInput, const RunRequest &runRequest,
                   const RunCallbacks &runCallbacks);
     Q_DISABLE_COPY_MOVE(DeploymentRun)
     ~DeploymentRun() = default;
 
-    DeploymentInput work;
+    DeploymentInput input;
     const RunRequest &request;
     const RunCallbacks &callbacks;
     RunIdentity identity; ///< Marks the run as active until `inspector` has disconnected.
@@ -61,7 +61,7 @@ struct DeploymentRun {
     bool isFilesOnly() const { return changesOnlyFiles(request); }
     bool mayCloseEventPorts() const
     {
-        return request.closesEventPorts || work.plan.cluster.closesEventPorts;
+        return request.closesEventPorts || input.plan.cluster.closesEventPorts;
     }
     /// Returns true if the schedule has an `Action`, such as RestartServer, for a receiver.
     template <typename Action>

@@ -14,7 +14,7 @@ namespace {
 
 QString folderOfNode(const DeploymentRun &run, const QString &node)
 {
-    return run.work.plan.node(node)->folderOnThisComputer();
+    return run.input.plan.node(node)->folderOnThisComputer();
 }
 
 /// Fails if two nodes have the same folder, even under different paths.
@@ -78,7 +78,7 @@ Result<> inspectFolders(DeploymentRun &run)
     run.result.nodes.removeIf(
         [&run](const NodeProgress &node) { return run.skippedNodes.contains(node.node); });
     if (!run.isUndo()) {
-        for (const Baseline &baseline : folderBaselines(run.work)) {
+        for (const Baseline &baseline : folderBaselines(run.input)) {
             if (const std::optional<FolderMove> move = baseline.move())
                 run.inspector.setPreviousInstallationFolder(baseline.node.id, move->from);
         }
@@ -133,7 +133,7 @@ Result<> scheduleFolderChanges(DeploymentRun &run)
     for (const QString &node : run.nodeIds()) {
         const NodeState &state = *run.state.find(node);
         const PendingChanges &pending = run.comparison.pending[node];
-        if (state.needsProductUnpacked && !QFileInfo(run.work.source).isFile())
+        if (state.needsProductUnpacked && !QFileInfo(run.input.source).isFile())
             run.fail(node,
                      {Text::tr("%1 does not contain the product").arg(folderOfNode(run, node)),
                       Text::tr("Unpack the product pack there, or choose its zip")});

@@ -23,26 +23,26 @@ Result<DeploymentInput> inputForFolders(const QStringList &folders)
         return tl::unexpected(product.error());
     if (product->profile == nullptr)
         return fail(product->errorMessage, folders.first());
-    DeploymentInput work{{}, {}, {}, product->profile};
+    DeploymentInput input{{}, {}, {}, product->profile};
     for (const QString &folder : folders) {
         const QString path = QDir(folder).absolutePath();
-        if (work.plan.node(path) != nullptr)
+        if (input.plan.node(path) != nullptr)
             continue;
-        NodePlan &node = work.plan.nodes.emplaceBack();
+        NodePlan &node = input.plan.nodes.emplaceBack();
         node.id = path;
         node.home = path;
     }
-    return work;
+    return input;
 }
 
-Result<QStringList> removeRestoredBackups(const DeploymentInput &work)
+Result<QStringList> removeRestoredBackups(const DeploymentInput &input)
 {
     QList<NodeCommandLine> commands;
-    for (const NodePlan &node : work.plan.nodes)
+    for (const NodePlan &node : input.plan.nodes)
         commands.append({node.id, {u"prune"_s}});
     QStringList paths;
     for (const NodeOutput &output :
-         ClusterInspector(work, {.isLocal = true, .scope = HostScope::Files}).run(commands)) {
+         ClusterInspector(input, {.isLocal = true, .scope = HostScope::Files}).run(commands)) {
         if (output.failure)
             return fail(output.failure->cause);
         paths += valuesForKey(parseKeyValueOutput(output.output), "removed"_L1);

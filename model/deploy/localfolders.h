@@ -12,8 +12,8 @@ namespace das {
 /// product.
 Result<DeploymentInput> inputForFolders(const QStringList &folders);
 
-/// Deletes the backups of undone deployments in the folders of `work`. They are no longer needed,
+/// Deletes the backups of undone deployments in the folders of `input`. They are no longer needed,
 /// but contain passwords. Returns their paths. Fails if a folder is locked or cannot be changed.
-Result<QStringList> removeRestoredBackups(const DeploymentInput &work);
+Result<QStringList> removeRestoredBackups(const DeploymentInput &input);
 
 } // namespace das

@@ -305,7 +305,7 @@ void addRestoredNode(Review &review, const DeploymentRun &run, const NodeStep &s
     NodeReview &node = review.filesByNode[step.node];
     node.files = run.restoredFiles.value(step.node);
     node.editedPaths = findEditedPaths(state);
-    addEffects(review, effectsOfRestoring(node.files, *run.work.profile));
+    addEffects(review, effectsOfRestoring(node.files, *run.input.profile));
     node.restoredBackup = state.history.lastBackupName();
     for (const PastDeployment &deployment : history) {
         if (deployment.backups.value(step.node) == node.restoredBackup)
@@ -371,16 +371,16 @@ Review reviewOfRun(const DeploymentRun &run)
                   .startsReceiver = !startingReceivers(run).isEmpty(),
                   .eventLossWarning = eventLossWarning(run)};
     if (!run.isUndo() && !run.isControllingServers()) {
-        addComparison(review, run.work, run.state, run.comparison);
+        addComparison(review, run.input, run.state, run.comparison);
         if (review.lastDeployment && !review.isFilesOnly && !run.schedule.batches.isEmpty() &&
             std::ranges::none_of(run.state.nodes, &NodeState::isRunning))
             review.notes.append(Text::tr("No server is running. The deployment starts them."));
     }
     const QList<PastDeployment> history =
-        run.isUndo() ? historyOfPlanNodes(run.state, run.work.plan) : QList<PastDeployment>();
+        run.isUndo() ? historyOfPlanNodes(run.state, run.input.plan) : QList<PastDeployment>();
     for (const StepBatch &batch : run.schedule.batches) {
         for (const NodeStep &step : batch) {
-            if (run.work.plan.node(step.node) == nullptr)
+            if (run.input.plan.node(step.node) == nullptr)
                 ++review.removedNodeCount;
             else if (!backupNameToRestoreTo(step.action).isEmpty())
                 addRestoredNode(review, run, step, history);
@@ -390,7 +390,7 @@ Review reviewOfRun(const DeploymentRun &run)
         }
     }
     if (run.isUndo())
-        noteWhatIsPurged(review, *run.work.profile);
+        noteWhatIsPurged(review, *run.input.profile);
     review.risks = risksOfRun(run, review.risks);
     return review;
 }

@@ -22,8 +22,8 @@ void inspectCurrentAndPreviousFolders(DeploymentRun &run)
     run.inspect(run.nodeIds());
     run.identifyCluster();
     QStringList nodesNotFound;
-    for (const KnownNode &known : nodesMissingFromPlan(run.work.plan, run.state)) {
-        const NodePlan *node = run.work.plan.node(known.id);
+    for (const KnownNode &known : nodesMissingFromPlan(run.input.plan, run.state)) {
+        const NodePlan *node = run.input.plan.node(known.id);
         if (run.state.find(known.id) == nullptr || node == nullptr || node->ip != known.address ||
             node->home == known.home)
             continue;
@@ -43,7 +43,7 @@ void checkPrerequisites(DeploymentRun &run, const NodePlan &node,
                         const QStringList &productPackJarNames)
 {
     const NodeState &state = *run.state.find(node.id);
-    if (state.needsProductUnpacked && !QFileInfo(run.work.source).isFile())
+    if (state.needsProductUnpacked && !QFileInfo(run.input.source).isFile())
         return run.fail(node.id, {Text::tr("%1 does not contain the product").arg(node.home),
                                   Text::tr("Unpack the product pack there, or choose its zip")});
     if (state.isRunning() || !run.comparison.pending.value(node.id).changes.peerId.isEmpty() ||
@@ -52,18 +52,18 @@ void checkPrerequisites(DeploymentRun &run, const NodePlan &node,
     QStringList jarNames = state.isInstalled ? state.jarNames : productPackJarNames;
     for (const FileChange &file : run.comparison.pending.value(node.id).changes.files)
         jarNames.append(file.path.section(u'/', -1));
-    const QStringList missingDrivers = missingDriverNames(run.work.plan, jarNames);
+    const QStringList missingDrivers = missingDriverNames(run.input.plan, jarNames);
     if (!missingDrivers.isEmpty())
         run.fail(node.id,
                  {Text::tr("Its JDBC driver is missing: %1").arg(missingDrivers.join(u", "_s)),
                   Text::tr("Add the driver's jar to the plan, or download it with --fetch-jars")});
 }
 
-QStringList jarNamesInPack(const DeploymentInput &work)
+QStringList jarNamesInPack(const DeploymentInput &input)
 {
-    const Result<std::unique_ptr<PackSource>> pack = openPack(work.source);
-    return pack ? (*pack)->fileNames(work.profile->driverFolder) +
-                      (*pack)->fileNames(work.profile->osgiBundleFolder)
+    const Result<std::unique_ptr<PackSource>> pack = openPack(input.source);
+    return pack ? (*pack)->fileNames(input.profile->driverFolder) +
+                      (*pack)->fileNames(input.profile->osgiBundleFolder)
                 : QStringList();
 }
 
@@ -73,7 +73,7 @@ NodeCommandLine hostCheckCommand(const DeploymentRun &run, const QString &node)
     qint64 requiredFreeMegabytes = kFreeMegabytesForServer;
     // The unpacked product needs more space than its zip, but less than twice as much.
     if (state.needsProductUnpacked)
-        requiredFreeMegabytes += 2 * QFileInfo(run.work.source).size() / kBytesPerMegabyte;
+        requiredFreeMegabytes += 2 * QFileInfo(run.input.source).size() / kBytesPerMegabyte;
     QStringList arguments{u"check"_s, u"--message-keys"_s, u"--free-megabytes"_s,
                           QString::number(requiredFreeMegabytes)};
     // Skip the check of the host's prerequisites if the user has turned it off. A deployment also
@@ -192,12 +192,12 @@ Result<> inspectNodes(DeploymentRun &run)
 
 Result<> inspectFormerNodes(DeploymentRun &run)
 {
-    run.formerNodes = nodesMissingFromPlan(run.work.plan, run.state);
+    run.formerNodes = nodesMissingFromPlan(run.input.plan, run.state);
     QStringList names;
     QStringList namesFromOneHost;
     for (const KnownNode &node : std::as_const(run.formerNodes)) {
         run.inspector.addFormerNode(node);
-        const FormerNodeEvidence evidence = evidenceForFormerNode(node, run.work.plan, run.state);
+        const FormerNodeEvidence evidence = evidenceForFormerNode(node, run.input.plan, run.state);
         if (evidence == FormerNodeEvidence::Sufficient)
             names.append(node.displayName());
         else if (evidence == FormerNodeEvidence::OneHost)
@@ -228,12 +228,12 @@ Result<> requireIntactHistory(DeploymentRun &run)
 
 Result<> scheduleUndoOfLastDeployment(DeploymentRun &run)
 {
-    if (const QStringList missing = deployedNodesMissingFromPlan(run.work.plan, run.state);
+    if (const QStringList missing = deployedNodesMissingFromPlan(run.input.plan, run.state);
         !missing.isEmpty())
         return fail(Text::tr("Nothing was undone, because these nodes of the cluster are not in "
                              "the plan: %1. Get the current plan, or import it from the nodes")
                         .arg(missing.join(u", "_s)));
-    run.schedule = scheduleUndo(run.work.plan, run.state, run.request.createsDatabases,
+    run.schedule = scheduleUndo(run.input.plan, run.state, run.request.createsDatabases,
                                 findInterruptedOperation(run.state, DeploymentKind::Undo));
     return {};
 }
@@ -272,7 +272,7 @@ Result<> checkHosts(DeploymentRun &run)
     const QList<NodeCommandLine> checks = hostCheckCommands(run);
     if (checks.isEmpty())
         return {};
-    const QStringList productPackJarNames = jarNamesInPack(run.work);
+    const QStringList productPackJarNames = jarNamesInPack(run.input);
     const QList<NodeOutput> outputs = runHostChecksWithTimestamp(run, checks);
     for (qsizetype i = 0; i < checks.size(); ++i) {
         const QString &node = checks[i].node;
@@ -299,7 +299,7 @@ Result<> checkFirewalls(DeploymentRun &run)
         run.schedule.batches.isEmpty())
         return {};
     QList<NodeCommandLine> checks;
-    for (const NodePlan &node : run.work.plan.nodesWith(Role::Receiver)) {
+    for (const NodePlan &node : run.input.plan.nodesWith(Role::Receiver)) {
         if (run.state.find(node.id) != nullptr)
             checks.append({node.id, {u"standby"_s, u"--check"_s}});
     }

@@ -61,7 +61,7 @@ Result<> inspectServers(DeploymentRun &run)
 
 Result<> scheduleServers(DeploymentRun &run)
 {
-    if (const QStringList missing = deployedNodesMissingFromPlan(run.work.plan, run.state);
+    if (const QStringList missing = deployedNodesMissingFromPlan(run.input.plan, run.state);
         !missing.isEmpty() && run.request.selectedNode.isEmpty())
         run.notes.append(
             Text::tr("These nodes of the cluster are not in the plan, and stay as they are: %1.")
@@ -75,12 +75,12 @@ Result<> scheduleServers(DeploymentRun &run)
                                         Text::tr("Deploy the plan first")});
     }
     if (run.request.kind == DeploymentKind::Restart)
-        return scheduleRestart(run.work.plan, run.state, nodes,
+        return scheduleRestart(run.input.plan, run.state, nodes,
                                findInterruptedOperation(run.state, DeploymentKind::Restart))
             .map([&run](const Schedule &scheduled) { run.schedule = scheduled; });
     run.schedule = run.request.kind == DeploymentKind::Start
-                       ? scheduleStart(run.work.plan, run.state, nodes)
-                       : scheduleStop(run.work.plan, run.state, nodes);
+                       ? scheduleStart(run.input.plan, run.state, nodes)
+                       : scheduleStop(run.input.plan, run.state, nodes);
     return {};
 }
 

@@ -42,11 +42,11 @@ Result<const ProductProfile *> profileOfSandboxPack(const QString &path)
 
 /// Validates the sandbox's cluster plan and returns its first error, such as a space in the path of
 /// the sandbox folder.
-Result<> checkSandboxPlan(const DeploymentInput &work)
+Result<> checkSandboxPlan(const DeploymentInput &input)
 {
-    for (const Issue &issue : validate(work.plan, work.profile)) {
+    for (const Issue &issue : validate(input.plan, input.profile)) {
         if (issue.severity == Severity::Error)
-            return fail(issue.message + u". "_s + issue.fix.label, work.planFile);
+            return fail(issue.message + u". "_s + issue.fix.label, input.planFile);
     }
     return {};
 }
@@ -63,29 +63,29 @@ bool hasServerStartupJars(const PackSource &pack)
 Sandbox::Sandbox(SandboxOptions options) : m_options(std::move(options))
 {
     m_options.folder = QDir::cleanPath(QFileInfo(m_options.folder).absoluteFilePath());
-    m_work.planFile = m_options.folder + u"/sandbox.dasplan"_s;
+    m_input.planFile = m_options.folder + u"/sandbox.dasplan"_s;
 }
 
 Result<> Sandbox::start()
 {
     return checkSandboxPrograms()
         .and_then([this] { return lockFolder(); })
-        .and_then([this] { return QFile::exists(m_work.planFile) ? readPlan() : createPlan(); })
-        .and_then([this] { return checkSandboxPlan(m_work); })
+        .and_then([this] { return QFile::exists(m_input.planFile) ? readPlan() : createPlan(); })
+        .and_then([this] { return checkSandboxPlan(m_input); })
         .and_then([this] { return addMissingJarsToPlan(); })
         .and_then([this] { return writePlanAndSecrets(); })
         .and_then([this] { return startDatabaseAndSvn(); })
         .and_then([this] { return createDatabases(); })
         .and_then([this] { return unpackInstallationFolders(); })
         .and_then([this] {
-            return m_packContainsServer ? m_nodes.startWatchdog(m_work, serverDataFolder())
+            return m_packContainsServer ? m_nodes.startWatchdog(m_input, serverDataFolder())
                                         : Result<>();
         });
 }
 
 Result<> Sandbox::startNodes()
 {
-    for (const QList<NodePlan> &group : startOrder(m_work.plan)) {
+    for (const QList<NodePlan> &group : startOrder(m_input.plan)) {
         for (const NodePlan &node : group) {
             m_options.reportStep(Text::tr("Starting %1...").arg(node.id));
             if (const Result<> started = m_nodes.start(node, m_options.isCancelled); !started)
@@ -98,7 +98,7 @@ Result<> Sandbox::startNodes()
 QString Sandbox::describeFailedStart(const NodePlan &node, const QString &reason)
 {
     QStringList sentences{Text::tr("%1 did not start: %2").arg(node.id, reason)};
-    if (const QString log = node.home + u'/' + logFile(*m_work.profile); QFile::exists(log))
+    if (const QString log = node.home + u'/' + logFile(*m_input.profile); QFile::exists(log))
         sentences.append(Text::tr("Its log is %1").arg(log));
     if (!m_databaseServer.checkIsRunning())
         sentences.append(
@@ -141,46 +141,46 @@ Result<> Sandbox::createPlan()
                                      ? writeSamplePack(m_options.folder, kSamplePackFileName)
                                      : QFileInfo(m_options.pack).absoluteFilePath();
     return pack.and_then(profileOfSandboxPack).map([&](const ProductProfile *profile) {
-        m_work.profile = profile;
-        m_work.plan = sandboxPlan(*profile, *pack, m_options.folder);
-        m_work.source = *pack;
+        m_input.profile = profile;
+        m_input.plan = sandboxPlan(*profile, *pack, m_options.folder);
+        m_input.source = *pack;
     });
 }
 
 Result<> Sandbox::readPlan()
 {
     const Result<ClusterPlan> plan =
-        readFile(m_work.planFile).and_then([this](const QByteArray &json) {
-            return planFromJson(json, m_work.planFile);
+        readFile(m_input.planFile).and_then([this](const QByteArray &json) {
+            return planFromJson(json, m_input.planFile);
         });
     if (!plan)
         return tl::unexpected(plan.error());
-    m_work.plan = *plan;
-    m_work.source = QDir(m_options.folder).absoluteFilePath(plan->source);
-    m_work.profile = profileById(plan->product);
-    if (m_work.profile == nullptr ||
-        (!m_options.pack.isEmpty() && QFileInfo(m_options.pack) != QFileInfo(m_work.source)))
+    m_input.plan = *plan;
+    m_input.source = QDir(m_options.folder).absoluteFilePath(plan->source);
+    m_input.profile = profileById(plan->product);
+    if (m_input.profile == nullptr ||
+        (!m_options.pack.isEmpty() && QFileInfo(m_options.pack) != QFileInfo(m_input.source)))
         return fail(Text::tr("this sandbox was created for another pack; choose a new folder"),
                     m_options.folder);
     if (!isSandboxPlan(*plan, m_options.folder))
         return fail(Text::tr("this plan uses servers or folders outside the sandbox; move it to "
                              "another folder"),
-                    m_work.planFile);
-    useFreePorts(m_work.plan, *m_work.profile);
+                    m_input.planFile);
+    useFreePorts(m_input.plan, *m_input.profile);
     return {};
 }
 
 Result<> Sandbox::addMissingJarsToPlan()
 {
     const Result<std::unique_ptr<PackSource>> pack =
-        openPackOfProduct(*m_work.profile, m_work.source);
+        openPackOfProduct(*m_input.profile, m_input.source);
     if (!pack)
         return tl::unexpected(pack.error());
     m_packContainsServer = hasServerStartupJars(**pack);
     if (!m_packContainsServer)
         return {};
     const QList<JarDownloadInfo> jars =
-        missingJars(m_work.plan, {inspectPackFiles(**pack, *m_work.profile), {}});
+        missingJars(m_input.plan, {inspectPackFiles(**pack, *m_input.profile), {}});
     if (!std::ranges::all_of(jars, isJarDownloaded))
         m_options.reportStep(
             Text::tr("Downloading the JDBC driver and the SVN client libraries..."));
@@ -188,7 +188,7 @@ Result<> Sandbox::addMissingJarsToPlan()
     for (const Result<QString> &path : downloadJars(jars, shouldContinue)) {
         if (!path)
             return tl::unexpected(path.error());
-        addJarToPlan(m_work.plan, *path);
+        addJarToPlan(m_input.plan, *path);
     }
     return {};
 }
@@ -200,33 +200,34 @@ Result<> Sandbox::writePlanAndSecrets()
     QJsonObject secrets =
         QJsonDocument::fromJson(readFile(secretsFile()).value_or(QByteArray())).object();
     QStringList names{kDatabasePasswordName, kSvnPasswordName};
-    if (m_work.plan.security.hasCustomAdminPassword)
+    if (m_input.plan.security.hasCustomAdminPassword)
         names.append(kAdminPasswordName);
     for (const QString &name : std::as_const(names)) {
         if (secrets.value(name).toString().isEmpty())
             secrets.insert(name, generatePassword());
-        m_work.secrets.insert(name, secrets.value(name).toString());
+        m_input.secrets.insert(name, secrets.value(name).toString());
     }
     return writeFile(secretsFile(), QJsonDocument(secrets).toJson(), kPrivateFileMode)
-        .and_then(
-            [this] { return writeFile(m_work.planFile, planToJson(m_work.plan), kPublicFileMode); })
+        .and_then([this] {
+            return writeFile(m_input.planFile, planToJson(m_input.plan), kPublicFileMode);
+        })
         .and_then([this]() -> Result<> {
             // Also save the administrator's password next to the plan file. The wizard looks for it
             // there, and so does the command line if the option --secrets is not given.
-            const auto password = m_work.secrets.constFind(kAdminPasswordName);
-            if (password == m_work.secrets.cend())
+            const auto password = m_input.secrets.constFind(kAdminPasswordName);
+            if (password == m_input.secrets.cend())
                 return {};
-            return saveSecretForPlan(m_work.planFile, kAdminPasswordName, *password);
+            return saveSecretForPlan(m_input.planFile, kAdminPasswordName, *password);
         });
 }
 
 Result<> Sandbox::startDatabaseAndSvn()
 {
     m_options.reportStep(Text::tr("Starting MariaDB and Subversion..."));
-    return startSandboxSubversion(m_subversionServer, serverDataFolder(), m_work,
+    return startSandboxSubversion(m_subversionServer, serverDataFolder(), m_input,
                                   m_options.isCancelled)
         .and_then([this] {
-            return startSandboxDatabase(m_databaseServer, serverDataFolder(), m_work,
+            return startSandboxDatabase(m_databaseServer, serverDataFolder(), m_input,
                                         m_options.isCancelled);
         });
 }
@@ -235,22 +236,22 @@ Result<> Sandbox::createDatabases()
 {
     m_options.reportStep(Text::tr("Creating the databases..."));
     if (m_packContainsServer)
-        return prepareDatabases(m_work, m_options.isCancelled).map([](const PreparedDatabases &) {
+        return prepareDatabases(m_input, m_options.isCancelled).map([](const PreparedDatabases &) {
         });
     // This product pack contains no real server (DAS Setup's built-in demo pack is an example). It
     // has no SQL scripts for the tables either, so create only empty databases.
-    return createMissingDatabases({m_work.plan, m_work.profile, m_work.secrets},
+    return createMissingDatabases({m_input.plan, m_input.profile, m_input.secrets},
                                   std::chrono::minutes(1), m_options.isCancelled)
         .map([](const QStringList &) {});
 }
 
 Result<> Sandbox::unpackInstallationFolders()
 {
-    for (const NodePlan &node : std::as_const(m_work.plan.nodes)) {
+    for (const NodePlan &node : std::as_const(m_input.plan.nodes)) {
         if (QFile::exists(node.home))
             continue;
         m_options.reportStep(Text::tr("Unpacking the product pack for %1...").arg(node.id));
-        if (const Result<> unpacked = unpackPack(m_work.source, node.home, m_options.isCancelled);
+        if (const Result<> unpacked = unpackPack(m_input.source, node.home, m_options.isCancelled);
             !unpacked)
             return unpacked;
     }

@@ -50,7 +50,7 @@ public:
     /// Fails if the database server or the Subversion server has ended.
     Result<> checkDatabaseAndSvnRunning();
 
-    const DeploymentInput &work() const { return m_work; }
+    const DeploymentInput &input() const { return m_input; }
     QString secretsFile() const { return m_options.folder + u"/secrets.json"_s; }
     /// Returns true if the product pack contains a WSO2 server that can be started. The built-in
     /// sample pack does not.
@@ -69,7 +69,7 @@ private:
     QString describeFailedStart(const NodePlan &node, const QString &reason);
 
     SandboxOptions m_options;
-    DeploymentInput m_work;
+    DeploymentInput m_input;
     bool m_packContainsServer = false;
     // The order of these members matters. C++ destroys them in reverse order, so the nodes stop
     // before the database and Subversion servers that they use.

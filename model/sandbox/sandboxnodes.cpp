@@ -47,12 +47,12 @@ SandboxNodes::~SandboxNodes()
     m_watchdog.waitForFinished(-1);
 }
 
-Result<> SandboxNodes::startWatchdog(const DeploymentInput &work, const QString &scriptFolder)
+Result<> SandboxNodes::startWatchdog(const DeploymentInput &input, const QString &scriptFolder)
 {
     m_scriptFolder = scriptFolder;
-    const NodeScripts scripts(*work.profile, work.plan);
+    const NodeScripts scripts(*input.profile, input.plan);
     QStringList arguments{u"-c"_s, kWatchdogScript, u"das-setup-sandbox"_s};
-    for (const NodePlan &node : work.plan.nodes) {
+    for (const NodePlan &node : input.plan.nodes) {
         if (const Result<> written =
                 writeFile(nodeScriptPath(node), scripts.controlScript(node, {}), kPrivateFileMode);
             !written)

@@ -21,7 +21,7 @@ public:
     /// Writes each node's control script (node.sh) to `scriptFolder`, and starts the watchdog
     /// process that stops the nodes when this program ends. Fails if a script cannot be written or
     /// the process cannot be started.
-    Result<> startWatchdog(const DeploymentInput &work, const QString &scriptFolder);
+    Result<> startWatchdog(const DeploymentInput &input, const QString &scriptFolder);
     /// Checks that `node` can run on this computer, starts its server, and waits until it has
     /// started. Call startWatchdog() first. Fails if the check fails, the server does not start or
     /// the call is cancelled. The error is the reason that node.sh has given.

@@ -36,11 +36,11 @@ QString toMariaDbStringLiteral(QString text)
 
 /// Returns the SQL that creates the plan's database user in the sandbox's MariaDB server, and
 /// grants that user all privileges on every database.
-QByteArray createDatabaseUserSql(const DeploymentInput &work)
+QByteArray createDatabaseUserSql(const DeploymentInput &input)
 {
     return u"CREATE OR REPLACE USER %1 IDENTIFIED BY %2;\nGRANT ALL ON `%`.* TO %1;\n"_s
-        .arg(toMariaDbStringLiteral(work.plan.connection().user),
-             toMariaDbStringLiteral(work.secrets.value(kDatabasePasswordName)))
+        .arg(toMariaDbStringLiteral(input.plan.connection().user),
+             toMariaDbStringLiteral(input.secrets.value(kDatabasePasswordName)))
         .toUtf8();
 }
 
@@ -73,22 +73,22 @@ Result<> checkSandboxPrograms()
 }
 
 Result<> startSandboxDatabase(LocalServer &server, const QString &folder,
-                              const DeploymentInput &work, const CancelCheck &isCancelled)
+                              const DeploymentInput &input, const CancelCheck &isCancelled)
 {
     const QString dataFolder = folder + u"/mariadb"_s;
     const QString createUserSqlFile = folder + u"/user.sql"_s;
     LocalServerCommand command =
-        mariaDbCommand(dataFolder, work.plan.connection().port, folder + u"/mariadb.log"_s);
+        mariaDbCommand(dataFolder, input.plan.connection().port, folder + u"/mariadb.log"_s);
     constexpr int kSpareConnections = 100;
     const qsizetype poolCount =
-        work.plan.nodes.size() * connectionPoolCount(work.profile, work.plan);
+        input.plan.nodes.size() * connectionPoolCount(input.profile, input.plan);
     command.arguments +=
         {u"--init-file="_s + createUserSqlFile,
          u"--max-connections=%1"_s.arg(poolCount * kConnectionsPerPool + kSpareConnections)};
     const Result<> started =
         createMariaDbData(dataFolder, {}, isCancelled)
             .and_then([&] {
-                return writeFile(createUserSqlFile, createDatabaseUserSql(work), kPrivateFileMode);
+                return writeFile(createUserSqlFile, createDatabaseUserSql(input), kPrivateFileMode);
             })
             .and_then([&] { return server.start(command, isCancelled); });
     QFile::remove(createUserSqlFile);
@@ -96,14 +96,14 @@ Result<> startSandboxDatabase(LocalServer &server, const QString &folder,
 }
 
 Result<> startSandboxSubversion(LocalServer &server, const QString &folder,
-                                const DeploymentInput &work, const CancelCheck &isCancelled)
+                                const DeploymentInput &input, const CancelCheck &isCancelled)
 {
     const QString root = folder + u"/svn"_s;
     const QString repository = root + u"/artifacts"_s;
     const QByteArray settings = "[general]\nanon-access = none\npassword-db = passwd\n";
-    const QString users = u"[users]\n%1 = %2\n"_s.arg(work.plan.deploymentSync.user,
-                                                      work.secrets.value(kSvnPasswordName));
-    const int port = QUrl(work.plan.deploymentSync.url).port();
+    const QString users = u"[users]\n%1 = %2\n"_s.arg(input.plan.deploymentSync.user,
+                                                      input.secrets.value(kSvnPasswordName));
+    const int port = QUrl(input.plan.deploymentSync.url).port();
     const QStringList arguments{u"--daemon"_s,
                                 u"--foreground"_s,
                                 u"--threads"_s,

@@ -19,23 +19,24 @@ namespace {
 
 /// Reads the table creation scripts (SQL) that ship in the product pack, the DAS zip file. Fails if
 /// the pack cannot be read.
-Result<TableScriptsByPath> readTableScripts(const DeploymentInput &work)
+Result<TableScriptsByPath> readTableScripts(const DeploymentInput &input)
 {
     // Without a product pack (the zip from WSO2), there are no scripts to read. The nodes are then
     // already installed, so their tables exist.
-    if (!QFileInfo::exists(work.source))
+    if (!QFileInfo::exists(input.source))
         return {};
-    const Result<std::unique_ptr<PackSource>> pack = openPackOfProduct(*work.profile, work.source);
+    const Result<std::unique_ptr<PackSource>> pack =
+        openPackOfProduct(*input.profile, input.source);
     if (!pack)
         return tl::unexpected(pack.error());
-    const QString folder = work.profile->analyticsFolder();
+    const QString folder = input.profile->analyticsFolder();
     TableScriptsByPath scripts;
-    for (const DatabaseServer &server : databaseServers(work.plan)) {
+    for (const DatabaseServer &server : databaseServers(input.plan)) {
         for (const TableCreationMethod source :
              {TableCreationMethod::ServerScript, TableCreationMethod::MetricsScript}) {
             for (const bool useStrictModeScript : {false, true}) {
                 const QString name = tableCreationScriptPath(
-                    *server.plan.connection().type, *work.profile, source, useStrictModeScript);
+                    *server.plan.connection().type, *input.profile, source, useStrictModeScript);
                 const Result<std::optional<PackFile>> script =
                     (*pack)->read(folder.isEmpty() ? name : folder + u'/' + name);
                 if (!script)
@@ -81,36 +82,37 @@ QList<ClusterPlan> serverPlansNeedingAdministrator(const ClusterPlan &plan)
     return servers;
 }
 
-bool hasTableScripts(const DeploymentInput &work)
+bool hasTableScripts(const DeploymentInput &input)
 {
-    return work.profile != nullptr &&
-           !readTableScripts(work).value_or(TableScriptsByPath()).isEmpty();
+    return input.profile != nullptr &&
+           !readTableScripts(input).value_or(TableScriptsByPath()).isEmpty();
 }
 
-Result<PreparedDatabases> prepareDatabases(const DeploymentInput &work,
+Result<PreparedDatabases> prepareDatabases(const DeploymentInput &input,
                                            const CancelCheck &isCancelled)
 {
-    const Result<TableScriptsByPath> scripts = readTableScripts(work);
+    const Result<TableScriptsByPath> scripts = readTableScripts(input);
     if (!scripts)
         return tl::unexpected(scripts.error());
-    const ProbeInput input{work.plan, work.profile, work.secrets};
+    const ProbeInput probeInput{input.plan, input.profile, input.secrets};
     const Result<QStringList> createdDatabases =
-        createMissingDatabases(input, kDefaultProbeTimeout, isCancelled);
+        createMissingDatabases(probeInput, kDefaultProbeTimeout, isCancelled);
     if (!createdDatabases)
         return tl::unexpected(createdDatabases.error());
-    return createMissingTables(input, *scripts, isCancelled)
+    return createMissingTables(probeInput, *scripts, isCancelled)
         .map([&createdDatabases](const QStringList &databasesWithNewTables) {
             return PreparedDatabases{*createdDatabases, databasesWithNewTables};
         });
 }
 
-Result<QString> createDatabasesForDeployment(const DeploymentInput &work,
+Result<QString> createDatabasesForDeployment(const DeploymentInput &input,
                                              const CancelCheck &isCancelled)
 {
-    const Result<PreparedDatabases> preparationResult = prepareDatabases(work, isCancelled);
+    const Result<PreparedDatabases> preparationResult = prepareDatabases(input, isCancelled);
     if (!preparationResult)
         return tl::unexpected(preparationResult.error());
-    if (const QList<ClusterPlan> plansForAdministrator = serverPlansNeedingAdministrator(work.plan);
+    if (const QList<ClusterPlan> plansForAdministrator =
+            serverPlansNeedingAdministrator(input.plan);
         !plansForAdministrator.isEmpty())
         return fail(Text::tr("An administrator must create the databases of %1, with %2 from "
                              "the bundles. Then deploy again without creating databases")
@@ -122,10 +124,10 @@ Result<QString> createDatabasesForDeployment(const DeploymentInput &work,
                           int(preparationResult->databasesWithNewTables.size()));
 }
 
-Result<QString> testDatabasePasswords(const DeploymentInput &work, const CancelCheck &isCancelled)
+Result<QString> testDatabasePasswords(const DeploymentInput &input, const CancelCheck &isCancelled)
 {
     const QList<ProbeReport> signIns =
-        testDatabasesUpTo(u"sign-in"_s, {work.plan, work.profile, work.secrets}, isCancelled);
+        testDatabasesUpTo(u"sign-in"_s, {input.plan, input.profile, input.secrets}, isCancelled);
     const auto refusal = std::ranges::find(signIns, ProbeStatus::Failed, &ProbeReport::status);
     if (refusal != signIns.end())
         return fail(
@@ -136,10 +138,10 @@ Result<QString> testDatabasePasswords(const DeploymentInput &work, const CancelC
                : QString();
 }
 
-bool hasOtherAdminPasswordInDatabase(const DeploymentInput &work)
+bool hasOtherAdminPasswordInDatabase(const DeploymentInput &input)
 {
     return std::ranges::any_of(
-        testDatabasesUpTo(u"databases"_s, {work.plan, work.profile, work.secrets}, {}),
+        testDatabasesUpTo(u"databases"_s, {input.plan, input.profile, input.secrets}, {}),
         [](const ProbeReport &report) {
             return !report.facts.value(kIsAdminPasswordRightJsonKey).toBool(true);
         });

@@ -18,25 +18,25 @@ struct PreparedDatabases {
 QList<ClusterPlan> serverPlansNeedingAdministrator(const ClusterPlan &plan);
 
 /// Returns true if the product pack can be read and contains scripts that create tables.
-bool hasTableScripts(const DeploymentInput &work);
+bool hasTableScripts(const DeploymentInput &input);
 
 /// Creates the plan's missing databases, and creates the product's tables in empty databases. Skips
 /// the servers that serverPlansNeedingAdministrator() returns. Fails if the product's zip file
 /// cannot be read, a database operation fails or the call is cancelled.
-Result<PreparedDatabases> prepareDatabases(const DeploymentInput &work,
+Result<PreparedDatabases> prepareDatabases(const DeploymentInput &input,
                                            const CancelCheck &isCancelled = {});
 
 /// Calls prepareDatabases() for a deployment, and returns a summary for the
 /// user. Also fails if an administrator must create some of the databases.
-Result<QString> createDatabasesForDeployment(const DeploymentInput &work,
+Result<QString> createDatabasesForDeployment(const DeploymentInput &input,
                                              const CancelCheck &isCancelled);
 
 /// Signs in to the database servers with the passwords of a deployment. Fails if a server
 /// refuses that. Returns a warning if a server could not be asked, and otherwise an empty string.
-Result<QString> testDatabasePasswords(const DeploymentInput &work, const CancelCheck &isCancelled);
+Result<QString> testDatabasePasswords(const DeploymentInput &input, const CancelCheck &isCancelled);
 
 /// Returns true if this computer sees an administrator in the plan's user database, and
-/// `work.secrets` does not have that administrator's password.
-bool hasOtherAdminPasswordInDatabase(const DeploymentInput &work);
+/// `input.secrets` does not have that administrator's password.
+bool hasOtherAdminPasswordInDatabase(const DeploymentInput &input);
 
 } // namespace das

@@ -208,9 +208,9 @@ private slots:
     void duplicate_node_names_are_refused()
     {
         const QTemporaryDir folder;
-        DeploymentInput work = m_input;
-        work.plan.nodes.append(m_plan.nodes.first());
-        QVERIFY_ERROR(writeBundles(work, folder.filePath(u"out"_s)), u"duplicate node name"_s);
+        DeploymentInput input = m_input;
+        input.plan.nodes.append(m_plan.nodes.first());
+        QVERIFY_ERROR(writeBundles(input, folder.filePath(u"out"_s)), u"duplicate node name"_s);
         QCOMPARE(folderEntries(folder.path()), QStringList());
     }
 
@@ -235,9 +235,10 @@ private slots:
     void node_id_cannot_escape_the_output_folder()
     {
         const QTemporaryDir folder;
-        DeploymentInput work = m_input;
-        work.plan.nodes.first().id = u"../x"_s;
-        QVERIFY_ERROR(writeBundles(work, folder.filePath(u"out"_s)), u"is not a valid node name"_s);
+        DeploymentInput input = m_input;
+        input.plan.nodes.first().id = u"../x"_s;
+        QVERIFY_ERROR(writeBundles(input, folder.filePath(u"out"_s)),
+                      u"is not a valid node name"_s);
         QCOMPARE(folderEntries(folder.path()), QStringList());
     }
 

@@ -444,8 +444,8 @@ private:
 
     void log_is_limited_to_its_last_lines()
     {
-        const DeploymentInput work{m_plan, {}, {}, profileById(m_plan.product)};
-        ClusterInspector inspector(work, {.isLocal = true});
+        const DeploymentInput input{m_plan, {}, {}, profileById(m_plan.product)};
+        ClusterInspector inspector(input, {.isLocal = true});
         const Result<QString> log = readServerLog(inspector, u"dashboard"_s, 1);
         QVERIFY(log);
         QVERIFY2(log->contains("WSO2 Carbon started"_L1) && !log->contains(u'\n'),

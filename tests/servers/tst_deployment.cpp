@@ -158,12 +158,12 @@ private:
 
     void stop_takes_effect_after_the_current_server_start()
     {
-        const DeploymentInput work{m_cluster.plan, secretsFromEnvironment(),
-                                   m_cluster.path(u"sample/wso2das-3.0.0-sample.zip"_s),
-                                   profileById(m_cluster.plan.product)};
+        const DeploymentInput input{m_cluster.plan, secretsFromEnvironment(),
+                                    m_cluster.path(u"sample/wso2das-3.0.0-sample.zip"_s),
+                                    profileById(m_cluster.plan.product)};
         bool hasServerStartBegun = false;
         const Result<DeploymentResult> result =
-            deploy(work, {.access = sshAccessFromPlan(m_cluster.plan), .createsDatabases = false},
+            deploy(input, {.access = sshAccessFromPlan(m_cluster.plan), .createsDatabases = false},
                    {.reportProgress =
                         [&hasServerStartBegun](const QList<NodeProgress> &nodes) {
                             hasServerStartBegun |= nodes.first().activity.startsWith("starts"_L1);

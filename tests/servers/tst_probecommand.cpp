@@ -211,8 +211,8 @@ private slots:
         const Result<QString> pack = writeSamplePack(m_folder.path());
         QVERIFY_OK(pack);
         changeDatabaseType(m_plan.connection(), *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));
-        const DeploymentInput work{m_plan, {}, *pack, profileById(m_plan.product)};
-        QVERIFY_ERROR(createDatabasesForDeployment(work, [] { return false; }),
+        const DeploymentInput input{m_plan, {}, *pack, profileById(m_plan.product)};
+        QVERIFY_ERROR(createDatabasesForDeployment(input, [] { return false; }),
                       u"An administrator must create the databases of SQL Server"_s);
     }
 

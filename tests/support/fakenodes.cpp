@@ -136,20 +136,20 @@ FakeNodes::~FakeNodes()
     qputenv("PATH", m_originalPathVariable);
 }
 
-void FakeNodes::prepareForDeployment(const DeploymentInput &work) const
+void FakeNodes::prepareForDeployment(const DeploymentInput &input) const
 {
-    const std::unique_ptr<PackSource> pack = openPack(work.source).value();
-    ChangeCalculator changes(work, {});
-    for (const NodePlan &node : work.plan.nodes) {
-        const NodeChanges bundle = changes.changesFor({node, work.source}).value();
+    const std::unique_ptr<PackSource> pack = openPack(input.source).value();
+    ChangeCalculator changes(input, {});
+    for (const NodePlan &node : input.plan.nodes) {
+        const NodeChanges bundle = changes.changesFor({node, input.source}).value();
         QByteArray lines;
         for (const FileChange &file : bundle.files)
             lines += u"file=%1  %2\n"_s.arg(sha256HexDigest(file.after), file.path).toUtf8();
-        lines += "backup=1\nbackup_record=" + nodeIdentityLine(work.plan, node.ip, node.home) +
+        lines += "backup=1\nbackup_record=" + nodeIdentityLine(input.plan, node.ip, node.home) +
                  "backup_record=id=1";
         writeStateFile(node.ip, u"deployed"_s, lines);
         writeStateFile(node.ip, u"snapshot"_s,
-                       snapshotOf(withChanges(*pack, bundle.files), *work.profile));
+                       snapshotOf(withChanges(*pack, bundle.files), *input.profile));
         writeStateFile(node.ip, u"endpoint"_s, "member=" + node.endpoint().toUtf8());
     }
 }

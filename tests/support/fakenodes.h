@@ -16,9 +16,9 @@ public:
     ~FakeNodes();
     Q_DISABLE_COPY_MOVE(FakeNodes)
 
-    /// Prepares the simulated nodes for the deployment `work`. After its installation step, each
+    /// Prepares the simulated nodes for the deployment `input`. After its installation step, each
     /// node then reports the checksums of the new files and a backup, as a real node would.
-    void prepareForDeployment(const DeploymentInput &work) const;
+    void prepareForDeployment(const DeploymentInput &input) const;
     /// Simulates servers that were started before the new files were installed, and so need a
     /// restart. Call prepareForDeployment() first.
     void simulateServersNeedingRestart(const ClusterPlan &plan) const;

@@ -74,8 +74,8 @@ QString samplePlanPath(const QString &folder)
 
 void configureByHand(const ClusterPlan &plan, const Secrets &secrets)
 {
-    const DeploymentInput work{plan, secrets, {}, profileById(plan.product)};
-    ChangeCalculator calculator(work, {});
+    const DeploymentInput input{plan, secrets, {}, profileById(plan.product)};
+    ChangeCalculator calculator(input, {});
     for (const NodePlan &node : plan.nodes) {
         const Result<NodeChanges> changes =
             calculator.changesFor({node, node.home, BaselineKind::Folder});

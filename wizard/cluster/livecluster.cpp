@@ -89,7 +89,7 @@ void LiveCluster::controlServers(const ServerCommand &command)
             outcome.severity == Outcome::Severity::Warning)
             m_tasks.dialogs().showText(outcome.headline, outcomeText(outcome));
     };
-    m_tasks.start([this, command, finish](ClusterTask &task, const DeploymentInput &work,
+    m_tasks.start([this, command, finish](ClusterTask &task, const DeploymentInput &input,
                                           const NodeAccess &access) {
         const RunRequest request{.kind = command.kind,
                                  .access = access.access,
@@ -106,7 +106,7 @@ void LiveCluster::controlServers(const ServerCommand &command)
             return m_isCommandCancelled ? StopRequest::AfterStep : StopRequest::None;
         };
         const Outcome outcome =
-            InteractiveRun(m_tasks, task).deploy(work, request, callbacks).outcome;
+            InteractiveRun(m_tasks, task).deploy(input, request, callbacks).outcome;
         task.postToGuiThread([finish, outcome] { finish(outcome); });
     });
     emit changed();
@@ -140,8 +140,8 @@ void LiveCluster::confirmCommand(const Review &review, const std::function<void(
 void LiveCluster::followLog(const QString &node, LogDialog &dialog)
 {
     const std::shared_ptr<ClusterTask> reader = m_tasks.start(
-        [node, &dialog](ClusterTask &task, const DeploymentInput &work, const NodeAccess &access) {
-            ClusterInspector inspector(work, access);
+        [node, &dialog](ClusterTask &task, const DeploymentInput &input, const NodeAccess &access) {
+            ClusterInspector inspector(input, access);
             while (!task.isCancelled()) {
                 const Result<QString> log = readServerLog(inspector, node, kShownLogLines);
                 task.postToGuiThread([&dialog, log] { dialog.showLog(log); });
@@ -162,9 +162,9 @@ void LiveCluster::sendTestEvent()
         m_latestEventTest->isRunning = false;
         emit changed();
     };
-    m_tasks.start([this, password, finish](ClusterTask &task, const DeploymentInput &work,
+    m_tasks.start([this, password, finish](ClusterTask &task, const DeploymentInput &input,
                                            const NodeAccess &options) {
-        ClusterMonitor monitor(work, options);
+        ClusterMonitor monitor(input, options);
         monitor.refresh();
         const TestEventResult result =
             das::sendTestEvent(monitor, createTestEventOptions(task, password));
@@ -209,8 +209,8 @@ void LiveCluster::restartPolling()
         (m_wasStatusCheckRequested || DeploymentState::of(m_session).isKnownAsDeployed() ||
          m_tasks.areNodesLocal())) {
         m_pollingTask = m_tasks.start(
-            [this](ClusterTask &task, const DeploymentInput &work, const NodeAccess &options) {
-                ClusterMonitor monitor(work, options);
+            [this](ClusterTask &task, const DeploymentInput &input, const NodeAccess &options) {
+                ClusterMonitor monitor(input, options);
                 while (!task.isCancelled()) {
                     task.postToGuiThread([this, diagnosis = withFirstStartAsHint(monitor.poll())] {
                         storeDiagnosis(diagnosis);

@@ -15,10 +15,10 @@ namespace {
 Result<QStringList> createDatabasesWithTables(const ProbeInput &input,
                                               const CancelCheck &isCancelled)
 {
-    const DeploymentInput work{input.plan, input.secrets, input.plan.source, input.profile};
-    if (!hasTableScripts(work))
+    const DeploymentInput deployment{input.plan, input.secrets, input.plan.source, input.profile};
+    if (!hasTableScripts(deployment))
         return createMissingDatabases(input, kDefaultProbeTimeout, isCancelled);
-    return prepareDatabases(work, isCancelled).map([](const PreparedDatabases &prepared) {
+    return prepareDatabases(deployment, isCancelled).map([](const PreparedDatabases &prepared) {
         return prepared.createdDatabases;
     });
 }

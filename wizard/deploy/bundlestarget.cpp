@@ -185,13 +185,13 @@ void BundlesTarget::start()
     QSettings().setValue(kBundleFoldersSettingsKey, folders);
     const bool includesProductFiles =
         m_includeProductCheckBox->isChecked() && m_includeProductCheckBox->isEnabled();
-    DeploymentInput work = deploymentInputFromSession(session());
-    work.replacesKey = m_replaceKeyCheckBox->isChecked();
-    m_keepsKey = doBundlesKeepKey(work);
-    startWriting([work, path = folder(), foreignExportPolicy = m_foreignFileOverwritePolicy,
+    DeploymentInput input = deploymentInputFromSession(session());
+    input.replacesKey = m_replaceKeyCheckBox->isChecked();
+    m_keepsKey = doBundlesKeepKey(input);
+    startWriting([input, path = folder(), foreignExportPolicy = m_foreignFileOverwritePolicy,
                   kind = includesProductFiles ? BundleKind::WholePack : BundleKind::ChangedFiles](
                      const ProgressCallback &progress) -> Result<QStringList> {
-        return writeBundles(work, path, progress, kind, foreignExportPolicy)
+        return writeBundles(input, path, progress, kind, foreignExportPolicy)
             .map([](const ExportResult &written) { return written.paths; });
     });
 }

@@ -21,7 +21,7 @@ void ClusterRun::start(const RunRequest &request, const QList<Risk> &acceptedRis
     m_isRunning = true;
     m_isStopping = false;
     m_interruptionMarker.begin(m_tasks.session().filePath());
-    m_tasks.start([=, this, work = deploymentInputFromSession(m_tasks.session())](
+    m_tasks.start([=, this, input = deploymentInputFromSession(m_tasks.session())](
                       ClusterTask &task, const DeploymentInput & /*inputWithoutPasswords*/,
                       const NodeAccess &access) {
         RunRequest signedInRequest = request;
@@ -33,7 +33,7 @@ void ClusterRun::start(const RunRequest &request, const QList<Risk> &acceptedRis
         reportProgressTo(task, callbacks);
         const DeploymentResult result =
             InteractiveRun(m_tasks, task, acceptedRisks, confirmedReview)
-                .deploy(work, signedInRequest, callbacks);
+                .deploy(input, signedInRequest, callbacks);
         task.postToGuiThread([this, result] { finish(result); });
     });
     emit progressChanged();

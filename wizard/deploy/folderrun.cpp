@@ -12,7 +12,7 @@ FolderRun::FolderRun(PlanSession &session, const PlanPage &page, QObject *parent
 {
 }
 
-void FolderRun::start(const DeploymentInput &work, const QStringList &skippedNodes,
+void FolderRun::start(const DeploymentInput &input, const QStringList &skippedNodes,
                       const RunCallbacks &pageCallbacks)
 {
     m_tasks.start([=, this](ClusterTask &task, const DeploymentInput & /*sessionInput*/,
@@ -25,8 +25,8 @@ void FolderRun::start(const DeploymentInput &work, const QStringList &skippedNod
                    confirmOverwrittenEdits(task, review);
         };
         DeploymentResult result =
-            InteractiveRun(m_tasks, task, risksOfPlan(work.plan))
-                .deploy(work, {.isLocal = true, .skippedNodes = skippedNodes}, callbacks);
+            InteractiveRun(m_tasks, task, risksOfPlan(input.plan))
+                .deploy(input, {.isLocal = true, .skippedNodes = skippedNodes}, callbacks);
         if (!isAsReviewed) {
             result.outcome.severity = Outcome::Severity::Error;
             result.outcome.cause = tr("The folders have changed since they were read, so the files "

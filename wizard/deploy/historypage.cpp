@@ -166,13 +166,13 @@ void HistoryPage::readHistory(const std::optional<DeployMessage> &resultOfUndo)
         m_restoreEditedCheckBox->setVisible(isLocal && m_undoButton->isEnabled());
     };
     m_tasks.cancelAll();
-    m_tasks.start([this, request, finish](ClusterTask &task, const DeploymentInput &work,
+    m_tasks.start([this, request, finish](ClusterTask &task, const DeploymentInput &input,
                                           const NodeAccess &access) {
         RunRequest signedInRequest = request;
         signedInRequest.access = request.isLocal ? SshAccess() : access.access;
-        task.postToGuiThread(
-            std::bind_front(finish, InteractiveRun(m_tasks, task)
-                                        .deploy(work, signedInRequest, {.signIn = access.signIn})));
+        task.postToGuiThread(std::bind_front(
+            finish, InteractiveRun(m_tasks, task)
+                        .deploy(input, signedInRequest, {.signIn = access.signIn})));
     });
     showHistory({}, resultOfUndo.value_or(DeployMessage{u"running"_s, tr("Reading the backups")}));
 }

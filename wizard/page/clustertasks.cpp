@@ -51,10 +51,10 @@ std::shared_ptr<ClusterTask> ClusterTasks::start(const Function &function)
     auto task = std::make_shared<ClusterTask>(*this);
     m_tasks.removeIf([](const std::weak_ptr<ClusterTask> &other) { return other.expired(); });
     m_tasks.append(task);
-    DeploymentInput work = deploymentInputFromSession(m_session);
-    work.secrets.clear(); // A task that writes files brings its own input, with the passwords.
-    m_threadPool.start([function, task, work, options = createNodeAccess(*task)] {
-        function(*task, work, options);
+    DeploymentInput input = deploymentInputFromSession(m_session);
+    input.secrets.clear(); // A task that writes files brings its own input, with the passwords.
+    m_threadPool.start([function, task, input, options = createNodeAccess(*task)] {
+        function(*task, input, options);
     });
     return task;
 }

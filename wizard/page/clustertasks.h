@@ -61,7 +61,7 @@ class ClusterTasks : public QObject {
 
 public:
     using Function =
-        std::function<void(ClusterTask &task, const DeploymentInput &work, const NodeAccess &)>;
+        std::function<void(ClusterTask &task, const DeploymentInput &input, const NodeAccess &)>;
 
     ClusterTasks(PlanSession &session, const PlanPage &page);
     /// Cancels all tasks and waits for their threads.

@@ -43,14 +43,14 @@ InteractiveRun::InteractiveRun(const ClusterTasks &tasks, ClusterTask &task,
 {
 }
 
-DeploymentResult InteractiveRun::deploy(const DeploymentInput &work, const RunRequest &request,
+DeploymentResult InteractiveRun::deploy(const DeploymentInput &input, const RunRequest &request,
                                         RunCallbacks callbacks)
 {
     if (request.kind == DeploymentKind::Deploy)
         callbacks.confirmSignIn = [this](const QStringList &nodes) { return confirmSignIn(nodes); };
     callbacks.confirmTakeOver = [this](const QString &holder) { return confirmTakeOver(holder); };
-    callbacks.requestPasswords = [this, &work](const PasswordRequest &passwords) {
-        return requestPasswords(passwords, work.plan);
+    callbacks.requestPasswords = [this, &input](const PasswordRequest &passwords) {
+        return requestPasswords(passwords, input.plan);
     };
     callbacks.reportReview = [this](const Review &review) { m_review = review; };
     callbacks.acceptRisks = [this](const QList<Risk> &risks) { return acceptRisks(risks); };
@@ -64,7 +64,7 @@ DeploymentResult InteractiveRun::deploy(const DeploymentInput &work, const RunRe
         callbacks.stopRequest = [this] {
             return m_task.isCancelled() ? StopRequest::Now : StopRequest::None;
         };
-    const Result<DeploymentResult> result = das::deploy(work, request, callbacks);
+    const Result<DeploymentResult> result = das::deploy(input, request, callbacks);
     if (result)
         return *result;
     return {.status = DeploymentResult::Status::Failed,

@@ -24,7 +24,7 @@ public:
     /// `callbacks.stopRequest`, the run stops when its task is cancelled.
     ///
     /// A problem on this computer is returned as a failed result, so there is always an outcome.
-    DeploymentResult deploy(const DeploymentInput &work, const RunRequest &request,
+    DeploymentResult deploy(const DeploymentInput &input, const RunRequest &request,
                             RunCallbacks callbacks);
 
 private:

@@ -45,7 +45,7 @@ void NodeCheck::start(const RunRequest &request)
     m_state = State::Running;
     m_result = {};
     m_tasks.start([this, request, trustedKeys = m_trustedHostKeys,
-                   work = deploymentInputFromSession(m_session)](
+                   input = deploymentInputFromSession(m_session)](
                       ClusterTask &task, const DeploymentInput & /*inputWithoutPasswords*/,
                       const NodeAccess &access) {
         RunRequest signedInRequest = request;
@@ -58,7 +58,7 @@ void NodeCheck::start(const RunRequest &request)
             });
         };
         const DeploymentResult result =
-            InteractiveRun(m_tasks, task).deploy(work, signedInRequest, callbacks);
+            InteractiveRun(m_tasks, task).deploy(input, signedInRequest, callbacks);
         task.postToGuiThread(
             [this, result, diffs = diffsOfReview(result.review.value_or(Review()))] {
                 finish(result, diffs);

@@ -77,9 +77,9 @@ void SandboxRun::runInThread(QPromise<void> &promise, int runId, const QString &
     if (const Result<> started = sandbox.start(); !started)
         return postToGuiThread(
             [this, reason = started.error().text()] { setState(State::Failed, reason); });
-    postToGuiThread([this, work = sandbox.work(), containsServer = sandbox.packContainsServer()] {
-        m_planFile = work.planFile;
-        m_secrets = work.secrets;
+    postToGuiThread([this, input = sandbox.input(), containsServer = sandbox.packContainsServer()] {
+        m_planFile = input.planFile;
+        m_secrets = input.secrets;
         m_packContainsServer = containsServer;
         setState(State::Ready);
         emit ready();
