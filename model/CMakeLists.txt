@@ -176,7 +176,7 @@ set(sources
     import/remoteimport.cpp
     import/storedplans.cpp
     cluster/causes.cpp
-    cluster/clusterinspector.cpp
+    cluster/nodeclient.cpp
     cluster/clusterissue.cpp
     cluster/clustermonitor.cpp
     cluster/clusterstate.cpp

@@ -6,7 +6,7 @@
 #include "cli/rundeployment.h"
 #include "cli/secretsource.h"
 #include "cli/signin.h"
-#include "cluster/clusterinspector.h"
+#include "cluster/nodeclient.h"
 #include "deploy/offlinereview.h"
 #include "rules/validate.h"
 #include "support/text.h"

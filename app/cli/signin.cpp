@@ -2,7 +2,7 @@
 
 #include "cli/commands.h"
 #include "cli/secretsource.h"
-#include "cluster/clusterinspector.h"
+#include "cluster/nodeclient.h"
 #include "support/text.h"
 
 namespace das {

@@ -104,7 +104,7 @@ public:
             const NodePlan &node = m_plan.nodes[i];
             if (progress && !progress(int(i)))
                 return fail(Text::tr("stopped; nothing was changed"));
-            Result<NodeChanges> changes =
+            Result<ChangeSet> changes =
                 (!node.wasImported() && node.templateNodeId.isEmpty() &&
                          m_plan.cluster.membership != Membership::KeepExisting
                      ? newNodeChangeCalculator
@@ -172,7 +172,7 @@ private:
         m_stagedOutput.markFilesAsOutdated(u"cluster/"_s, kCreationSqlFilePattern);
     }
 
-    Result<> stageNode(const NodePlan &node, const QString &host, const NodeChanges &changes)
+    Result<> stageNode(const NodePlan &node, const QString &host, const ChangeSet &changes)
     {
         QList<BundleFile> files = m_bundles.filesForNode(node, changes);
         Result<InMemoryZip> zip = createZipInMemory(files, m_previousNodeZip);
@@ -197,7 +197,7 @@ private:
     StagedFolder m_stagedOutput;
     NodeBundles m_bundles;
     InMemoryZip m_previousNodeZip;
-    QList<NodeChanges> m_changes;
+    QList<ChangeSet> m_changes;
 };
 
 } // namespace

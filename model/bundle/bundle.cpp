@@ -70,7 +70,7 @@ public:
     {
     }
 
-    Result<> write(const NodePlan &node, const NodeChanges &changes, const QString &path,
+    Result<> write(const NodePlan &node, const ChangeSet &changes, const QString &path,
                    const CancelCheck &isCancelled)
     {
         if (m_pack)
@@ -95,10 +95,10 @@ private:
 /// each node's changes, and the original files are used to verify that the product pack was not
 /// modified during the export.
 struct WrittenBundlesSummary {
-    QList<NodeChanges> changes;               ///< The changes of each node, without their files.
+    QList<ChangeSet> changes;                 ///< The changes of each node, without their files.
     QHash<QString, QByteArray> originalFiles; ///< The unmodified file contents, by path.
 
-    void add(NodeChanges node)
+    void add(ChangeSet node)
     {
         for (const FileChange &file : std::as_const(node.files)) {
             if (!file.isNew)
@@ -112,10 +112,10 @@ struct WrittenBundlesSummary {
 
 } // namespace
 
-QStringList collectNodeNotes(const QList<NodeChanges> &changes)
+QStringList collectNodeNotes(const QList<ChangeSet> &changes)
 {
     QStringList notes;
-    for (const NodeChanges &node : changes) {
+    for (const ChangeSet &node : changes) {
         for (const QString &note : node.notes)
             notes.append(node.nodeId + u": "_s + note);
     }
@@ -162,7 +162,7 @@ Result<ExportResult> writeBundles(const DeploymentInput &input, const QString &f
         });
     WrittenBundlesSummary bundlesSummary;
     BundleWriter writer(input, pack);
-    const auto writeBundle = [&](int index, const NodeChanges &changes,
+    const auto writeBundle = [&](int index, const ChangeSet &changes,
                                  const CancelCheck &isCancelled) {
         bundlesSummary.add(changes);
         return writer.write(nodes[index], changes, paths->at(index), isCancelled);

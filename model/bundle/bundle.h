@@ -7,8 +7,8 @@
 #include "bundle/connections.h"
 #include "bundle/nodescript.h"
 #include "bundle/stagedfolder.h"
+#include "change/changeset.h"
 #include "change/deploymentinput.h"
-#include "change/nodechanges.h"
 #include "plan/clusterplan.h"
 #include "profile/ports.h"
 #include "support/progresscallbacks.h"
@@ -40,7 +40,7 @@ public:
     ///
     /// Pass `topFolder` only if the bundle includes the whole product pack. `topFolder` is the
     /// top-level folder in the pack's zip, or an empty string if the zip has no such folder.
-    QList<BundleFile> filesForNode(const NodePlan &node, const NodeChanges &changes,
+    QList<BundleFile> filesForNode(const NodePlan &node, const ChangeSet &changes,
                                    const std::optional<QString> &topFolder = {});
 
 private:
@@ -51,16 +51,16 @@ private:
 };
 
 /// Returns the files of a bundle that node.sh installs, at their paths in the bundle.
-QList<BundleFile> bundleFilesToInstall(const NodeChanges &changes);
+QList<BundleFile> bundleFilesToInstall(const ChangeSet &changes);
 
 /// Returns the files of one node's bundle. For several nodes, NodeBundles is faster.
 QList<BundleFile> nodeBundle(const ProductProfile &profile, const ClusterPlan &plan,
-                             const NodePlan &node, const NodeChanges &changes,
+                             const NodePlan &node, const ChangeSet &changes,
                              const std::optional<QString> &topFolder = {});
 
 /// Returns the files of an export's folder cluster/, such as the runbook and the SQL scripts.
 QList<BundleFile> clusterWideFiles(const ProductProfile &profile, const ClusterPlan &plan,
-                                   const QList<NodeChanges> &changes);
+                                   const QList<ChangeSet> &changes);
 
 /// The result of an export: the paths of the written files, and notes for the administrator.
 struct ExportResult {
@@ -69,7 +69,7 @@ struct ExportResult {
 };
 
 /// Returns the notes of all nodes, each in the form "NODE: text".
-QStringList collectNodeNotes(const QList<NodeChanges> &changes);
+QStringList collectNodeNotes(const QList<ChangeSet> &changes);
 
 /// Selects whether a bundle contains only the changed files or the whole product pack.
 enum class BundleKind : quint8 { ChangedFiles, WholePack };

@@ -120,7 +120,7 @@ QByteArray topologyDrawingSvg(const ProductProfile &profile, const ClusterPlan &
 } // namespace
 
 QList<BundleFile> clusterWideFiles(const ProductProfile &profile, const ClusterPlan &originalPlan,
-                                   const QList<NodeChanges> &changes)
+                                   const QList<ChangeSet> &changes)
 {
     const EnglishTextScope englishTextScope;
     const ClusterPlan plan = withConnectionsAddedFromJdbcUrls(originalPlan);
@@ -134,7 +134,7 @@ QList<BundleFile> clusterWideFiles(const ProductProfile &profile, const ClusterP
     if (const QString clients = clientSetupMarkdown(profile, plan); !clients.isEmpty())
         files.append({u"clients.md"_s, clients.toUtf8()});
     const auto firstNodeWithCertificate = std::ranges::find_if(
-        changes, [](const NodeChanges &node) { return !node.certificatePem.isEmpty(); });
+        changes, [](const ChangeSet &node) { return !node.certificatePem.isEmpty(); });
     if (firstNodeWithCertificate != changes.end())
         files.append({kCertificateFileName, firstNodeWithCertificate->certificatePem});
     files.append({{u"ports.csv"_s, portsCsv(profile, plan)},

@@ -31,7 +31,7 @@ bool looksLikeIpAddress(const QString &text)
 }
 
 QByteArray manifestJson(const ProductProfile &profile, const NodePlan &node,
-                        const NodeChanges &changes)
+                        const ChangeSet &changes)
 {
     QJsonArray files;
     for (const FileChange &file : changes.files) {
@@ -51,7 +51,7 @@ QByteArray manifestJson(const ProductProfile &profile, const NodePlan &node,
 
 /// Returns `changes` without its files. A bundle with the whole product pack already has the
 /// changed files in place, so its node.sh must not install them.
-NodeChanges withoutFileChanges(NodeChanges changes)
+ChangeSet withoutFileChanges(ChangeSet changes)
 {
     changes.files.clear();
     return changes;
@@ -134,7 +134,7 @@ QString logFile(const ProductProfile &profile)
     return (folder.isEmpty() ? QString() : folder + u'/') + u"repository/logs/wso2carbon.log"_s;
 }
 
-QList<BundleFile> bundleFilesToInstall(const NodeChanges &changes)
+QList<BundleFile> bundleFilesToInstall(const ChangeSet &changes)
 {
     // Files computed from a copy of the node's configuration may have placeholders instead of
     // secrets. Put them into a subfolder, so that unzipping the bundle into an installation folder
@@ -155,7 +155,7 @@ NodeBundles::NodeBundles(const ProductProfile &profile, const ClusterPlan &plan,
 {
 }
 
-QList<BundleFile> NodeBundles::filesForNode(const NodePlan &node, const NodeChanges &changes,
+QList<BundleFile> NodeBundles::filesForNode(const NodePlan &node, const ChangeSet &changes,
                                             const std::optional<QString> &topFolder)
 {
     const EnglishTextScope english;
@@ -173,7 +173,7 @@ QList<BundleFile> NodeBundles::filesForNode(const NodePlan &node, const NodeChan
 }
 
 QList<BundleFile> nodeBundle(const ProductProfile &profile, const ClusterPlan &plan,
-                             const NodePlan &node, const NodeChanges &changes,
+                             const NodePlan &node, const ChangeSet &changes,
                              const std::optional<QString> &topFolder)
 {
     return NodeBundles(profile, plan).filesForNode(node, changes, topFolder);

@@ -199,7 +199,7 @@ QString disableMachineLearnerNote(const ProductProfile &profile, const NodePlan 
 }
 
 QString beforeFirstStartSection(const ProductProfile &profile, const ClusterPlan &plan,
-                                const NodePlan &node, const NodeChanges &changes, bool hasHostNames)
+                                const NodePlan &node, const ChangeSet &changes, bool hasHostNames)
 {
     QString text = u"\n## Before the first start\n\n"_s + requiredDatabasesMarkdown(plan, node) +
                    firstCommitListItem(plan, node) + startOrderListItem(plan, node) +
@@ -260,7 +260,7 @@ QString productUpdateInstructions(const NodePlan &node, const FolderMove &move)
            u"```\n"_s;
 }
 
-QString installationInstructions(const NodePlan &node, const NodeChanges &changes,
+QString installationInstructions(const NodePlan &node, const ChangeSet &changes,
                                  const std::optional<QString> &topFolder)
 {
     if (const std::optional<FolderMove> move = plannedFolderMove(node))
@@ -325,7 +325,7 @@ QString serverManagementSection(const ProductProfile &profile, const NodePlan &n
 } // namespace
 
 QString nodeReadme(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,
-                   const NodeChanges &changes, const QByteArray &hosts,
+                   const ChangeSet &changes, const QByteArray &hosts,
                    const std::optional<QString> &topFolder)
 {
     return readmeIntroduction(profile, plan, node) +

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "change/nodechanges.h"
+#include "change/changeset.h"
 #include "plan/clusterplan.h"
 #include "profile/productprofile.h"
 
@@ -16,7 +16,7 @@ namespace das {
 /// `hosts` contains the lines for /etc/hosts. Pass `topFolder`, the top-level folder of the product
 /// pack's zip (possibly empty), only if the bundle contains the whole product.
 QString nodeReadme(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,
-                   const NodeChanges &changes, const QByteArray &hosts,
+                   const ChangeSet &changes, const QByteArray &hosts,
                    const std::optional<QString> &topFolder = {});
 
 } // namespace das

@@ -115,7 +115,7 @@ QStringList endpointsAsShellArguments(const QList<NetworkEndpoint> &connections,
 
 /// Returns the files that node.sh gets: those that change, and then those of a snapshot that must
 /// not have changed. The previous contents are those that the node compares its files with.
-QList<FileChange> filesToInstall(const NodeChanges &changes)
+QList<FileChange> filesToInstall(const ChangeSet &changes)
 {
     QList<FileChange> files = changes.files;
     for (FileChange &file : files)
@@ -283,7 +283,7 @@ QString nodeListShellVariable(const ClusterPlan &plan)
 
 /// Returns the secret that `edit` writes, if `changes` lets a node keep it: "password", "key", or
 /// an empty string.
-QString keptSecretOf(const EditOp &edit, const NodeChanges &changes)
+QString keptSecretOf(const EditOp &edit, const ChangeSet &changes)
 {
     if (changes.keepsKey && edit.subject == EditSubject::Key)
         return u"key"_s;
@@ -303,8 +303,7 @@ QString keptNameOf(const FileEditRules &file, const EditOp &edit)
 }
 
 /// Returns keep.sh with its table, or an empty string if the node keeps no secret.
-QString keptValuesShellPart(const ProductProfile &profile, const NodeChanges &changes,
-                            bool usesVault)
+QString keptValuesShellPart(const ProductProfile &profile, const ChangeSet &changes, bool usesVault)
 {
     QMap<QString, QStringList> namesBySecretAndPath;
     for (const FileEditRules &file : profile.files) {
@@ -355,26 +354,26 @@ NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan,
     m_firstNodesInStartOrder = m_firstNodesInStartOrder.mid(0, kMaxEarlierNodesToWaitFor + 1);
 }
 
-QByteArray NodeScripts::bundleScript(const NodePlan &node, const NodeChanges &changes) const
+QByteArray NodeScripts::bundleScript(const NodePlan &node, const ChangeSet &changes) const
 {
     return script(node, changes,
                   keptValuesShellPart(m_profile, changes, m_plan.cluster.usesSecureVault) +
                       installationParts(changes));
 }
 
-QByteArray NodeScripts::installationScript(const NodePlan &node, const NodeChanges &changes) const
+QByteArray NodeScripts::installationScript(const NodePlan &node, const ChangeSet &changes) const
 {
     return script(node, changes,
                   installationParts(changes) + concatenateShellFiles(u"deployment"_s));
 }
 
-QByteArray NodeScripts::controlScript(const NodePlan &node, const NodeChanges &changes) const
+QByteArray NodeScripts::controlScript(const NodePlan &node, const ChangeSet &changes) const
 {
     return script(node, changes,
                   controlVariables() + concatenateShellFiles(kControlShellFileNames));
 }
 
-QByteArray NodeScripts::commandScript(const NodePlan &node, const NodeChanges &changes,
+QByteArray NodeScripts::commandScript(const NodePlan &node, const ChangeSet &changes,
                                       const QString &command) const
 {
     static const ShellLibrary library(
@@ -385,7 +384,7 @@ QByteArray NodeScripts::commandScript(const NodePlan &node, const NodeChanges &c
 
 /// Returns a variant of node.sh: the preamble, the common parts, `ownParts`, and the code that runs
 /// the command.
-QByteArray NodeScripts::script(const NodePlan &node, const NodeChanges &changes,
+QByteArray NodeScripts::script(const NodePlan &node, const ChangeSet &changes,
                                const QString &ownParts) const
 {
     static const QString commonCode = concatenateShellFiles(kCommonShellFileNames);
@@ -395,7 +394,7 @@ QByteArray NodeScripts::script(const NodePlan &node, const NodeChanges &changes,
 
 /// Returns the start of node.sh: the variables and functions that describe the node and its
 /// cluster.
-QString NodeScripts::preamble(const NodePlan &node, const NodeChanges &changes) const
+QString NodeScripts::preamble(const NodePlan &node, const ChangeSet &changes) const
 {
     return kScriptHeader +
            u"# Created by DAS Setup. To see the commands, run: sh node.sh --help\n"_s +
@@ -410,7 +409,7 @@ QString NodeScripts::controlVariables() const
 }
 
 /// Returns the list of the files to install, and the code that installs them.
-QString NodeScripts::installationParts(const NodeChanges &changes) const
+QString NodeScripts::installationParts(const ChangeSet &changes) const
 {
     const bool hasPlaceholders = m_passwords == BundlePasswords::Placeholders;
     QString text =
@@ -431,7 +430,7 @@ QString NodeScripts::installationParts(const NodeChanges &changes) const
     return text;
 }
 
-QString NodeScripts::nodeShellVariables(const NodePlan &node, const NodeChanges &changes) const
+QString NodeScripts::nodeShellVariables(const NodePlan &node, const ChangeSet &changes) const
 {
     QStringList endpointsOfEarlierStartingNodes;
     for (const NodePlan &other : m_firstNodesInStartOrder) {
@@ -524,7 +523,7 @@ QString NodeScripts::portListShellFunctions(const NodePlan &node) const
                                         endpointsAsShellArguments(connections, false));
 }
 
-InputStream filesForNodeScript(const NodeChanges &changes)
+InputStream filesForNodeScript(const ChangeSet &changes)
 {
     QByteArrayList parts;
     for (const FileChange &file : changes.files)

@@ -5,7 +5,7 @@
 /// playbook and DAS Setup itself all run it. Its parts are in resources/node/.
 
 #include "bundle/connections.h"
-#include "change/nodechanges.h"
+#include "change/changeset.h"
 #include "plan/clusterplan.h"
 #include "profile/ports.h"
 #include "support/inputstream.h"
@@ -32,24 +32,24 @@ public:
 
     /// Returns the script for a bundle, which installs `changes` on `node`. An administrator should
     /// be able to review it, so it has only the commands of the bundle's README and the playbook.
-    QByteArray bundleScript(const NodePlan &node, const NodeChanges &changes) const;
+    QByteArray bundleScript(const NodePlan &node, const ChangeSet &changes) const;
     /// Returns the script with which a deployment installs `changes`. It is the bundle's script
     /// with the lock and the history, and stays in the installation folder.
-    QByteArray installationScript(const NodePlan &node, const NodeChanges &changes) const;
+    QByteArray installationScript(const NodePlan &node, const ChangeSet &changes) const;
     /// Returns the script for all steps of DAS Setup that install no files. `changes` is used only
     /// to determine the server's start command.
-    QByteArray controlScript(const NodePlan &node, const NodeChanges &changes) const;
+    QByteArray controlScript(const NodePlan &node, const ChangeSet &changes) const;
     /// Returns controlScript() with only the functions that `command`, such as "start", needs.
-    QByteArray commandScript(const NodePlan &node, const NodeChanges &changes,
+    QByteArray commandScript(const NodePlan &node, const ChangeSet &changes,
                              const QString &command) const;
 
 private:
-    QByteArray script(const NodePlan &node, const NodeChanges &changes,
+    QByteArray script(const NodePlan &node, const ChangeSet &changes,
                       const QString &ownParts) const;
-    QString preamble(const NodePlan &node, const NodeChanges &changes) const;
+    QString preamble(const NodePlan &node, const ChangeSet &changes) const;
     QString controlVariables() const;
-    QString installationParts(const NodeChanges &changes) const;
-    QString nodeShellVariables(const NodePlan &node, const NodeChanges &changes) const;
+    QString installationParts(const ChangeSet &changes) const;
+    QString nodeShellVariables(const NodePlan &node, const ChangeSet &changes) const;
     QStringList eventPorts(const NodePlan &node) const;
     QString eventPortVariables(const NodePlan &node) const;
     QString portGuardShellFunction(const NodePlan &node) const;
@@ -68,7 +68,7 @@ private:
 /// Returns the files of `changes` in the form that node.sh reads from its standard input with the
 /// option --files. Each file is a line with its size, followed by its contents. They come in the
 /// order in which the script for the same `changes` lists them.
-InputStream filesForNodeScript(const NodeChanges &changes);
+InputStream filesForNodeScript(const ChangeSet &changes);
 
 /// Returns a script that finds servers of the given products and prints a copy of their
 /// configuration, which is called a snapshot. `usualHome` is the installation folder to try if no

@@ -333,13 +333,13 @@ QString configurationSection(const ClusterPlan &plan, const QList<RunbookStep> &
 
 /// Lists the launcher's command line of each node, for administrators with their own init scripts.
 QString manualStartSubsection(const ProductProfile &profile, const ClusterPlan &plan,
-                              const QList<NodeChanges> &changes)
+                              const QList<ChangeSet> &changes)
 {
     QString text = u"\n### Start without node.sh\n\n"
                    "`node.sh start` runs these commands in the installation folder. Use them if "
                    "you start the servers in another way.\n\n"_s;
     for (const NodePlan &node : plan.nodes) {
-        const auto nodeChanges = std::ranges::find(changes, node.id, &NodeChanges::nodeId);
+        const auto nodeChanges = std::ranges::find(changes, node.id, &ChangeSet::nodeId);
         const bool startScriptSetsRoles =
             nodeChanges != changes.end() && nodeChanges->areRolesSetInStartScript;
         text += u"- %1: %2\n"_s.arg(
@@ -350,7 +350,7 @@ QString manualStartSubsection(const ProductProfile &profile, const ClusterPlan &
 }
 
 QString startSection(const ProductProfile &profile, const ClusterPlan &plan,
-                     const QList<RunbookStep> &steps, const QList<NodeChanges> &changes)
+                     const QList<RunbookStep> &steps, const QList<ChangeSet> &changes)
 {
     QString text =
         u"\n"
@@ -532,7 +532,7 @@ QString clientSignInText(const ClusterPlan &plan)
 } // namespace
 
 QString runbook(const ProductProfile &profile, const ClusterPlan &plan,
-                const QList<NodeChanges> &changes)
+                const QList<ChangeSet> &changes)
 {
     const EnglishTextScope english;
     const QList<RunbookStep> steps = runbookSteps(profile, plan);

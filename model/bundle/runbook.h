@@ -3,7 +3,7 @@
 /// \file
 /// Generates RUNBOOK.md and clients.md, which clusterWideFiles() adds to every export.
 
-#include "change/nodechanges.h"
+#include "change/changeset.h"
 #include "plan/clusterplan.h"
 #include "profile/productprofile.h"
 
@@ -15,7 +15,7 @@ namespace das {
 /// Returns RUNBOOK.md, which explains how to set up and start the cluster by hand. The text is
 /// always English, so that a plan always gives the same file.
 QString runbook(const ProductProfile &profile, const ClusterPlan &plan,
-                const QList<NodeChanges> &changes);
+                const QList<ChangeSet> &changes);
 
 /// Returns clients.md, which explains how to connect event publishers and a load balancer to the
 /// cluster. Returns an empty string if the plan needs neither.

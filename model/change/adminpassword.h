@@ -4,7 +4,7 @@
 /// Declares helpers that read and validate the WSO2 administrator's password.
 /// The edit rules are defined in resources/profiles/parts/administrator.xml.
 
-#include "change/nodechanges.h"
+#include "change/changeset.h"
 #include "pack/packfiles.h"
 #include "profile/installedsettings.h"
 

@@ -21,14 +21,14 @@ bool hasOriginalSettings(const PackSource &files, const ProductProfile &profile)
 }
 
 /// Returns the changes that `calculator` computes for `node` with the passwords that it needs.
-Result<NodeChanges> changesWithPasswords(NodeChangeCalculator &calculator,
-                                         const DeploymentInput &input, const NodePlan &node,
-                                         const NodeFiles *configured, bool keepsPasswords)
+Result<ChangeSet> changesWithPasswords(NodeChangeCalculator &calculator,
+                                       const DeploymentInput &input, const NodePlan &node,
+                                       const NodeFiles *configured, bool keepsPasswords)
 {
     return calculator.neededPasswordNames(node).and_then([&](const QStringList &neededNames) {
         const ChosenSecrets secrets =
             chooseSecrets(input, node, neededNames, configured, keepsPasswords);
-        return calculator.changesFor(node, secrets.values).map([&secrets](NodeChanges changes) {
+        return calculator.changesFor(node, secrets.values).map([&secrets](ChangeSet changes) {
             changes.passwords = secrets.choice;
             return changes;
         });
@@ -44,9 +44,9 @@ ChangeCalculator::ChangeCalculator(const DeploymentInput &input, QList<Baseline>
 {
 }
 
-Result<NodeChanges> ChangeCalculator::changesFor(const Baseline &baseline)
+Result<ChangeSet> ChangeCalculator::changesFor(const Baseline &baseline)
 {
-    Result<NodeChanges> changes = chooseStartAndCompute(baseline);
+    Result<ChangeSet> changes = chooseStartAndCompute(baseline);
     if (!changes)
         return changes;
     if (baseline.kind == BaselineKind::Snapshot && !m_input.replacesKey &&
@@ -144,7 +144,7 @@ Result<NodeFiles> ChangeCalculator::openPack()
     });
 }
 
-Result<NodeChanges> ChangeCalculator::chooseStartAndCompute(const Baseline &baseline)
+Result<ChangeSet> ChangeCalculator::chooseStartAndCompute(const Baseline &baseline)
 {
     const bool isPack = baseline.kind == BaselineKind::Pack;
     return (isPack ? openPack() : openBaseline(baseline, m_profile))
@@ -159,8 +159,8 @@ Result<NodeChanges> ChangeCalculator::chooseStartAndCompute(const Baseline &base
 }
 
 /// Returns the changes of a node whose `files` are those of the product pack.
-Result<NodeChanges> ChangeCalculator::changesOfNewNode(const Baseline &baseline,
-                                                       const NodeFiles &files)
+Result<ChangeSet> ChangeCalculator::changesOfNewNode(const Baseline &baseline,
+                                                     const NodeFiles &files)
 {
     const NodePlan &node = baseline.node;
     const Member *peer = findPeer(node);
@@ -176,16 +176,16 @@ Result<NodeChanges> ChangeCalculator::changesOfNewNode(const Baseline &baseline,
         // A snapshot lacks most of the files that the copies replace.
         if (files.snapshot() != nullptr && !QFileInfo::exists(m_input.source))
             return fail(describeMissingPack(m_input, node.id));
-        Result<NodeChanges> copied = (files.snapshot() == nullptr ? files : openPack())
-                                         .and_then([&](const NodeFiles &original) {
-                                             return changesFromPeer(node, original, *peer);
-                                         });
+        Result<ChangeSet> copied = (files.snapshot() == nullptr ? files : openPack())
+                                       .and_then([&](const NodeFiles &original) {
+                                           return changesFromPeer(node, original, *peer);
+                                       });
         if (namesPeer || !copied || baseline.kind != BaselineKind::Folder ||
             !replacesEditedFile(*copied, *peer))
             return copied;
     }
 
-    Result<NodeChanges> changes =
+    Result<ChangeSet> changes =
         baseline.kind == BaselineKind::Pack
             ? changesWithPasswords(*m_packCalculator, m_input, node,
                                    peer == nullptr ? nullptr : &peer->files, false)
@@ -215,7 +215,7 @@ bool ChangeCalculator::canCopyUnasked(const Baseline &baseline, const Member &pe
 
 /// Returns true if the copies of `peer` in `changes` replace a file that somebody has edited in the
 /// new node's folder. That is known only if the product pack or the peer has the original file.
-bool ChangeCalculator::replacesEditedFile(const NodeChanges &changes, const Member &peer)
+bool ChangeCalculator::replacesEditedFile(const ChangeSet &changes, const Member &peer)
 {
     const Result<NodeFiles> pack = openPack();
     const OverlayPack original = peer.files.original();
@@ -226,8 +226,8 @@ bool ChangeCalculator::replacesEditedFile(const NodeChanges &changes, const Memb
            });
 }
 
-Result<NodeChanges> ChangeCalculator::changesFromPeer(const NodePlan &node,
-                                                      const NodeFiles &original, const Member &peer)
+Result<ChangeSet> ChangeCalculator::changesFromPeer(const NodePlan &node, const NodeFiles &original,
+                                                    const Member &peer)
 {
     const NodePlan &peerNode = peer.baseline.node;
     const Result<NodeFiles> peerFiles = peer.baseline.sentFilesWithSecrets
@@ -256,7 +256,7 @@ Result<NodeChanges> ChangeCalculator::changesFromPeer(const NodePlan &node,
          .isCopyOfPeer = peerNode.id != node.id,
          .keepsKey = !reasonToKeepKey(m_profile, m_input.plan, *peerFiles).isEmpty()});
     return changesWithPasswords(calculator, m_input, node, &*peerFiles, true)
-        .and_then([&](NodeChanges changes) {
+        .and_then([&](ChangeSet changes) {
             changes.isNew = true;
             // A deployment asks a node for its secrets, but a saved snapshot cannot be completed.
             if (!copies->hasSecrets && peer.baseline.kind != BaselineKind::Node)
@@ -273,7 +273,7 @@ Result<NodeChanges> ChangeCalculator::changesFromPeer(const NodePlan &node,
 /// Names what a node that starts from its `original` files lacks, compared with `peer`. Refuses the
 /// changes if that is a user store, because the node would then not know the cluster's users.
 void ChangeCalculator::noteDifferencesFromPeer(const NodeFiles &original, const Member &peer,
-                                               NodeChanges &changes)
+                                               ChangeSet &changes)
 {
     const NodePlan &peerNode = peer.baseline.node;
     const QStringList userStores = customUserStores(peer.files.current(), m_profile);
@@ -288,11 +288,11 @@ void ChangeCalculator::noteDifferencesFromPeer(const NodeFiles &original, const 
     if (!peer.wasSetUpFromPack && peer.files.snapshot() != nullptr && !original.isMasked()) {
         NodeChangeCalculator calculator(m_profile, m_input.plan, original.current(),
                                         {.isNew = true});
-        const Result<NodeChanges> asPlanned =
+        const Result<ChangeSet> asPlanned =
             changesWithPasswords(calculator, m_input, peerNode, nullptr, false);
         paths += filesWithOwnSettings(
             m_profile, *peer.files.snapshot(),
-            withChanges(original.current(), asPlanned.value_or(NodeChanges()).files));
+            withChanges(original.current(), asPlanned.value_or(ChangeSet()).files));
     }
     paths.removeDuplicates();
     if (!paths.isEmpty())
@@ -321,7 +321,7 @@ Result<> forEachNode(ChangeCalculator &calculator, const QList<Baseline> &baseli
         };
         if (!isCancelled())
             result =
-                calculator.changesFor(baselines[index]).and_then([&](const NodeChanges &changes) {
+                calculator.changesFor(baselines[index]).and_then([&](const ChangeSet &changes) {
                     return task(index, changes, isCancelled);
                 });
         if (wasCancelled)

@@ -30,7 +30,7 @@ public:
     /// Returns the changes for one node. Fails if its files cannot be opened or belong to another
     /// product, or if NodeChangeCalculator::changesFor() fails. Except in a preview, it also fails
     /// if a password is missing or the changes have a refusal reason.
-    Result<NodeChanges> changesFor(const Baseline &baseline);
+    Result<ChangeSet> changesFor(const Baseline &baseline);
 
     /// Returns true if a node is known to have another administrator's password than the default.
     bool hasClusterOwnAdminPassword();
@@ -49,14 +49,13 @@ private:
     bool isManaged(const NodeFiles &files);
     const Member *findPeer(const NodePlan &node);
     Result<NodeFiles> openPack();
-    Result<NodeChanges> chooseStartAndCompute(const Baseline &baseline);
-    Result<NodeChanges> changesOfNewNode(const Baseline &baseline, const NodeFiles &files);
+    Result<ChangeSet> chooseStartAndCompute(const Baseline &baseline);
+    Result<ChangeSet> changesOfNewNode(const Baseline &baseline, const NodeFiles &files);
     bool canCopyUnasked(const Baseline &baseline, const Member &peer) const;
-    bool replacesEditedFile(const NodeChanges &changes, const Member &peer);
-    Result<NodeChanges> changesFromPeer(const NodePlan &node, const NodeFiles &original,
-                                        const Member &peer);
-    void noteDifferencesFromPeer(const NodeFiles &original, const Member &peer,
-                                 NodeChanges &changes);
+    bool replacesEditedFile(const ChangeSet &changes, const Member &peer);
+    Result<ChangeSet> changesFromPeer(const NodePlan &node, const NodeFiles &original,
+                                      const Member &peer);
+    void noteDifferencesFromPeer(const NodeFiles &original, const Member &peer, ChangeSet &changes);
 
     const DeploymentInput &m_input;
     const ProductProfile &m_profile;
@@ -72,7 +71,7 @@ QString describeMissingPack(const DeploymentInput &input, const QString &nodeId)
 /// Processes the file changes of the node at `index`. An error makes forEachNode() fail. A task
 /// that takes long should poll `isCancelled`.
 using NodeTask =
-    std::function<Result<>(int index, const NodeChanges &changes, const CancelCheck &isCancelled)>;
+    std::function<Result<>(int index, const ChangeSet &changes, const CancelCheck &isCancelled)>;
 
 /// Computes the changes of one node after another, and passes them to `task`. The changes are not
 /// kept, so memory use does not grow with the number of nodes. Fails with the first error, or if

@@ -36,7 +36,7 @@ struct CipherAlias {
 
 /// Returns the contents of a file after `changes` are applied, or nullopt if it does not exist.
 Result<std::optional<QByteArray>>
-contentsAfterChanges(const PackSource &pack, const NodeChanges &changes, const QString &path)
+contentsAfterChanges(const PackSource &pack, const ChangeSet &changes, const QString &path)
 {
     const auto changedFile = std::ranges::find(changes.files, path, &FileChange::path);
     if (changedFile != changes.files.end())
@@ -55,7 +55,7 @@ struct PropertiesFile {
     int propertyLineNumber(const Property &property) const { return source.lineAt(property.begin); }
 };
 
-Result<PropertiesFile> readPropertiesFile(const PackSource &pack, const NodeChanges &changes,
+Result<PropertiesFile> readPropertiesFile(const PackSource &pack, const ChangeSet &changes,
                                           const QString &path)
 {
     const Result<std::optional<QByteArray>> bytes = contentsAfterChanges(pack, changes, path);
@@ -101,7 +101,7 @@ Result<CipherAlias> parseCipherAlias(const Property &property, const PropertiesF
 /// Caches the parsed XML files to which the Secure Vault aliases refer.
 class XmlDocumentCache {
 public:
-    XmlDocumentCache(const PackSource &pack, const NodeChanges &changes, QString folder)
+    XmlDocumentCache(const PackSource &pack, const ChangeSet &changes, QString folder)
         : m_pack(pack),
           m_changes(changes),
           m_serverFolder(std::move(folder))
@@ -151,7 +151,7 @@ public:
 
 private:
     const PackSource &m_pack;
-    const NodeChanges &m_changes;
+    const ChangeSet &m_changes;
     QString m_serverFolder;
     QHash<QString, std::shared_ptr<pugi::xml_document>> m_documentCacheByPath;
 };
@@ -323,7 +323,7 @@ Result<QList<EditOp>> planUserStoreAliasEdits(const ProductProfile &profile,
 /// Adds a note that lists the secrets that ciphertool.sh will not encrypt, such as
 /// "axis2.xml: secretKey".
 void noteUnencryptedSecrets(const ProductProfile &profile, const PackSource &pack,
-                            const XmlDocumentCache &xmlDocuments, NodeChanges &changes)
+                            const XmlDocumentCache &xmlDocuments, ChangeSet &changes)
 {
     QStringList paths;
     for (const FileChange &file : changes.files)
@@ -348,7 +348,7 @@ void noteUnencryptedSecrets(const ProductProfile &profile, const PackSource &pac
 /// Applies `editOps` to a properties file and stores the file's new contents in `changes`.
 Result<> applyAndRecordEdits(DocumentKind kind, const QString &path,
                              const PropertiesFile &propertiesFile, const QList<EditOp> &editOps,
-                             const PackSource &pack, NodeChanges &changes)
+                             const PackSource &pack, ChangeSet &changes)
 {
     const Result<FileEditResult> editResult =
         FileEditor(kind, propertiesFile.source).apply(editOps);
@@ -379,14 +379,14 @@ Result<> applyAndRecordEdits(DocumentKind kind, const QString &path,
 } // namespace
 
 void addPlainTextSecretsNote(const ProductProfile &profile, const PackSource &pack,
-                             NodeChanges &changes)
+                             ChangeSet &changes)
 {
     noteUnencryptedSecrets(profile, pack,
                            XmlDocumentCache(pack, changes, profile.analyticsFolder()), changes);
 }
 
 Result<> addPasswordsToVault(const ProductProfile &profile, const PackSource &pack,
-                             NodeChanges &changes)
+                             ChangeSet &changes)
 {
     const QString securityFolder = profile.configuration + u"/security/"_s;
     const QString cipherToolPath = securityFolder + u"cipher-tool.properties"_s;

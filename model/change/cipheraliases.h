@@ -1,6 +1,6 @@
 #pragma once
 
-#include "change/nodechanges.h"
+#include "change/changeset.h"
 #include "pack/packsource.h"
 #include "profile/productprofile.h"
 #include "support/result.h"
@@ -14,11 +14,11 @@ namespace das {
 /// because ciphertool.sh would encrypt a wrong password or abort halfway
 /// (facts: vault, ciphertool.sh).
 Result<> addPasswordsToVault(const ProductProfile &profile, const PackSource &pack,
-                             NodeChanges &changes);
+                             ChangeSet &changes);
 
 /// Adds a note to `changes` that lists the secrets which remain plain text in the configuration
 /// files. Use this function instead of addPasswordsToVault() if Secure Vault is already encrypted.
 void addPlainTextSecretsNote(const ProductProfile &profile, const PackSource &pack,
-                             NodeChanges &changes);
+                             ChangeSet &changes);
 
 } // namespace das

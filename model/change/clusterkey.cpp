@@ -42,7 +42,7 @@ QString knownTruststorePassword(const QByteArray &truststore, PackFiles &files)
 /// password (facts: vault, truststore). If that is not possible, adds a note for the user.
 Result<> addCertificateToTruststore(const ProductProfile &profile, const PackSource &pack,
                                     PackFiles &files, const ServerCertificate &certificate,
-                                    NodeChanges &changes)
+                                    ChangeSet &changes)
 {
     const QString location = files.value(u"truststore.location"_s).text;
     const QString path = relativeKeystorePath(profile, location);
@@ -143,7 +143,7 @@ bool isKeystoreEditApplicable(const EditOp &op, const QString &path, DocumentKin
     return root.value(op.location).exists && !(op.secret && root.value(secretAliasXPath).exists);
 }
 
-bool replacesOwnKey(const NodeChanges &changes, const ProductProfile &profile)
+bool replacesOwnKey(const ChangeSet &changes, const ProductProfile &profile)
 {
     const FileChange *keystore = changes.findFile(deployedKeystorePaths(profile).first());
     if (keystore == nullptr)
@@ -187,7 +187,7 @@ QString reasonToKeepKey(const ProductProfile &profile, const ClusterPlan &plan,
 }
 
 Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
-                          const ClusterKey &key, const Secrets &secrets, NodeChanges &changes)
+                          const ClusterKey &key, const Secrets &secrets, ChangeSet &changes)
 {
     const QString path = relativeKeystorePath(profile, kInstalledKeystoreLocation);
     const Result<std::optional<PackFile>> installed = pack.read(path);

@@ -5,7 +5,7 @@
 /// to the node's truststore. The related configuration edits are defined in
 /// resources/profiles/parts/keystore.xml.
 
-#include "change/nodechanges.h"
+#include "change/changeset.h"
 #include "node/nodefiles.h"
 #include "pack/keystoreinspection.h"
 #include "profile/templatevariables.h"
@@ -41,7 +41,7 @@ bool isKeystoreEditApplicable(const EditOp &op, const QString &path, DocumentKin
 /// Returns true if `changes` replace the keystore by one with another key, unless the replaced key
 /// is WSO2's default. A renewed certificate has the same key. A PKCS #12 file cannot be read, so it
 /// counts as having another key.
-bool replacesOwnKey(const NodeChanges &changes, const ProductProfile &profile);
+bool replacesOwnKey(const ChangeSet &changes, const ProductProfile &profile);
 
 /// Returns true if `pack` has the keystore with the contents `keystore`.
 bool isKeystoreInstalled(const ProductProfile &profile, const PackSource &pack,
@@ -57,6 +57,6 @@ QString reasonToKeepKey(const ProductProfile &profile, const ClusterPlan &plan,
 /// Fails if a file of the node cannot be read, or if Secure Vault has encrypted its passwords with
 /// another key (facts: vault, new key).
 Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
-                          const ClusterKey &key, const Secrets &secrets, NodeChanges &changes);
+                          const ClusterKey &key, const Secrets &secrets, ChangeSet &changes);
 
 } // namespace das

@@ -255,12 +255,12 @@ Result<QStringList> NodeChangeCalculator::neededPasswordNames(const NodePlan &no
     return names;
 }
 
-Result<NodeChanges> NodeChangeCalculator::changesFor(const NodePlan &node, const Secrets &secrets)
+Result<ChangeSet> NodeChangeCalculator::changesFor(const NodePlan &node, const Secrets &secrets)
 {
     return readInstalledSettings()
         .and_then([&] { return setSecrets(secrets); })
         .and_then([&] { return applyEdits(node); })
-        .map([&](NodeChanges changes) {
+        .map([&](ChangeSet changes) {
             if (m_plan.cluster.membership == Membership::KeepExisting &&
                 !m_installedSettings->isClusterMembershipConfigured)
                 changes.refusalReason = Text::tr("%1 would not join: the plan keeps the membership "
@@ -311,7 +311,7 @@ Result<> NodeChangeCalculator::setSecrets(const Secrets &secrets)
     return {};
 }
 
-Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
+Result<ChangeSet> NodeChangeCalculator::applyEdits(const NodePlan &node)
 {
     TemplateVariables templateVariables = m_templateVariableBuilder->forNode(node);
     if (const Result<> validationResult =
@@ -325,7 +325,7 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
         !validationResult)
         return tl::unexpected(validationResult.error());
     const QStringList roleSystemProperties = javaPropertiesForRoles(m_profile, node.roles);
-    NodeChanges changes;
+    ChangeSet changes;
     changes.nodeId = node.id;
     changes.isNew = m_origin.isNew;
     for (const FileEdits &file : applicableEdits(templateVariables)) {
@@ -398,14 +398,14 @@ QList<FileEdits> NodeChangeCalculator::applicableEdits(const TemplateVariables &
     return applicableFileEdits;
 }
 
-Result<> NodeChangeCalculator::addKeystoreChanges(NodeChanges &changes)
+Result<> NodeChangeCalculator::addKeystoreChanges(ChangeSet &changes)
 {
     if (m_plan.security.keystore == kNewKeystorePathPlaceholder)
         changes.refusalReason = Text::tr("The cluster's key pair is not created yet");
     if (!m_clusterKey)
         return {};
     if (!m_keystoreChanges) {
-        NodeChanges keystoreChanges;
+        ChangeSet keystoreChanges;
         if (Result<> addResult =
                 addKeystoreFiles(m_profile, m_pack, *m_clusterKey, m_secrets, keystoreChanges);
             !addResult)
@@ -423,7 +423,7 @@ Result<> NodeChangeCalculator::addKeystoreChanges(NodeChanges &changes)
 /// user in `nodeChanges`.
 Result<> NodeChangeCalculator::applyEditsToFile(const FileEdits &file,
                                                 const QStringList &roleSystemProperties,
-                                                NodeChanges &nodeChanges)
+                                                ChangeSet &nodeChanges)
 {
     const Result<CachedConfigFile *> loadResult = loadFile(file);
     if (!loadResult)
@@ -478,19 +478,19 @@ NodeChangeCalculator::loadFile(const FileEdits &file)
         file.path, {originalFile, FileEditor(file.kind, *source), isFileMissing});
 }
 
-Result<NodeChanges> computeChanges(const ProductProfile &profile, const ClusterPlan &plan,
-                                   const NodePlan &node, const Secrets &secrets,
-                                   const PackSource &pack, const FileOrigin &origin)
+Result<ChangeSet> computeChanges(const ProductProfile &profile, const ClusterPlan &plan,
+                                 const NodePlan &node, const Secrets &secrets,
+                                 const PackSource &pack, const FileOrigin &origin)
 {
     return NodeChangeCalculator(profile, plan, pack, origin).changesFor(node, secrets);
 }
 
-QList<NodeChanges> predictStartScriptChanges(const ProductProfile &profile, const ClusterPlan &plan)
+QList<ChangeSet> predictStartScriptChanges(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    QList<NodeChanges> changesPerNode;
+    QList<ChangeSet> changesPerNode;
     for (const NodePlan &node : plan.nodes) {
         const QStringList roleSystemProperties = javaPropertiesForRoles(profile, node.roles);
-        NodeChanges &changes = changesPerNode.emplaceBack();
+        ChangeSet &changes = changesPerNode.emplaceBack();
         changes.nodeId = node.id;
         if (roleSystemProperties.isEmpty())
             continue;

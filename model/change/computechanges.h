@@ -5,10 +5,10 @@
 ///
 /// This component writes no files. model/bundle and model/deploy deploy the changes, and the
 /// `diff` command and the review page display them.
+#include "change/changeset.h"
 #include "change/clusterkey.h"
 #include "change/fileeditor.h"
 #include "change/fileedits.h"
-#include "change/nodechanges.h"
 #include "change/settingeffects.h"
 #include "pack/packsource.h"
 #include "plan/secrets.h"
@@ -23,7 +23,7 @@ namespace das {
 
 /// What the files that a NodeChangeCalculator edits do not show themselves.
 struct FileOrigin {
-    bool isNew = false;            ///< See NodeChanges::isNew. The settings are then not compared.
+    bool isNew = false;            ///< See ChangeSet::isNew. The settings are then not compared.
     bool isManaged = false;        ///< See InstalledSettings::isManaged.
     bool isCopyOfPeer = false;     ///< See InstalledSettings::isCopyOfPeer.
     bool keepsKey = false;         ///< True if the plan's keystore is not installed.
@@ -49,7 +49,7 @@ public:
     /// Fails if a required file is missing or unreadable, if an edit cannot be applied, if a
     /// password is missing or unsupported, if the plan's keystore is unusable, or if the Secure
     /// Vault configuration is inconsistent.
-    Result<NodeChanges> changesFor(const NodePlan &node, const Secrets &secrets);
+    Result<ChangeSet> changesFor(const NodePlan &node, const Secrets &secrets);
 
 private:
     /// A cached original configuration file and the object that edits it. `editor` is empty if the
@@ -68,12 +68,12 @@ private:
 
     Result<> readInstalledSettings();
     Result<> setSecrets(const Secrets &secrets);
-    Result<NodeChanges> applyEdits(const NodePlan &node);
+    Result<ChangeSet> applyEdits(const NodePlan &node);
     Result<> prepareKeystoreEdits(TemplateVariables &templateVariables);
     QList<FileEdits> applicableEdits(const TemplateVariables &templateVariables);
-    Result<> addKeystoreChanges(NodeChanges &changes);
+    Result<> addKeystoreChanges(ChangeSet &changes);
     Result<> applyEditsToFile(const FileEdits &file, const QStringList &roleSystemProperties,
-                              NodeChanges &nodeChanges);
+                              ChangeSet &nodeChanges);
     Result<CachedConfigFile *> loadFile(const FileEdits &file);
 
     const ProductProfile &m_profile;
@@ -93,22 +93,21 @@ private:
     std::optional<QList<FileChange>> m_jarsToCopy;
     std::optional<ClusterKey> m_clusterKey; ///< Caches the plan's keystore after its first use.
     /// Caches the changes to the keystore and the truststore, which are the same for all nodes.
-    std::optional<NodeChanges> m_keystoreChanges;
+    std::optional<ChangeSet> m_keystoreChanges;
     /// Caches the results of isKeystoreEditApplicable(), keyed by the ID of the edit rule.
     QMap<QString, bool> m_isKeystoreEditApplicableById;
 };
 
 /// Returns the changes for a single node. Fails in the same cases as
 /// NodeChangeCalculator::changesFor().
-Result<NodeChanges> computeChanges(const ProductProfile &profile, const ClusterPlan &plan,
-                                   const NodePlan &node, const Secrets &secrets,
-                                   const PackSource &pack, const FileOrigin &origin = {});
+Result<ChangeSet> computeChanges(const ProductProfile &profile, const ClusterPlan &plan,
+                                 const NodePlan &node, const Secrets &secrets,
+                                 const PackSource &pack, const FileOrigin &origin = {});
 
 /// Predicts for each node whether a deployment will write its roles into its start script, without
-/// reading any file. Each returned NodeChanges has only its members `nodeId` and
+/// reading any file. Each returned ChangeSet has only its members `nodeId` and
 /// `areRolesSetInStartScript` set.
-QList<NodeChanges> predictStartScriptChanges(const ProductProfile &profile,
-                                             const ClusterPlan &plan);
+QList<ChangeSet> predictStartScriptChanges(const ProductProfile &profile, const ClusterPlan &plan);
 
 /// Returns the names of the mandatory passwords that are missing from `secrets`. The names are
 /// defined in plan/secrets.h. NodeChangeCalculator::changesFor() may require more passwords,

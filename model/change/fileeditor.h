@@ -1,6 +1,6 @@
 #pragma once
 
-#include "change/nodechanges.h"
+#include "change/changeset.h"
 #include "document/planedit.h"
 
 #include <optional>

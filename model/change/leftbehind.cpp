@@ -72,7 +72,7 @@ QList<DatasourceInfo> datasourcesToUpdateManually(const TemplateVariables &templ
 
 /// Returns the subset of `paths` whose files still contain `address` after `changes` are applied.
 QStringList filesStillContainingAddress(const QString &address, QStringList paths,
-                                        const PackSource &pack, const NodeChanges &changes)
+                                        const PackSource &pack, const ChangeSet &changes)
 {
     const QRegularExpression addressRegex(addressPattern(address));
     paths.removeDuplicates();
@@ -98,7 +98,7 @@ QStringList filesWithNodeAddress(const ProductProfile &profile)
 }
 
 void replaceHostName(const QString &oldName, const QString &newName, const QString &path,
-                     const PackSource &pack, NodeChanges &changes)
+                     const PackSource &pack, ChangeSet &changes)
 {
     auto file = std::ranges::find(changes.files, path, &FileChange::path);
     if (file == changes.files.end()) {
@@ -117,7 +117,7 @@ void replaceHostName(const QString &oldName, const QString &newName, const QStri
 /// `datasources`. Such a file may have its own JDBC URL and password, which the user must update.
 QStringList userStoreFilesWithDatabaseHost(const QList<DatasourceInfo> &datasources,
                                            const ProductProfile &profile, const PackSource &pack,
-                                           const NodeChanges &changes)
+                                           const ChangeSet &changes)
 {
     if (datasources.isEmpty())
         return {};
@@ -198,8 +198,7 @@ bool isSameServer(const QString &firstUrl, const QString &secondUrl)
 
 QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &pack,
                               const TemplateVariables &templateVariables,
-                              const InstalledSettings &installedSettings,
-                              const NodeChanges &changes)
+                              const InstalledSettings &installedSettings, const ChangeSet &changes)
 {
     const bool isPasswordChanged =
         changes.effects.changedPasswordNames.contains(kDatabasePasswordName);
@@ -246,7 +245,7 @@ QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &p
 
 void replaceFormerHostNames(const ProductProfile &profile, const ClusterPlan &plan,
                             const NodePlan &node, const PackSource &pack,
-                            const InstalledSettings &installedSettings, NodeChanges &changes)
+                            const InstalledSettings &installedSettings, ChangeSet &changes)
 {
     static const QRegularExpression ownHostName(uR"(\A(?!localhost\z)(?![\d.]+\z)[\w.-]+\z)"_s);
     if (!installedSettings.proxyPort.isEmpty())

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "change/nodechanges.h"
+#include "change/changeset.h"
 #include "pack/packsource.h"
 #include "profile/templatevariables.h"
 
@@ -15,14 +15,13 @@ bool isSameServer(const QString &firstUrl, const QString &secondUrl);
 /// mentions purging and load balancer settings that stay in effect.
 QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &pack,
                               const TemplateVariables &templateVariables,
-                              const InstalledSettings &installedSettings,
-                              const NodeChanges &changes);
+                              const InstalledSettings &installedSettings, const ChangeSet &changes);
 
 /// If the plan gives `node` other host names than `pack` has, also replaces the old names where an
 /// administrator has entered them, such as in metrics.xml. A name that the plan still uses, or that
 /// has no dot and so could be any word, only gets a note.
 void replaceFormerHostNames(const ProductProfile &profile, const ClusterPlan &plan,
                             const NodePlan &node, const PackSource &pack,
-                            const InstalledSettings &installedSettings, NodeChanges &changes);
+                            const InstalledSettings &installedSettings, ChangeSet &changes);
 
 } // namespace das

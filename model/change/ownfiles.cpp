@@ -32,7 +32,7 @@ Secrets valuesThatSnapshotsMask(const ClusterPlan &plan, Secrets passwords)
 }
 
 /// Makes `changes`, which start from the result of `withdrawn`, include those changes too.
-void addWithdrawnSettings(NodeChanges &changes, const QList<FileChange> &withdrawn)
+void addWithdrawnSettings(ChangeSet &changes, const QList<FileChange> &withdrawn)
 {
     for (const FileChange &first : withdrawn) {
         const auto file = std::ranges::find(changes.files, first.path, &FileChange::path);
@@ -92,7 +92,7 @@ QString reasonToKeepDatabase(const DeploymentInput &input, const ClusterPlan &st
 
 /// Adds what a node needs in order to fill in the text that its snapshot `files` have masked. It
 /// can take that text only from the same file and from that file's backups.
-void addSnapshotFiles(NodeChanges &changes, const NodeFiles &files)
+void addSnapshotFiles(ChangeSet &changes, const NodeFiles &files)
 {
     changes.startsFromSnapshot = true;
     for (const FileChange &file : std::as_const(changes.files)) {
@@ -117,7 +117,7 @@ void addSnapshotFiles(NodeChanges &changes, const NodeFiles &files)
 
 /// Adds the files that need no change according to a saved snapshot. The node must check them,
 /// because another bundle may have given them a setting that this plan lacks.
-void addUnchangedSnapshotFiles(NodeChanges &changes, const DeploymentInput &input,
+void addUnchangedSnapshotFiles(ChangeSet &changes, const DeploymentInput &input,
                                const NodePlan &node, const PackSource &snapshot)
 {
     const TemplateVariables variables = templateVariablesFor(*input.profile, input.plan, node);
@@ -148,12 +148,12 @@ public:
     }
 
     Result<ChosenSecrets> choosePasswords() const;
-    Result<NodeChanges> changesWith(const ChosenSecrets &secrets) const;
+    Result<ChangeSet> changesWith(const ChosenSecrets &secrets) const;
 
 private:
-    void dropRepeatedMaskedValues(NodeChanges &changes, const PackSource &start,
+    void dropRepeatedMaskedValues(ChangeSet &changes, const PackSource &start,
                                   const Secrets &secrets) const;
-    void describePasswordChanges(NodeChanges &changes) const;
+    void describePasswordChanges(ChangeSet &changes) const;
     /// Returns true if the files are a masked snapshot that no run has just taken.
     bool hasUnknownPasswords() const
     {
@@ -194,7 +194,7 @@ Result<ChosenSecrets> OwnFilesComparison::choosePasswords() const
     });
 }
 
-Result<NodeChanges> OwnFilesComparison::changesWith(const ChosenSecrets &secrets) const
+Result<ChangeSet> OwnFilesComparison::changesWith(const ChosenSecrets &secrets) const
 {
     // A password that the node has already must not count as a change.
     const NodeFiles files =
@@ -204,7 +204,7 @@ Result<NodeChanges> OwnFilesComparison::changesWith(const ChosenSecrets &secrets
     if (!withdrawn)
         return tl::unexpected(withdrawn.error());
     const OverlayPack start = withChanges(files.current(), *withdrawn);
-    Result<NodeChanges> changes =
+    Result<ChangeSet> changes =
         computeChanges(m_profile, m_input.plan, m_node, secrets.values, start, m_origin);
     if (!changes)
         return changes;
@@ -232,16 +232,16 @@ Result<NodeChanges> OwnFilesComparison::changesWith(const ChosenSecrets &secrets
 
 /// Removes the files that only seem to change, because the snapshot has masked a value that the
 /// last deployment wrote in the same way.
-void OwnFilesComparison::dropRepeatedMaskedValues(NodeChanges &changes, const PackSource &start,
+void OwnFilesComparison::dropRepeatedMaskedValues(ChangeSet &changes, const PackSource &start,
                                                   const Secrets &secrets) const
 {
     const NodePlan *deployed =
         m_storedPlan ? deployedNodeOf(m_files.backups().last(), *m_storedPlan, m_node.id) : nullptr;
     if (deployed == nullptr || std::ranges::none_of(changes.files, changesOnlyMaskedText))
         return;
-    const NodeChanges repeated =
+    const ChangeSet repeated =
         computeChanges(m_profile, *m_storedPlan, *deployed, secrets, start, m_origin)
-            .value_or(NodeChanges());
+            .value_or(ChangeSet());
     changes.files.removeIf([&](const FileChange &file) {
         const FileChange *same = repeated.findFile(file.path);
         return changesOnlyMaskedText(file) && same != nullptr && same->after == file.after &&
@@ -250,7 +250,7 @@ void OwnFilesComparison::dropRepeatedMaskedValues(NodeChanges &changes, const Pa
 }
 
 /// Leaves only those passwords in SettingEffects that are known to change.
-void OwnFilesComparison::describePasswordChanges(NodeChanges &changes) const
+void OwnFilesComparison::describePasswordChanges(ChangeSet &changes) const
 {
     QStringList &names = changes.effects.changedPasswordNames;
     names.removeIf(
@@ -267,8 +267,8 @@ void OwnFilesComparison::describePasswordChanges(NodeChanges &changes) const
 
 } // namespace
 
-Result<NodeChanges> changesFromOwnFiles(const DeploymentInput &input, const NodePlan &node,
-                                        const NodeFiles &files, FileOrigin origin)
+Result<ChangeSet> changesFromOwnFiles(const DeploymentInput &input, const NodePlan &node,
+                                      const NodeFiles &files, FileOrigin origin)
 {
     const QString keyNote = reasonToKeepKey(*input.profile, input.plan, files);
     origin.keepsKey = !keyNote.isEmpty();
@@ -278,7 +278,7 @@ Result<NodeChanges> changesFromOwnFiles(const DeploymentInput &input, const Node
             origin.unknownPaths.append(file.path);
     }
     const OwnFilesComparison comparison(input, node, files, origin);
-    Result<NodeChanges> changes = comparison.choosePasswords().and_then(
+    Result<ChangeSet> changes = comparison.choosePasswords().and_then(
         [&comparison](const ChosenSecrets &secrets) { return comparison.changesWith(secrets); });
     if (!changes)
         return changes;

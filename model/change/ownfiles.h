@@ -12,7 +12,7 @@ namespace das {
 ///
 /// Fails in the same cases as withdrawSettings() and NodeChangeCalculator::changesFor(), or if the
 /// plan turns off a Secure Vault that is already encrypted.
-Result<NodeChanges> changesFromOwnFiles(const DeploymentInput &input, const NodePlan &node,
-                                        const NodeFiles &files, FileOrigin origin);
+Result<ChangeSet> changesFromOwnFiles(const DeploymentInput &input, const NodePlan &node,
+                                      const NodeFiles &files, FileOrigin origin);
 
 } // namespace das

@@ -212,7 +212,7 @@ QStringList uncopiedArtifactNotes(const ProductProfile &profile, const Snapshot 
 /// if the file is identical to the product's original file.
 Result<> recordCopiedFile(const QString &path, const QByteArray &bytes,
                           const PackSource &originalPack, const QString &templateNodeId,
-                          NodeChanges &changes)
+                          ChangeSet &changes)
 {
     const Result<std::optional<PackFile>> originalFile = originalPack.read(path);
     if (!originalFile)
@@ -304,7 +304,7 @@ Result<Snapshot> filesToCopyFromPeer(const ProductProfile &profile, const Cluste
 
 Result<> addCopiedFiles(const ProductProfile &profile, const ClusterPlan &plan,
                         const NodePlan &peer, const Snapshot &files, const PackSource &originalPack,
-                        NodeChanges &changes)
+                        ChangeSet &changes)
 {
     changes.peerId = peer.id;
     if (peer.roles != plan.node(changes.nodeId)->roles)

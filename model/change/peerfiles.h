@@ -1,6 +1,6 @@
 #pragma once
 
-#include "change/nodechanges.h"
+#include "change/changeset.h"
 #include "node/nodefiles.h"
 #include "pack/packsource.h"
 #include "plan/secrets.h"
@@ -35,7 +35,7 @@ Result<Snapshot> filesToCopyFromPeer(const ProductProfile &profile, const Cluste
 /// show how the node differs from its peer. Fails if a file cannot be read.
 Result<> addCopiedFiles(const ProductProfile &profile, const ClusterPlan &plan,
                         const NodePlan &peer, const Snapshot &files, const PackSource &originalPack,
-                        NodeChanges &changes);
+                        ChangeSet &changes);
 
 /// Returns the paths of the configuration files of a node's snapshot that have a line which `other`
 /// lacks. Masked lines cannot be compared.

@@ -6,8 +6,8 @@
 /// password that was mistyped for a connection test, or that a colleague has changed since,
 /// therefore cannot replace one that works.
 
+#include "change/changeset.h"
 #include "change/deploymentinput.h"
-#include "change/nodechanges.h"
 #include "node/nodefiles.h"
 
 namespace das {

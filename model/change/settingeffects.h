@@ -4,7 +4,7 @@
 /// Finds out what a change means by reading the values before and after it. The review of a
 /// deployment and that of an undo both use it.
 
-#include "change/nodechanges.h"
+#include "change/changeset.h"
 #include "pack/packfiles.h"
 
 namespace das {

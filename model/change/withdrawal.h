@@ -5,7 +5,7 @@
 /// node has stored, or its import, had it. It returns to the value that it had before DAS Setup set
 /// it, and otherwise to that of the product pack. This needs neither a password nor the pack.
 
-#include "change/nodechanges.h"
+#include "change/changeset.h"
 #include "node/nodefiles.h"
 #include "profile/productprofile.h"
 

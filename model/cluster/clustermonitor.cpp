@@ -26,7 +26,7 @@ bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access)
 
 ClusterMonitor::ClusterMonitor(DeploymentInput input, NodeAccess options)
     : m_input(std::move(input)),
-      m_inspector(m_input, std::move(options))
+      m_nodeClient(m_input, std::move(options))
 {
 }
 
@@ -39,7 +39,7 @@ ClusterDiagnosis ClusterMonitor::refresh()
 
 ClusterDiagnosis ClusterMonitor::poll()
 {
-    if (m_nextNodeObservation.hasExpired() || !m_inspector.areServersUnchanged(m_state)) {
+    if (m_nextNodeObservation.hasExpired() || !m_nodeClient.areServersUnchanged(m_state)) {
         observeNodes();
     } else {
         for (NodeState &node : m_state.nodes)
@@ -65,7 +65,7 @@ QList<ClusterPlan> ClusterMonitor::storedPlans()
             changedNodes.append(node.node);
     }
     if (!changedNodes.isEmpty()) {
-        for (const NodeState &node : m_inspector.inspect(changedNodes)) {
+        for (const NodeState &node : m_nodeClient.inspect(changedNodes)) {
             if (node.wasInspected())
                 m_historiesWithPlans.insert(node.node, node.history);
         }
@@ -105,21 +105,21 @@ void ClusterMonitor::observeNodes()
     QStringList nodes;
     for (const NodePlan &node : std::as_const(m_input.plan.nodes))
         nodes.append(node.id);
-    m_state.nodes = m_inspector.observe(nodes);
+    m_state.nodes = m_nodeClient.observe(nodes);
     m_nextNodeObservation.setRemainingTime(kInterval);
 }
 
 void ClusterMonitor::observeServices()
 {
     constexpr std::chrono::seconds kInterval{5};
-    m_state.services = m_inspector.observeServices(m_state);
+    m_state.services = m_nodeClient.observeServices(m_state);
     m_nextServiceObservation.setRemainingTime(kInterval);
 }
 
-Result<QString> readServerLog(ClusterInspector &inspector, const QString &node, int maxLines)
+Result<QString> readServerLog(NodeClient &nodeClient, const QString &node, int maxLines)
 {
     constexpr qsizetype kMaxLineLength = 2000;
-    const NodeOutput result = inspector.run({{node, {u"log"_s}}}).first();
+    const NodeOutput result = nodeClient.run({{node, {u"log"_s}}}).first();
     if (result.failure)
         return fail(result.failure->remedy.isEmpty()
                         ? result.failure->cause

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "cluster/clusterinspector.h"
 #include "cluster/diagnosis.h"
+#include "cluster/nodeclient.h"
 
 #include <QDeadlineTimer>
 
@@ -39,7 +39,7 @@ public:
     const ClusterState &state() const { return m_state; }
     /// Returns the object that runs the helper script node.sh on the nodes. Use it to run further
     /// commands over the monitor's open SSH connections.
-    ClusterInspector &inspector() { return m_inspector; }
+    NodeClient &nodeClient() { return m_nodeClient; }
 
 private:
     ClusterDiagnosis diagnoseState() const;
@@ -47,7 +47,7 @@ private:
     void observeServices();
 
     DeploymentInput m_input;
-    ClusterInspector m_inspector;
+    NodeClient m_nodeClient;
     ClusterState m_state;
     QMap<QString, NodeHistory> m_historiesWithPlans; ///< The key is the ID of the node.
     QDeadlineTimer m_nextNodeObservation;
@@ -56,6 +56,6 @@ private:
 
 /// Returns the last `maxLines` lines that the server of `node` has logged in its last run. Very
 /// long lines are shortened. Fails if the node cannot be reached or has no installation folder.
-Result<QString> readServerLog(ClusterInspector &inspector, const QString &node, int maxLines);
+Result<QString> readServerLog(NodeClient &nodeClient, const QString &node, int maxLines);
 
 } // namespace das

@@ -1,7 +1,7 @@
 #pragma once
 
 /// \file
-/// Declares the data that ClusterInspector collects from the nodes of a cluster. The status report
+/// Declares the data that NodeClient collects from the nodes of a cluster. The status report
 /// and the deployment schedule are computed from this data alone, without contacting a host again.
 
 #include "cluster/logs/logfacts.h"

@@ -58,10 +58,10 @@ Result<NodeKeystore> readKeystoreFromNodes(const DeploymentInput &input, const N
     QStringList ids;
     for (const NodePlan &node : input.plan.nodes)
         ids.append(node.id);
-    ClusterInspector inspector(input, access);
-    return findNodeWithKey(inspector.observe(ids))
-        .and_then([&inspector](const QString &node) -> Result<NodeKeystore> {
-            const NodeOutput result = inspector.run({{node, {u"keystore"_s}}}).first();
+    NodeClient nodeClient(input, access);
+    return findNodeWithKey(nodeClient.observe(ids))
+        .and_then([&nodeClient](const QString &node) -> Result<NodeKeystore> {
+            const NodeOutput result = nodeClient.run({{node, {u"keystore"_s}}}).first();
             if (result.failure)
                 return tl::unexpected(errorOnNode(node, *result.failure));
             const QList<KeyValueLine> lines = parseKeyValueOutput(result.output);

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cluster/clusterinspector.h"
+#include "cluster/nodeclient.h"
 
 namespace das {
 

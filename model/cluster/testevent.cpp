@@ -139,7 +139,7 @@ QStringList TestEventRun::signInAtReceivers()
 /// that file cannot be read.
 void TestEventRun::readAdministratorName(const QString &node)
 {
-    const NodeOutput output = m_monitor.inspector().takeSnapshots({node}, {}).first();
+    const NodeOutput output = m_monitor.nodeClient().takeSnapshots({node}, {}).first();
     const Result<QList<Snapshot>> snapshots = readSnapshots(output.output, node);
     if (!snapshots || snapshots->isEmpty())
         return;

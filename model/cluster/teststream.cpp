@@ -211,7 +211,7 @@ QList<TestStream::StreamState> TestStream::inspect(const QStringList &nodes)
     for (const QString &node : nodes)
         commands.append({node, {u"stream"_s}});
     QList<StreamState> states;
-    for (const NodeOutput &output : m_monitor.inspector().run(commands)) {
+    for (const NodeOutput &output : m_monitor.nodeClient().run(commands)) {
         const QList<KeyValueLine> lines = parseKeyValueOutput(output.output);
         states.append({.failure = output.failure,
                        .deployedFileFolders = valuesForKey(lines, "deployed"_L1),
@@ -228,7 +228,7 @@ QList<NodeOutput> TestStream::runStreamCommandOnNodes(const QStringList &options
     QList<NodeCommandLine> commands;
     for (const QString &node : std::as_const(m_nodesToDeployTo))
         commands.append({node, QStringList{u"stream"_s} + options});
-    return m_monitor.inspector().runUncancellable(commands);
+    return m_monitor.nodeClient().runUncancellable(commands);
 }
 
 } // namespace das

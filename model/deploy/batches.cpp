@@ -176,13 +176,13 @@ NodeCommandLine commandForStep(DeploymentRun &run, const QString &node,
 QList<NodeOutput> runCommands(DeploymentRun &run, const QList<NodeCommandLine> &commands)
 {
     ++run.batchCount;
-    QList<NodeOutput> outputs = run.inspector.run(commands);
+    QList<NodeOutput> outputs = run.nodeClient.run(commands);
     QList<NodeCommandLine> lostCommands;
     for (qsizetype i = 0; i < commands.size(); ++i) {
         if (outputs[i].wasConnectionLost)
             lostCommands.append(commands[i]);
     }
-    QList<NodeOutput> repeatedOutputs = run.inspector.run(lostCommands);
+    QList<NodeOutput> repeatedOutputs = run.nodeClient.run(lostCommands);
     for (NodeOutput &output : outputs) {
         if (output.wasConnectionLost)
             output = repeatedOutputs.takeFirst();
@@ -229,7 +229,7 @@ QList<NodeOutput> runStepsInParallel(DeploymentRun &run, const StepBatch &batch)
     }
     QStringList partners;
     for (const QString &node : failoverNodesOf(batch.first()))
-        partners.append(run.inspector.node(node).endpoint());
+        partners.append(run.nodeClient.node(node).endpoint());
     if (!partners.isEmpty())
         steps.first().arguments += {u"--partners"_s, partners.join(u' ')};
     if (steps.first().arguments.first() == "restart"_L1) {
@@ -256,7 +256,7 @@ void appendServerStateToRemedy(DeploymentRun &run, const QString &node, const No
                                 "again when it responds"));
         return;
     }
-    const NodeState now = run.inspector.inspect({node}).first();
+    const NodeState now = run.nodeClient.inspect({node}).first();
     const NodeState &before = *run.clusterStateWhenScheduled.find(node);
     if (now.failure)
         return;
@@ -424,7 +424,7 @@ QStringList waitUntilJoined(DeploymentRun &run, const QStringList &started,
     if (nodesToWaitFor.isEmpty())
         return {};
     run.showActivity(nodesToWaitFor, Text::tr("joins the cluster"));
-    const NodeState observerState = run.inspector.waitUntilJoined(observerNode, nodesToWaitFor);
+    const NodeState observerState = run.nodeClient.waitUntilJoined(observerNode, nodesToWaitFor);
     if (observerState.failure) {
         run.fail(observerNode, *observerState.failure);
         return {};
@@ -435,14 +435,15 @@ QStringList waitUntilJoined(DeploymentRun &run, const QStringList &started,
         return {};
     }
     nodesToWaitFor.removeIf([&](const QString &node) {
-        return observerState.members.contains(run.inspector.node(node).endpoint());
+        return observerState.members.contains(run.nodeClient.node(node).endpoint());
     });
     // A server logs only the members that join after it. So a node that joined first is missing
     // from the log of `observerNode`. Look for `observerNode` in that node's log instead.
     run.inspect(nodesToWaitFor);
     nodesToWaitFor.removeIf([&](const QString &node) {
         const NodeState &state = *run.state.find(node);
-        return state.failure || state.members.contains(run.inspector.node(observerNode).endpoint());
+        return state.failure ||
+               state.members.contains(run.nodeClient.node(observerNode).endpoint());
     });
     return nodesToWaitFor;
 }
@@ -489,7 +490,7 @@ void reviveFailoverNodes(DeploymentRun &run, const NodeStep &step, const NodeOut
     const bool awaitsPartner =
         !valuesForKey(parseKeyValueOutput(output.output), "awaits_partner"_L1).isEmpty();
     QStringList endedNodes;
-    for (const NodeState &partner : run.inspector.observe(partners)) {
+    for (const NodeState &partner : run.nodeClient.observe(partners)) {
         if (!partner.wasInspected() || partner.isRunning())
             continue;
         if (wasShutDownBySpark(partner))
@@ -543,7 +544,7 @@ QString findIndexerMissingFromCluster(DeploymentRun &run, const QStringList &obs
         return !observerNodes.contains(node) &&
                !run.input.plan.node(node)->roles.testFlag(Role::Indexer);
     });
-    const ClusterState state{run.inspector.observe(nodes)};
+    const ClusterState state{run.nodeClient.observe(nodes)};
     for (const NodeDiagnosis &node : diagnose(*run.input.profile, run.input.plan, state).nodes) {
         if (node.hasIssue(kDroppedIndexerIssueId))
             return node.node;

@@ -91,7 +91,7 @@ Result<> diagnoseCluster(DeploymentRun &run)
         if (!run.schedule.batches.isEmpty())
             run.inspect(run.nodeIds());
         if (!run.request.skipsHostChecks)
-            run.state.services = run.inspector.observeServices(run.state);
+            run.state.services = run.nodeClient.observeServices(run.state);
         run.result.diagnosis = diagnose(*run.input.profile, run.input.plan, run.state);
     };
     inspectAndDiagnose();
@@ -163,19 +163,20 @@ Result<> updateSnapshotFiles(DeploymentRun &run)
 {
     QStringList nodes = run.nodeIds();
     nodes.removeIf([&run](const QString &node) {
-        return run.schedule.batches.isEmpty() || !isSnapshotFile(run.inspector.node(node).snapshot);
+        return run.schedule.batches.isEmpty() ||
+               !isSnapshotFile(run.nodeClient.node(node).snapshot);
     });
     // An undo may have moved nodes back to their previous installation folders. Inspect them again,
     // so that the configuration is copied from the right folder.
     if (run.isUndo())
-        std::ignore = run.inspector.inspect(nodes);
-    const QList<NodeOutput> outputs = run.inspector.takeSnapshots(nodes, {});
+        std::ignore = run.nodeClient.inspect(nodes);
+    const QList<NodeOutput> outputs = run.nodeClient.takeSnapshots(nodes, {});
     const QString earlierWarnings =
         run.result.warning.isEmpty() ? QString() : run.result.warning + u". "_s;
     for (qsizetype i = 0; i < nodes.size(); ++i) {
         const std::optional<NodeFailure> &failure = outputs[i].failure;
         const Result<> saved = failure ? fail(failure->cause, nodes[i])
-                                       : writeFile(run.inspector.node(nodes[i]).snapshot,
+                                       : writeFile(run.nodeClient.node(nodes[i]).snapshot,
                                                    outputs[i].output, kPrivateFileMode);
         if (!saved)
             run.result.warning = earlierWarnings +
@@ -190,7 +191,7 @@ Result<> diagnoseRestoredServers(DeploymentRun &run)
 {
     QStringList nodes = run.nodeIds();
     nodes.removeIf([&run](const QString &node) { return !shouldRunAfterUndo(run, node); });
-    for (const NodeState &state : run.inspector.inspect(nodes))
+    for (const NodeState &state : run.nodeClient.inspect(nodes))
         run.state.update(state);
     const auto mayDependOnPlan = [](const Issue &issue) {
         return !issue.id.startsWith("start."_L1) && !issue.id.startsWith("node."_L1) &&

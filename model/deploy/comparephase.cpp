@@ -26,7 +26,7 @@ Baseline &baselineOf(DeploymentRun &run, const QString &node)
 Result<> readFilesOfNodes(DeploymentRun &run, const QStringList &nodes, bool withSecrets = false)
 {
     const QList<NodeOutput> outputs =
-        run.inspector.takeSnapshots(nodes, run.snapshotSalt, withSecrets);
+        run.nodeClient.takeSnapshots(nodes, run.snapshotSalt, withSecrets);
     for (qsizetype i = 0; i < nodes.size(); ++i) {
         if (const std::optional<NodeFailure> &failure = outputs[i].failure) {
             run.fail(nodes[i], *failure);

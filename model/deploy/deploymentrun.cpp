@@ -12,7 +12,7 @@ DeploymentRun::DeploymentRun(DeploymentInput deploymentInput, const RunRequest &
     : input(std::move(deploymentInput)),
       request(runRequest),
       callbacks(runCallbacks),
-      inspector(input, nodeAccess()),
+      nodeClient(input, nodeAccess()),
       result{.nodes = initialProgress(input.plan)}
 {
 }
@@ -99,7 +99,7 @@ void DeploymentRun::fail(const QString &node, const NodeFailure &failure)
 
 void DeploymentRun::inspect(const QStringList &nodes)
 {
-    for (const NodeState &observed : inspector.inspect(nodes)) {
+    for (const NodeState &observed : nodeClient.inspect(nodes)) {
         state.update(observed);
         if (!observed.failure || !observed.failure->isUnreachable) {
             NodeProgress &progress = progressForNode(observed.node);

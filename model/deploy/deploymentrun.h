@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cluster/clusterinspector.h"
+#include "cluster/nodeclient.h"
 #include "deploy/deployment.h"
 #include "deploy/runidentity.h"
 #include "deploy/schedule.h"
@@ -22,8 +22,8 @@ struct DeploymentRun {
     DeploymentInput input;
     const RunRequest &request;
     const RunCallbacks &callbacks;
-    RunIdentity identity; ///< Marks the run as active until `inspector` has disconnected.
-    ClusterInspector inspector;
+    RunIdentity identity; ///< Marks the run as active until `nodeClient` has disconnected.
+    NodeClient nodeClient;
     QStringList skippedNodes = request.skippedNodes; ///< The nodes that take no part in the run.
 
     /// The state of the nodes at the time when the deployment's steps were planned.
@@ -70,7 +70,7 @@ struct DeploymentRun {
         return std::ranges::any_of(schedule.batches, [this](const StepBatch &batch) {
             return std::ranges::any_of(batch, [this](const NodeStep &step) {
                 return std::holds_alternative<Action>(step.action) &&
-                       inspector.node(step.node).roles.testFlag(Role::Receiver);
+                       nodeClient.node(step.node).roles.testFlag(Role::Receiver);
             });
         });
     }

@@ -80,7 +80,7 @@ Result<> inspectFolders(DeploymentRun &run)
     if (!run.isUndo()) {
         for (const Baseline &baseline : folderBaselines(run.input)) {
             if (const std::optional<FolderMove> move = baseline.move())
-                run.inspector.setPreviousInstallationFolder(baseline.node.id, move->from);
+                run.nodeClient.setPreviousInstallationFolder(baseline.node.id, move->from);
         }
     }
     return checkFoldersDiffer(run).map([&run] {
@@ -160,7 +160,7 @@ Result<> checkFolders(DeploymentRun &run)
         if (pending.changesNode() || run.state.find(pending.changes.nodeId)->needsProductUnpacked)
             checks.append({pending.changes.nodeId, {u"install"_s, u"--check"_s}, &pending.changes});
     }
-    const QList<NodeOutput> outputs = run.inspector.run(checks);
+    const QList<NodeOutput> outputs = run.nodeClient.run(checks);
     for (qsizetype i = 0; i < checks.size(); ++i) {
         const std::optional<NodeFailure> &failure = outputs[i].failure;
         if (failure && outputs[i].exitCode != kExitCodeHasChanges)

@@ -1,6 +1,6 @@
 #include "deploy/localfolders.h"
 
-#include "cluster/clusterinspector.h"
+#include "cluster/nodeclient.h"
 #include "pack/packproduct.h"
 #include "support/literals.h"
 #include "support/text.h"
@@ -42,7 +42,7 @@ Result<QStringList> removeRestoredBackups(const DeploymentInput &input)
         commands.append({node.id, {u"prune"_s}});
     QStringList paths;
     for (const NodeOutput &output :
-         ClusterInspector(input, {.isLocal = true, .scope = HostScope::Files}).run(commands)) {
+         NodeClient(input, {.isLocal = true, .scope = HostScope::Files}).run(commands)) {
         if (output.failure)
             return fail(output.failure->cause);
         paths += valuesForKey(parseKeyValueOutput(output.output), "removed"_L1);

@@ -26,7 +26,7 @@ PendingFileChange describeFileChange(const FileChange &file, const SettingEffect
 }
 
 PendingChanges pendingChangesOf(const ProductProfile &profile, const Baseline &baseline,
-                                const NodeChanges &changes, const NodeState &state)
+                                const ChangeSet &changes, const NodeState &state)
 {
     PendingChanges pending{.changes = changes, .move = baseline.move(), .baseline = baseline.kind};
     for (const FileChange &file : changes.files)
@@ -87,7 +87,7 @@ Result<Comparison> compareWithPlan(DeploymentInput input, const QList<Baseline> 
     input.replacesKey = true; // The review asks for that confirmation.
     ChangeCalculator calculator(input, known);
     Comparison comparison;
-    const auto addNode = [&](int index, const NodeChanges &changes,
+    const auto addNode = [&](int index, const ChangeSet &changes,
                              const CancelCheck & /*isCancelled*/) {
         comparison.passwords.unite(changes.passwords);
         comparison.pending.insert(changes.nodeId,

@@ -20,7 +20,7 @@ struct PendingFileChange {
 
 /// The difference between the plan and the observed state of one node.
 struct PendingChanges {
-    NodeChanges changes;
+    ChangeSet changes;
     QList<PendingFileChange> files = {};
     std::optional<StartCommandChange> startCommand = {};
     /// True if the node lacks the cluster's ID, or has stored a plan with other settings or none.

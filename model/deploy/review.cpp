@@ -29,7 +29,7 @@ QStringList startingReceivers(const DeploymentRun &run)
             const bool starts = std::holds_alternative<StartServer>(action) &&
                                 (run.schedule.stopsServers || !run.state.find(node)->isRunning());
             if ((starts || std::holds_alternative<RestartServer>(action)) &&
-                run.inspector.node(node).roles.testFlag(Role::Receiver))
+                run.nodeClient.node(node).roles.testFlag(Role::Receiver))
                 receivers.append(node);
         }
     }
@@ -218,7 +218,7 @@ void addEffects(Review &review, const SettingEffects &effects)
 
 NodeReview reviewOfNode(const PendingChanges &pending, const NodeState &state)
 {
-    const NodeChanges &changes = pending.changes;
+    const ChangeSet &changes = pending.changes;
     NodeReview node{.files = changes.files,
                     .editedPaths = findEditedPaths(state) + changes.editedPaths,
                     .overwrittenPaths = changes.overwrittenPaths,
@@ -236,7 +236,7 @@ NodeReview reviewOfNode(const PendingChanges &pending, const NodeState &state)
 }
 
 /// Adds the notes and the risks of one node's `changes`.
-void addNotesAndRisks(Review &review, const NodeChanges &changes, const NodeState &state,
+void addNotesAndRisks(Review &review, const ChangeSet &changes, const NodeState &state,
                       const ProductProfile &profile)
 {
     if (!changes.keyNote.isEmpty())

@@ -6,7 +6,7 @@
 /// node.sh refuses if a node has changed in the meantime.
 
 #include "change/baseline.h"
-#include "change/nodechanges.h"
+#include "change/changeset.h"
 #include "deploy/deploymenthistory.h"
 #include "deploy/deploymentkind.h"
 #include "deploy/nodeprogress.h"

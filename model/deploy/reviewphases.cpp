@@ -27,7 +27,7 @@ void inspectCurrentAndPreviousFolders(DeploymentRun &run)
         if (run.state.find(known.id) == nullptr || node == nullptr || node->ip != known.address ||
             node->home == known.home)
             continue;
-        run.inspector.setPreviousInstallationFolder(known.id, known.home);
+        run.nodeClient.setPreviousInstallationFolder(known.id, known.home);
         nodesNotFound.append(known.id);
     }
     if (nodesNotFound.isEmpty() || !run.canContinue())
@@ -136,7 +136,7 @@ QList<NodeOutput> runHostChecksWithTimestamp(DeploymentRun &run,
         QList<NodeCommandLine> batch = checks.mid(i, kMaxParallelHostChecks);
         for (NodeCommandLine &check : batch)
             check.arguments += {u"--time"_s, QString::number(QDateTime::currentSecsSinceEpoch())};
-        outputs += run.inspector.run(batch);
+        outputs += run.nodeClient.run(batch);
     }
     return outputs;
 }
@@ -168,7 +168,7 @@ QList<FileChange> readRestoredFiles(DeploymentRun &run, const QString &node,
 {
     QStringList paths = versions.keys() + versions.values();
     paths.removeIf(isKeystoreOrJar);
-    const QMap<QString, QByteArray> texts = run.inspector.readMaskedFiles(node, paths);
+    const QMap<QString, QByteArray> texts = run.nodeClient.readMaskedFiles(node, paths);
     QList<FileChange> files;
     for (const auto &[path, previousPath] : versions.asKeyValueRange()) {
         FileChange file{path, texts.value(path), texts.value(previousPath), {}, false, false, {}};
@@ -196,7 +196,7 @@ Result<> inspectFormerNodes(DeploymentRun &run)
     QStringList names;
     QStringList namesFromOneHost;
     for (const KnownNode &node : std::as_const(run.formerNodes)) {
-        run.inspector.addFormerNode(node);
+        run.nodeClient.addFormerNode(node);
         const FormerNodeEvidence evidence = evidenceForFormerNode(node, run.input.plan, run.state);
         if (evidence == FormerNodeEvidence::Sufficient)
             names.append(node.displayName());
@@ -209,7 +209,7 @@ Result<> inspectFormerNodes(DeploymentRun &run)
         else if (run.request.kind == DeploymentKind::Deploy)
             run.result.status = DeploymentResult::Status::Declined;
     }
-    for (const NodeState &state : run.inspector.inspect(names))
+    for (const NodeState &state : run.nodeClient.inspect(names))
         run.state.update(state);
     return {};
 }
@@ -288,7 +288,7 @@ Result<> checkHosts(DeploymentRun &run)
         if (failure && (!isUndoCheck || outputs[i].exitCode != kExitCodeHasChanges))
             run.fail(node, *failure);
         else if (!isUndoCheck)
-            checkPrerequisites(run, run.inspector.node(node), productPackJarNames);
+            checkPrerequisites(run, run.nodeClient.node(node), productPackJarNames);
     }
     return {};
 }
@@ -303,7 +303,7 @@ Result<> checkFirewalls(DeploymentRun &run)
         if (run.state.find(node.id) != nullptr)
             checks.append({node.id, {u"standby"_s, u"--check"_s}});
     }
-    const QList<NodeOutput> outputs = run.inspector.run(checks);
+    const QList<NodeOutput> outputs = run.nodeClient.run(checks);
     for (qsizetype i = 0; i < checks.size(); ++i) {
         if (const std::optional<NodeFailure> &failure = outputs[i].failure)
             run.progressForNode(checks[i].node).warnings.append(failure->cause);

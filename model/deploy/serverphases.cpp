@@ -23,7 +23,7 @@ bool lacksClusterSettings(const DeploymentRun &run, const QString &node)
     const auto isDeployed = [](const NodeState &state) { return state.history.isDeployed(); };
     const NodeState *state = run.state.find(node);
     return state != nullptr && !state->isRunning() && !isDeployed(*state) &&
-           run.inspector.node(node).snapshot.isEmpty() &&
+           run.nodeClient.node(node).snapshot.isEmpty() &&
            std::ranges::any_of(run.state.nodes, isDeployed);
 }
 
@@ -33,7 +33,7 @@ Result<> inspectServers(DeploymentRun &run)
 {
     const QStringList selected = selectedNodes(run);
     run.showActivity(selected, Text::tr("Checking..."));
-    for (const NodeState &state : run.inspector.inspect(run.nodeIds())) {
+    for (const NodeState &state : run.nodeClient.inspect(run.nodeIds())) {
         NodeProgress &progress = run.progressForNode(state.node);
         if (!state.failure && state.isInstalled) {
             run.state.update(state);
@@ -46,7 +46,7 @@ Result<> inspectServers(DeploymentRun &run)
         if (selected.contains(state.node))
             progress.fail(
                 state.failure.value_or(NodeFailure{Text::tr("%1 does not contain the product")
-                                                       .arg(run.inspector.node(state.node).home),
+                                                       .arg(run.nodeClient.node(state.node).home),
                                                    Text::tr("Deploy the plan first")}));
     }
     run.identifyCluster();

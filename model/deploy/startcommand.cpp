@@ -17,7 +17,7 @@ QString StartCommandChange::describe(const QString &node) const
 
 std::optional<StartCommandChange> findStartCommandChange(const ProductProfile &profile,
                                                          const NodePlan &node,
-                                                         const NodeChanges &changes,
+                                                         const ChangeSet &changes,
                                                          const QString &recorded, bool isConfigured)
 {
     const QString planned = startCommandLine(profile, node, changes.areRolesSetInStartScript);

@@ -4,7 +4,7 @@
 /// Finds out whether a deployment changes the command that starts a server. That command selects
 /// the node's roles, and appears in no diff, so every review names its change.
 
-#include "change/nodechanges.h"
+#include "change/changeset.h"
 #include "plan/clusterplan.h"
 #include "profile/productprofile.h"
 
@@ -26,6 +26,6 @@ struct StartCommandChange {
 /// the node `isConfigured` nevertheless, a command that turns a role off counts as a change.
 std::optional<StartCommandChange>
 findStartCommandChange(const ProductProfile &profile, const NodePlan &node,
-                       const NodeChanges &changes, const QString &recorded, bool isConfigured);
+                       const ChangeSet &changes, const QString &recorded, bool isConfigured);
 
 } // namespace das

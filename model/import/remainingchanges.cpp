@@ -63,8 +63,8 @@ void reportRemainingFileChanges(ImportState &state)
     for (const ImportedInstallation &home : std::as_const(state.homes)) {
         // Ignore a node whose changes cannot be computed, because a deployment would fail too and
         // change nothing.
-        const NodeChanges changes =
-            changeCalculator.changesFor(baselines[home.nodeIndex]).value_or(NodeChanges());
+        const ChangeSet changes =
+            changeCalculator.changesFor(baselines[home.nodeIndex]).value_or(ChangeSet());
         for (const FileChange &file : changes.files) {
             if (changesMoreThanPasswords(file))
                 reportFileChange(state, home, file);

@@ -33,7 +33,7 @@ bool doFilesMatch(const ImportState &state, const ClusterPlan &plan)
     const QList<Issue> issues = validate(plan, &state.profile);
     return std::ranges::count(issues, Severity::Error, &Issue::severity) == 0 &&
            std::ranges::all_of(state.homes, [&](const ImportedInstallation &home) {
-               const Result<NodeChanges> changes =
+               const Result<ChangeSet> changes =
                    computeChanges(state.profile, plan, plan.nodes[home.nodeIndex], {}, *home.pack);
                return changes && std::ranges::all_of(changes->files, changesOnlyMaskedText);
            });

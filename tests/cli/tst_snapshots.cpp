@@ -495,7 +495,7 @@ private slots:
                               {{kDatabasePasswordName, u"a"_s}, {kSvnPasswordName, u"b"_s}});
         const NodePlan &node = m_plan.nodes.first();
         takeSnapshot(node.id);
-        const Result<NodeChanges> changes = computeChanges(
+        const Result<ChangeSet> changes = computeChanges(
             *profileById(product), m_plan, node, {},
             openSnapshot(path(node.id + kSnapshotSuffix)).value(), {.isManaged = true});
         QVERIFY_OK(changes);

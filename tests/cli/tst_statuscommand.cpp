@@ -156,7 +156,7 @@ private slots:
     {
         const auto monitor = createMonitor();
         const auto isUnchanged = [&] {
-            return monitor->inspector().areServersUnchanged(monitor->state());
+            return monitor->nodeClient().areServersUnchanged(monitor->state());
         };
         QVERIFY(monitor->poll().isWorking());
         appendToFile(logFile(),

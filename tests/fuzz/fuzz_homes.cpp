@@ -39,7 +39,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     change.path = files[replacedFileIndex];
     change.after = QByteArray::fromStdString(input.ConsumeRemainingBytesAsString());
 
-    NodeChanges changes;
+    ChangeSet changes;
     changes.files.append(change);
 
     OpenedInstallations opened{profile, {}};

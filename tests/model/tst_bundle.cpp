@@ -60,7 +60,7 @@ class TestBundle : public QObject {
     QTemporaryDir m_pack;
     ClusterPlan m_plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     DeploymentInput m_input;
-    QList<NodeChanges> m_changes;
+    QList<ChangeSet> m_changes;
 
     static const ProductProfile &profile() { return *profileById(u"wso2das-3.0.0"); }
 
@@ -75,7 +75,7 @@ private slots:
                    &profile()};
         const std::unique_ptr<PackSource> pack = samplePack();
         for (const NodePlan &node : m_plan.nodes) {
-            const Result<NodeChanges> changes = computeChanges(
+            const Result<ChangeSet> changes = computeChanges(
                 profile(), m_plan, node,
                 {{kDatabasePasswordName, kMySqlPassword}, {kSvnPasswordName, kSvnPassword}}, *pack);
             QVERIFY_OK(changes);
@@ -245,7 +245,7 @@ private slots:
     void bundle_contains_changed_files_readme_and_manifest()
     {
         const NodePlan &node = m_plan.nodes.first();
-        const NodeChanges &changes = m_changes.first();
+        const ChangeSet &changes = m_changes.first();
         const QList<BundleFile> files = nodeBundle(profile(), m_plan, node, changes);
         for (const FileChange &file : changes.files)
             QCOMPARE(bundleFileContent(files, file.path), file.after);
@@ -399,7 +399,7 @@ private slots:
     void passwords_appear_only_in_the_product_files()
     {
         QList<BundleFile> files = clusterWideFiles(profile(), m_plan, m_changes);
-        for (const NodeChanges &changes : m_changes) {
+        for (const ChangeSet &changes : m_changes) {
             QList<BundleFile> filesInDasSetupFolder =
                 nodeBundle(profile(), m_plan, *m_plan.node(changes.nodeId), changes);
             filesInDasSetupFolder.removeIf(

@@ -27,7 +27,7 @@ InMemoryHomes twoNodeHomes()
 } // namespace
 
 /// Tests changing the plan of a cluster whose files were edited by hand. DAS Setup must either
-/// apply the change to the files, or tell the user about it in NodeChanges::notes.
+/// apply the change to the files, or tell the user about it in ChangeSet::notes.
 class TestChangingHomes : public QObject {
     Q_OBJECT
 
@@ -41,7 +41,7 @@ private slots:
         homes.edit(
             node, file, u"<mode name=\"HA\" enable=\"false\">"_s,
             u"<mode name=\"HA\" enable=\"true\"><nodeType><worker enable=\"false\"/></nodeType>"_s);
-        const Result<NodeChanges> changes = homes.changes(node);
+        const Result<ChangeSet> changes = homes.changes(node);
         QVERIFY_OK(changes);
         QCOMPARE(std::ranges::count(changes->files, file, &FileChange::path), 0);
     }
@@ -95,7 +95,7 @@ private slots:
         homes.edited[0]->files.insert(u"repository/conf/security/cipher-text.properties"_s,
                                       "Carbon.Security.KeyStore.Password=Y2lwaGVy\n");
         homes.plan.cluster.usesSecureVault = true;
-        const Result<NodeChanges> changes = homes.changes(0);
+        const Result<ChangeSet> changes = homes.changes(0);
         QVERIFY_OK(changes);
         for (const FileChange &file : changes->files)
             QVERIFY2(!file.path.contains("cipher"_L1) && !file.after.contains("secretAlias=\"Data"),
@@ -136,7 +136,7 @@ private slots:
     {
         InMemoryHomes homes = twoNodeHomes();
         homes.replaceOnAllNodes(kMetricsDatasources, u"db-secret"_s, u"${db.password}"_s);
-        const Result<NodeChanges> changes = homes.changes(0);
+        const Result<ChangeSet> changes = homes.changes(0);
         QVERIFY_OK(changes);
         QCOMPARE(changes->files.size(), 0);
         QCOMPARE(changes->notes.filter(u"${db.password}"_s).size(), 1);

@@ -53,8 +53,8 @@ private:
     QMap<QString, std::optional<QByteArray>> m_files;
 };
 
-Result<NodeChanges> changesForNode(const ClusterPlan &plan, const QString &nodeId,
-                                   const PackSource &pack, const Secrets &secrets = kSecrets)
+Result<ChangeSet> changesForNode(const ClusterPlan &plan, const QString &nodeId,
+                                 const PackSource &pack, const Secrets &secrets = kSecrets)
 {
     return computeChanges(*profileById(kProduct), plan, *plan.node(nodeId), secrets, pack);
 }
@@ -65,7 +65,7 @@ QByteArray sampleFile(const QString &path)
     return file && *file ? (*file)->bytes : QByteArray();
 }
 
-const FileChange *findFileChange(const NodeChanges &changes, const QString &path)
+const FileChange *findFileChange(const ChangeSet &changes, const QString &path)
 {
     const auto found = std::ranges::find(changes.files, path, &FileChange::path);
     return found == changes.files.end() ? nullptr : &*found;
@@ -80,7 +80,7 @@ private slots:
     void each_change_states_whether_it_needs_a_restart_or_splits_the_cluster()
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
-        const Result<NodeChanges> changes = changesForNode(plan, u"receiver1"_s, *samplePack());
+        const Result<ChangeSet> changes = changesForNode(plan, u"receiver1"_s, *samplePack());
         QVERIFY(changes.has_value());
         QMap<QString, EditEffect> effectByEditId;
         for (const FileChange &file : changes->files) {
@@ -96,7 +96,7 @@ private slots:
     {
         const QString path = u"repository/conf/hazelcast.properties"_s;
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, kProduct);
-        const NodeChanges changesWithNewFile =
+        const ChangeSet changesWithNewFile =
             changesForNode(plan, u"node1"_s, *samplePack()).value();
         QVERIFY(findFileChange(changesWithNewFile, path)->isNew);
         QCOMPARE(findFileChange(changesWithNewFile, path)->after,
@@ -104,7 +104,7 @@ private slots:
 
         const PackWithOverrides edited(
             {{path, "a=b\nhazelcast.max.no.heartbeat.seconds = 90\n"_ba}});
-        const NodeChanges changed = changesForNode(plan, u"node1"_s, edited).value();
+        const ChangeSet changed = changesForNode(plan, u"node1"_s, edited).value();
         QVERIFY(!findFileChange(changed, path)->isNew);
         QCOMPARE(findFileChange(changed, path)->after,
                  "a=b\nhazelcast.max.no.heartbeat.seconds = 20\n"_ba);
@@ -123,7 +123,7 @@ private slots:
                                         settings + "</dataReceiver></dataBridgeConfiguration>";
             const PackWithOverrides pack({{path, original}},
                                          std::make_unique<test::StandInPack>(product));
-            const NodeChanges changes =
+            const ChangeSet changes =
                 computeChanges(*profileById(product), plan, plan.nodes[0], kSecrets, pack).value();
             return findFileChange(changes, path) != nullptr &&
                    findFileChange(changes, path)->after.contains(">60000<");
@@ -152,13 +152,13 @@ private slots:
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         for (const NodePlan &node : plan.nodes) {
-            const Result<NodeChanges> first = changesForNode(plan, node.id, *samplePack());
+            const Result<ChangeSet> first = changesForNode(plan, node.id, *samplePack());
             QVERIFY_OK(first);
             QVERIFY(!first->files.isEmpty());
             QMap<QString, std::optional<QByteArray>> written;
             for (const FileChange &file : first->files)
                 written.insert(file.path, file.after);
-            const Result<NodeChanges> second =
+            const Result<ChangeSet> second =
                 changesForNode(plan, node.id, PackWithOverrides(written));
             QVERIFY_OK(second);
             QCOMPARE(second->files.size(), 0);
@@ -168,7 +168,7 @@ private slots:
     void each_change_has_its_line_number()
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
-        const Result<NodeChanges> changes = changesForNode(plan, u"receiver1"_s, *samplePack());
+        const Result<ChangeSet> changes = changesForNode(plan, u"receiver1"_s, *samplePack());
         QVERIFY_OK(changes);
         int checkedChangeCount = 0;
         for (const FileChange &file : changes->files) {
@@ -191,7 +191,7 @@ private slots:
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         for (const NodePlan &node : plan.nodes) {
-            const Result<NodeChanges> changes = changesForNode(plan, node.id, *samplePack());
+            const Result<ChangeSet> changes = changesForNode(plan, node.id, *samplePack());
             QVERIFY_OK(changes);
             for (const FileChange &file : changes->files) {
                 for (const Change &change : file.changes)
@@ -205,9 +205,9 @@ private slots:
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         const QString path = u"repository/conf/datasources/master-datasources.xml"_s;
-        const Result<NodeChanges> first = changesForNode(plan, u"receiver1"_s, *samplePack());
+        const Result<ChangeSet> first = changesForNode(plan, u"receiver1"_s, *samplePack());
         QVERIFY_OK(first);
-        const Result<NodeChanges> second = changesForNode(
+        const Result<ChangeSet> second = changesForNode(
             plan, u"receiver1"_s, PackWithOverrides({{path, findFileChange(*first, path)->after}}),
             {{kDatabasePasswordName, u"other-secret"_s}, {kSvnPasswordName, u"svn-secret"_s}});
         QVERIFY_OK(second);
@@ -223,17 +223,17 @@ private slots:
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         const QString launcher = u"bin/wso2server.sh"_s;
-        const Result<NodeChanges> changesWithLauncher =
+        const Result<ChangeSet> changesWithLauncher =
             changesForNode(plan, u"dashboard"_s, *samplePack());
         QVERIFY_OK(changesWithLauncher);
         QVERIFY(changesWithLauncher->areRolesSetInStartScript);
         QVERIFY(findFileChange(*changesWithLauncher, launcher) != nullptr);
-        const Result<NodeChanges> changesWithoutLauncher =
+        const Result<ChangeSet> changesWithoutLauncher =
             changesForNode(plan, u"dashboard"_s, PackWithOverrides({{launcher, std::nullopt}}));
         QVERIFY_OK(changesWithoutLauncher);
         QVERIFY(!changesWithoutLauncher->areRolesSetInStartScript);
         QCOMPARE(changesWithoutLauncher->notes.size(), 1);
-        const Result<NodeChanges> receiver = changesForNode(plan, u"receiver1"_s, *samplePack());
+        const Result<ChangeSet> receiver = changesForNode(plan, u"receiver1"_s, *samplePack());
         QVERIFY_OK(receiver);
         QVERIFY(!receiver->areRolesSetInStartScript);
         QVERIFY(findFileChange(*receiver, launcher) == nullptr);
@@ -246,7 +246,7 @@ private slots:
         const PackWithOverrides pack({{launcher, std::nullopt}},
                                      std::make_unique<test::StandInPack>(product));
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, product);
-        const Result<NodeChanges> changes =
+        const Result<ChangeSet> changes =
             computeChanges(*profileById(product), plan, plan.nodes.first(), kSecrets, pack);
         QVERIFY_OK(changes);
         QCOMPARE(findFileChange(*changes, launcher), nullptr);
@@ -316,7 +316,7 @@ private slots:
     {
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         const auto planKeyNamedInError = [&plan](const Secrets &secrets) {
-            const Result<NodeChanges> changes =
+            const Result<ChangeSet> changes =
                 changesForNode(plan, u"receiver1"_s, *samplePack(), secrets);
             return changes ? u"no error"_s : changes.error().where;
         };
@@ -352,7 +352,7 @@ private slots:
         for (const QString &jar :
              QStringList{plan.connection().driverJar} + plan.deploymentSync.clientJars)
             QVERIFY_OK(writeFile(jar, "jar", kPublicFileMode));
-        const Result<NodeChanges> changes = changesForNode(plan, u"receiver1"_s, *samplePack());
+        const Result<ChangeSet> changes = changesForNode(plan, u"receiver1"_s, *samplePack());
         QVERIFY_OK(changes);
         for (const char *path : {"repository/components/lib/mysql-connector-java-5.1.49.jar",
                                  "repository/components/dropins/svnkit-all-1.8.7.wso2v1.jar",

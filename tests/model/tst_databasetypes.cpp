@@ -113,7 +113,7 @@ private slots:
         QCOMPARE(master.count(u"<driverClassName>"_s + expectedType.driverClassNames.front()), 3);
         QCOMPARE(master.count(u"<validationQuery>"_s + expectedType.validationQuery + u'<'), 3);
         QCOMPARE(master.contains(u"<username>userdb<"_s), expectedType.usesUserSchemasAsDatabases);
-        const Result<NodeChanges> second =
+        const Result<ChangeSet> second =
             computeChanges(*homes.opened.profile, plan, plan.nodes.first(),
                            test::kPasswordsInConfigFiles, *homes.opened.homes.front().pack);
         QVERIFY_OK(second);
@@ -142,8 +142,8 @@ private slots:
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, tree);
         changeDatabaseType(plan.connection(),
                            databaseTypeNamed(QLatin1StringView(type.toLatin1())));
-        const Result<NodeChanges> changes = computeChanges(profile, plan, plan.nodes.first(),
-                                                           test::kPasswordsInConfigFiles, **pack);
+        const Result<ChangeSet> changes = computeChanges(profile, plan, plan.nodes.first(),
+                                                         test::kPasswordsInConfigFiles, **pack);
         QVERIFY_OK(changes);
         const OverlayPack home = withChanges(**pack, changes->files);
         for (const QString &name : {u"rdbms-config.xml"_s, u"spark/spark-jdbc-config.xml"_s}) {
@@ -166,7 +166,7 @@ private slots:
             }
             QCOMPARE(home.read(path)->value().bytes, expected);
         }
-        const Result<NodeChanges> changesOnSecondRun =
+        const Result<ChangeSet> changesOnSecondRun =
             computeChanges(profile, plan, plan.nodes.first(), test::kPasswordsInConfigFiles, home);
         QVERIFY_OK(changesOnSecondRun);
         QCOMPARE(changesOnSecondRun->files.size(), 0);

@@ -89,9 +89,9 @@ class TestFullPack : public QObject {
     static const ProductProfile &profile() { return *profileById(kSamplePackProductId); }
     QString outputFolder() const { return m_folder->filePath(u"a/b"_s); }
 
-    QList<NodeChanges> changesForPack(const QString &zip) const
+    QList<ChangeSet> changesForPack(const QString &zip) const
     {
-        QList<NodeChanges> changes;
+        QList<ChangeSet> changes;
         const auto pack = openPack(zip);
         for (const NodePlan &node : m_plan.nodes)
             changes.append(
@@ -149,7 +149,7 @@ private slots:
         const QString zip = m_folder->filePath(u"pack.zip"_s);
         QVERIFY(test::makePackZip(zip, options));
         QVERIFY_OK(writeFullPacks(zip));
-        for (const NodeChanges &node : changesForPack(zip)) {
+        for (const ChangeSet &node : changesForPack(zip)) {
             const QString fullPackPath = outputFolder() + u'/' + node.nodeId + u".zip"_s;
             QStringList changed;
             QStringList added{
@@ -208,7 +208,7 @@ private slots:
     void changed_files_have_their_bytes_mode_and_date()
     {
         QVERIFY_OK(writeFullPacks(m_zipWithUnusualEntries));
-        const NodeChanges node = changesForPack(m_zipWithUnusualEntries).first();
+        const ChangeSet node = changesForPack(m_zipWithUnusualEntries).first();
         const QString fullPackPath = outputFolder() + u'/' + node.nodeId + u".zip"_s;
         const auto pack = openPack(fullPackPath);
         QVERIFY_OK(pack);

@@ -42,11 +42,11 @@ Result<> createFile(const QString &path, const QByteArray &bytes)
 Result<> writeGeneratedFiles(const ClusterPlan &plan, const Secrets &secrets, const QString &folder)
 {
     const ProductProfile &profile = *profileById(kSamplePackProductId);
-    QList<NodeChanges> changes;
+    QList<ChangeSet> changes;
     for (const Role role : {Role::Receiver, Role::Analyzer}) {
         const NodePlan node = plan.nodesWith(role).first();
         const QString roleFolder = folder + u'/' + roleName(role) + u'/';
-        const Result<NodeChanges> nodeChanges =
+        const Result<ChangeSet> nodeChanges =
             computeChanges(profile, plan, node, secrets, *samplePack());
         if (!nodeChanges)
             return tl::unexpected(nodeChanges.error());

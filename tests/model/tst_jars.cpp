@@ -256,7 +256,7 @@ private slots:
         const QString name = plan.connection().type->recommendedDriver.name;
         const auto isDriverCopiedToNode = [&plan, &name, this](const QString &folder) {
             plan.connection().driverJar = writeJar(folder + name, kPlainManifest);
-            const NodeChanges changes =
+            const ChangeSet changes =
                 computeChanges(*profileById(plan.product), plan, plan.nodes.first(),
                                {{kDatabasePasswordName, u"x"_s}},
                                *openPack(m_folder->filePath(u"home"_s)).value())

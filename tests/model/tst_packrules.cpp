@@ -198,13 +198,13 @@ void TestPackRules::configured_files_are_detected()
     QVERIFY_OK(opened);
     ClusterPlan configuredPlan = samplePlan(Pattern::MinimumHa, profile.id);
     configuredPlan.nodes[0].portOffset = profile.traits.portOffset + 3;
-    const Result<NodeChanges> changes =
+    const Result<ChangeSet> changes =
         computeChanges(profile, configuredPlan, configuredPlan.nodes[0],
                        {{kDatabasePasswordName, u"a"_s}, {kSvnPasswordName, u"b"_s}}, **opened);
     QVERIFY_OK(changes);
     QSet<QString> filesDetectedAsEdited;
     for (const FileChange &file : changes->files) {
-        NodeChanges changesToOneFile;
+        ChangeSet changesToOneFile;
         changesToOneFile.files = {file};
         const QStringList edited =
             inspectPackFiles(withChanges(**opened, changesToOneFile.files), profile).editedFiles;

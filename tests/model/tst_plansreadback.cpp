@@ -236,7 +236,7 @@ Result<FileContents> changedFileContents(const ClusterPlan &plan, const NodePlan
 {
     const ProductProfile &profile = *profileById(plan.product);
     return computeChanges(profile, plan, node, secretsWithSamePassword(plan), pack)
-        .map([](const NodeChanges &changes) {
+        .map([](const ChangeSet &changes) {
             FileContents files;
             for (const FileChange &file : changes.files)
                 files.insert(file.path, file.after);
@@ -329,7 +329,7 @@ private slots:
             describeDifferences(comparedPlanValues(plan), comparedPlanValues(imported->plan));
         QVERIFY2(difference.isEmpty(), qPrintable(difference));
         for (std::size_t i = 0; i < homes.opened.homes.size(); ++i) {
-            const Result<NodeChanges> changes = computeChanges(
+            const Result<ChangeSet> changes = computeChanges(
                 *homes.opened.profile, imported->plan, imported->plan.nodes[qsizetype(i)],
                 test::kPasswordsInConfigFiles, *homes.opened.homes[i].pack);
             QVERIFY_OK(changes);

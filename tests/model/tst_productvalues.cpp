@@ -27,8 +27,8 @@ namespace {
 
 const QString kMySqlPassword = uR"(p&<"'$(x)\)"_s;
 const QString kSvnPassword = uR"(s]]>&"t)"_s;
-Result<NodeChanges> changesForNode(const ClusterPlan &plan, const NodePlan &node,
-                                   const PackSource &pack)
+Result<ChangeSet> changesForNode(const ClusterPlan &plan, const NodePlan &node,
+                                 const PackSource &pack)
 {
     return computeChanges(
         *profileById(plan.product), plan, node,
@@ -209,7 +209,7 @@ private slots:
     void changes_satisfy_the_invariants_and_are_idempotent();
 
 private:
-    void checkNode(const NodePlan &node, const PackSource &pack, const NodeChanges &changes,
+    void checkNode(const NodePlan &node, const PackSource &pack, const ChangeSet &changes,
                    const QList<ExpectedValue> &table);
     void verifyFileInvariants(const FileChange &file);
 };
@@ -274,14 +274,14 @@ void TestProductValues::configured_files_contain_the_expected_values()
     const ClusterPlan plan = samplePlanWithEventStore(pattern, productIdOfPack(pack), store);
     QCOMPARE_EQ(plan.nodes.size(), pattern == Pattern::MinimumHa ? 2 : 7);
     for (const NodePlan &node : plan.nodes) {
-        const Result<NodeChanges> changes = changesForNode(plan, node, **source);
+        const Result<ChangeSet> changes = changesForNode(plan, node, **source);
         QVERIFY_OK(changes);
         checkNode(node, **source, *changes, table);
     }
 }
 
 void TestProductValues::checkNode(const NodePlan &node, const PackSource &pack,
-                                  const NodeChanges &changes, const QList<ExpectedValue> &table)
+                                  const ChangeSet &changes, const QList<ExpectedValue> &table)
 {
     const OverlayPack home = withChanges(pack, changes.files);
     int checkedRowCount = 0;
@@ -328,7 +328,7 @@ void TestProductValues::single_analyzer_sets_the_task_server_count_to_one()
     plan.spark.masterCount = 1;
     const QString file = u"repository/conf/etc/tasks-config.xml"_s;
     for (const NodePlan &node : plan.nodes) {
-        const Result<NodeChanges> changes = changesForNode(plan, node, **pack);
+        const Result<ChangeSet> changes = changesForNode(plan, node, **pack);
         QVERIFY_OK(changes);
         const auto read = withChanges(**pack, changes->files).read(file);
         QVERIFY_OK(read);
@@ -355,7 +355,7 @@ void TestProductValues::persistence_can_be_disabled()
     const StandInPack pack(product);
     ClusterPlan plan = samplePlan(Pattern::MinimumHa, product);
     plan.eventProcessor.persistsState = false;
-    const Result<NodeChanges> changes = changesForNode(plan, plan.nodes.first(), pack);
+    const Result<ChangeSet> changes = changesForNode(plan, plan.nodes.first(), pack);
     QVERIFY_OK(changes);
     const QString file = pack.configurationFolder() + u"/event-processor.xml"_s;
     const auto read = withChanges(pack, changes->files).read(file);
@@ -395,7 +395,7 @@ void TestProductValues::changes_satisfy_the_invariants_and_are_idempotent()
     const ClusterPlan plan = samplePlanWithEventStore(pattern, productIdOfPack(pack), store);
     const QString configuration = profileById(plan.product)->configuration;
     for (const NodePlan &node : plan.nodes) {
-        const Result<NodeChanges> changes = changesForNode(plan, node, **source);
+        const Result<ChangeSet> changes = changesForNode(plan, node, **source);
         QVERIFY_OK(changes);
         QVERIFY(!changes->files.isEmpty());
         for (const FileChange &file : changes->files)
@@ -406,7 +406,7 @@ void TestProductValues::changes_satisfy_the_invariants_and_are_idempotent()
         QVERIFY_OK(names);
         QCOMPARE(QSet<QString>(names->begin(), names->end()).size(), names->size());
 
-        const Result<NodeChanges> secondChanges = changesForNode(plan, node, home);
+        const Result<ChangeSet> secondChanges = changesForNode(plan, node, home);
         QVERIFY_OK(secondChanges);
         for (const FileChange &file : secondChanges->files)
             qWarning().noquote() << node.id << file.path << "changes a second time";

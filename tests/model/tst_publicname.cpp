@@ -53,7 +53,7 @@ private slots:
             InMemoryHomes homes(makePlan(Pattern::MinimumHa, profile.id));
             addTomcatAndPortalConfigs(homes);
             homes.plan.cluster.loadBalancerHostName = kPublicHostName;
-            const Result<NodeChanges> changes = homes.changes(1);
+            const Result<ChangeSet> changes = homes.changes(1);
             QVERIFY_OK(changes);
             QByteArray text;
             for (const FileChange &file : changes->files)

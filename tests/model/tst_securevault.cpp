@@ -24,8 +24,8 @@ namespace {
 const Secrets kSecrets{{kDatabasePasswordName, uR"(db\[s €)"_s},
                        {kSvnPasswordName, u"svn&secret"_s}};
 
-Result<NodeChanges> changesForNode(const ClusterPlan &plan, const NodePlan &node,
-                                   const PackSource &pack, const Secrets &secrets = kSecrets)
+Result<ChangeSet> changesForNode(const ClusterPlan &plan, const NodePlan &node,
+                                 const PackSource &pack, const Secrets &secrets = kSecrets)
 {
     return computeChanges(*profileById(plan.product), plan, node, secrets, pack);
 }
@@ -87,9 +87,9 @@ QByteArray simulateCipherTool(const PackSource &pack, const QString &path)
 
 /// Returns changes that append a line to files of the sample pack. `lines` maps each path to its
 /// line.
-NodeChanges changesThatAppendLines(const QMap<QString, QByteArray> &lines)
+ChangeSet changesThatAppendLines(const QMap<QString, QByteArray> &lines)
 {
-    NodeChanges changes;
+    ChangeSet changes;
     for (const auto &[path, line] : lines.asKeyValueRange()) {
         FileChange file;
         file.path = path;
@@ -137,7 +137,7 @@ private slots:
                         u"wso2is-analytics-5.6.0"_s}
                 .contains(plan.product);
         for (const NodePlan &node : plan.nodes) {
-            const Result<NodeChanges> changes = changesForNode(plan, node, **source);
+            const Result<ChangeSet> changes = changesForNode(plan, node, **source);
             QVERIFY_OK(changes);
             for (const FileChange &file : changes->files) {
                 const QByteArray text = file.after;
@@ -168,7 +168,7 @@ private slots:
         const ProductProfile &profile = *profileById(plan.product);
         const QString security = profile.configuration + u"/security/"_s;
         for (const NodePlan &node : plan.nodes) {
-            const Result<NodeChanges> changes = changesForNode(plan, node, **source);
+            const Result<ChangeSet> changes = changesForNode(plan, node, **source);
             QVERIFY_OK(changes);
             const OverlayPack written = withChanges(**source, changes->files);
             const auto cipherToolProperties =
@@ -210,7 +210,7 @@ private slots:
         QVERIFY_OK(source);
         const ClusterPlan plan = planWithSecureVault(pattern, test::productIdOfPack(pack), store);
         const NodePlan &node = plan.nodes.first();
-        Result<NodeChanges> changes = changesForNode(plan, node, **source);
+        Result<ChangeSet> changes = changesForNode(plan, node, **source);
         QVERIFY_OK(changes);
         const QString cipherTextPath =
             profileById(plan.product)->configuration + u"/security/cipher-text.properties"_s;
@@ -221,7 +221,7 @@ private slots:
             if (file.path == cipherTextPath)
                 file.after = simulateCipherTool(written, cipherTextPath);
         }
-        const Result<NodeChanges> secondChanges = changesForNode(
+        const Result<ChangeSet> secondChanges = changesForNode(
             plan, node, withChanges(**source, changes->files),
             {{kDatabasePasswordName, u"another"_s}, {kSvnPasswordName, u"another"_s}});
         QVERIFY_OK(secondChanges);
@@ -271,9 +271,9 @@ private slots:
             planWithSecureVault(Pattern::FullyDistributed, kSamplePackProductId);
         const QString cipherToolPath = u"repository/conf/security/cipher-tool.properties"_s;
         const QString cipherTextPath = u"repository/conf/security/cipher-text.properties"_s;
-        const NodeChanges edited =
+        const ChangeSet edited =
             changesThatAppendLines({{cipherToolPath, line}, {cipherTextPath, "A=[x]"}});
-        const Result<NodeChanges> changes =
+        const Result<ChangeSet> changes =
             changesForNode(plan, plan.nodes.first(), withChanges(*sample, edited.files));
         QVERIFY(!changes);
         QVERIFY2(changes.error().text().contains(message), qPrintable(changes.error().text()));
@@ -291,10 +291,10 @@ private slots:
             cipherToolContent += name + "=repository/conf/carbon.xml//Server,false\n";
             cipherTextContent += name + "=[x]\n";
         }
-        const NodeChanges edited = changesThatAppendLines(
+        const ChangeSet edited = changesThatAppendLines(
             {{u"repository/conf/security/cipher-tool.properties"_s, cipherToolContent},
              {u"repository/conf/security/cipher-text.properties"_s, cipherTextContent}});
-        const Result<NodeChanges> changes =
+        const Result<ChangeSet> changes =
             changesForNode(plan, plan.nodes.first(), withChanges(*sample, edited.files));
         QVERIFY(!changes);
         QVERIFY2(changes.error().text().contains(u"more than 500 aliases"_s),
@@ -321,8 +321,8 @@ private slots:
         const ClusterPlan plan =
             planWithSecureVault(Pattern::FullyDistributed, kSamplePackProductId);
         const QString path = u"repository/conf/security/"_s + file;
-        const NodeChanges edited = changesThatAppendLines({{path, line}});
-        const Result<NodeChanges> changes =
+        const ChangeSet edited = changesThatAppendLines({{path, line}});
+        const Result<ChangeSet> changes =
             changesForNode(plan, plan.nodes.first(), withChanges(*sample, edited.files));
         QVERIFY(!changes);
         QVERIFY2(changes.error().text().contains(message), qPrintable(changes.error().text()));
@@ -365,10 +365,10 @@ private slots:
             if (!edited.after.contains(before))
                 continue; // This product's test files lack the setting to modify.
             edited.after.replace(before, after);
-            NodeChanges home;
+            ChangeSet home;
             home.files.append(edited);
             const OverlayPack customizedPack = withChanges(**pack, home.files);
-            const Result<NodeChanges> changes =
+            const Result<ChangeSet> changes =
                 changesForNode(plan, plan.nodes.first(), customizedPack);
             QVERIFY_OK(changes);
             const OverlayPack written = withChanges(customizedPack, changes->files);
@@ -385,10 +385,10 @@ private slots:
         const auto sample = samplePack();
         const ClusterPlan plan =
             planWithSecureVault(Pattern::FullyDistributed, kSamplePackProductId);
-        const NodeChanges edited =
+        const ChangeSet edited =
             changesThatAppendLines({{u"repository/conf/security/cipher-tool.properties"_s,
                                      "A=repository/conf/carbon.xml//Server/Ports/JMX/*,false"}});
-        const Result<NodeChanges> changes =
+        const Result<ChangeSet> changes =
             changesForNode(plan, plan.nodes.first(), withChanges(*sample, edited.files));
         QVERIFY(!changes);
         QVERIFY2(changes.error().text().contains(u"the XPath of A matches different passwords"_s),
@@ -400,11 +400,11 @@ private slots:
         const auto sample = samplePack();
         ClusterPlan plan = planWithSecureVault(Pattern::FullyDistributed, kSamplePackProductId);
         const NodePlan &node = plan.nodes.first();
-        const Result<NodeChanges> changesWithVault = changesForNode(plan, node, *sample);
+        const Result<ChangeSet> changesWithVault = changesForNode(plan, node, *sample);
         QVERIFY_OK(changesWithVault);
         const OverlayPack home = withChanges(*sample, changesWithVault->files);
         plan.cluster.usesSecureVault = false;
-        const Result<NodeChanges> changes = changesForNode(plan, node, home);
+        const Result<ChangeSet> changes = changesForNode(plan, node, home);
         QVERIFY(!changes);
         QVERIFY2(changes.error().text().contains(u"is in Secure Vault as"_s),
                  qPrintable(changes.error().text()));
@@ -426,7 +426,7 @@ private slots:
         const test::StandInPack pack(product);
         ClusterPlan plan = planWithSecureVault(Pattern::MinimumHa, product);
         const NodePlan &node = plan.nodes.first();
-        const Result<NodeChanges> changes = changesForNode(plan, node, pack);
+        const Result<ChangeSet> changes = changesForNode(plan, node, pack);
         QVERIFY_OK(changes);
         const ProductProfile &profile = *profileById(product);
         const QString cipherToolCommand = folder + u" && sh bin/ciphertool.sh -Dconfigure\n"_s;
@@ -447,7 +447,7 @@ private slots:
         const auto sample = samplePack();
         const ClusterPlan plan =
             planWithSecureVault(Pattern::FullyDistributed, kSamplePackProductId);
-        const Result<NodeChanges> changes = changesForNode(plan, plan.nodes.first(), *sample);
+        const Result<ChangeSet> changes = changesForNode(plan, plan.nodes.first(), *sample);
         QVERIFY_OK(changes);
         QString previewText;
         for (const FileChange &file : changes->files) {

@@ -111,7 +111,7 @@ private slots:
         QCOMPARE(homes.changes(0)->notes, QStringList());
         homes.edit(0, kEiSparkFile, kExecutorOptionsKey + u".*"_s, {});
         homes.edit(0, kEiSparkFile, kDispatcherThreadsKey + u".*"_s, {});
-        const Result<NodeChanges> changes = homes.changes(0);
+        const Result<ChangeSet> changes = homes.changes(0);
         QVERIFY_OK(changes);
         QCOMPARE(changes->files.size(), 0);
         QCOMPARE(changes->notes.size(), 2);

@@ -420,7 +420,7 @@ private slots:
         QCOMPARE(*plan, imported->plan);
         QStringList changed;
         for (qsizetype node = 0; node < plan->nodes.size(); ++node) {
-            const Result<NodeChanges> changes = computeChanges(
+            const Result<ChangeSet> changes = computeChanges(
                 *homes.opened.profile, *plan, plan->nodes[node], test::kPasswordsInConfigFiles,
                 *homes.opened.homes[std::size_t(node)].pack);
             QVERIFY_OK(changes);
@@ -610,7 +610,7 @@ private slots:
         // A deployment of the imported plan leaves the server standalone.
         for (const Issue &issue : validate(imported->plan, homes.opened.profile))
             QVERIFY2(issue.severity != Severity::Error, qPrintable(issue.id));
-        const Result<NodeChanges> changes =
+        const Result<ChangeSet> changes =
             computeChanges(*homes.opened.profile, imported->plan, imported->plan.nodes[0],
                            test::kPasswordsInConfigFiles, *homes.edited[0]);
         QVERIFY_OK(changes);
@@ -643,7 +643,7 @@ private slots:
         QVERIFY_OK(imported);
         QCOMPARE(issueTexts(*imported, Severity::Error), QStringList());
         QCOMPARE(imported->plan.nodes.size(), 2);
-        const Result<NodeChanges> changes =
+        const Result<ChangeSet> changes =
             computeChanges(*homes.opened.profile, imported->plan, imported->plan.nodes[0],
                            test::kPasswordsInConfigFiles, *homes.edited[0]);
         QVERIFY_OK(changes);

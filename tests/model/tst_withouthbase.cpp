@@ -130,7 +130,7 @@ void TestWithoutHBase::every_record_store_uses_mysql()
         profile.configuration + u"/analytics/analytics-config.xml"_s;
     const QString datasourceXPath = u"/datasources-configuration/datasources/datasource"_s;
     for (const NodePlan &node : plan.nodes) {
-        const Result<NodeChanges> changes =
+        const Result<ChangeSet> changes =
             computeChanges(profile, plan, node,
                            {{kDatabasePasswordName, u"a"_s}, {kSvnPasswordName, u"b"_s}}, **pack);
         QVERIFY_OK(changes);

@@ -70,8 +70,8 @@ class TestClusterLifecycle : public QObject {
     /// passwords require.
     qsizetype outdatedFileCount(const NodePlan &node) const
     {
-        const Result<NodeChanges> changes = computeChanges(
-            *profileById(m_plan.product), m_plan, node, secretsFromEnvironment(), *samplePack());
+        const Result<ChangeSet> changes = computeChanges(*profileById(m_plan.product), m_plan, node,
+                                                         secretsFromEnvironment(), *samplePack());
         return std::ranges::count_if(changes->files, [&node](const FileChange &file) {
             return readFile(node.home + u'/' + file.path).value() != file.after;
         });

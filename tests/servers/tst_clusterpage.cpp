@@ -445,8 +445,8 @@ private:
     void log_is_limited_to_its_last_lines()
     {
         const DeploymentInput input{m_plan, {}, {}, profileById(m_plan.product)};
-        ClusterInspector inspector(input, {.isLocal = true});
-        const Result<QString> log = readServerLog(inspector, u"dashboard"_s, 1);
+        NodeClient nodeClient(input, {.isLocal = true});
+        const Result<QString> log = readServerLog(nodeClient, u"dashboard"_s, 1);
         QVERIFY(log);
         QVERIFY2(log->contains("WSO2 Carbon started"_L1) && !log->contains(u'\n'),
                  qPrintable(*log));

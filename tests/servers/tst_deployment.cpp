@@ -1,6 +1,6 @@
 #include "change/computechanges.h"
 #include "cli/cli.h"
-#include "cluster/clusterinspector.h"
+#include "cluster/nodeclient.h"
 #include "deploy/deployment.h"
 #include "pack/packsource.h"
 #include "plan/planjson.h"

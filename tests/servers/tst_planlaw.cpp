@@ -214,7 +214,7 @@ class TestPlanLaw : public QObject {
         resolvePlanPaths(plan, m_pair->path(u"pair.dasplan"_s));
         const std::unique_ptr<PackSource> pack = openPack(m_pair->path(m_plan.source)).value();
         for (const NodePlan &node : std::as_const(plan.nodes)) {
-            const Result<NodeChanges> first =
+            const Result<ChangeSet> first =
                 computeChanges(profile(), plan, node, m_passwords, *pack);
             QVERIFY_OK(first);
             const QMap<QString, QString> expected =

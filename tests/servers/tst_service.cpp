@@ -137,7 +137,7 @@ private slots:
         m_node.roles = Role::Receiver;
         const ClusterPlan plan;
         // The bundle is the root folder, because the script is in one of its subfolders.
-        NodeChanges changes;
+        ChangeSet changes;
         changes.files = {{u"srv/added.txt"_s, {}, "added\n", 0644, true, false, {}}};
         createExecutableFile(u"/srv/added.txt"_s, "added\n");
         createExecutableFile(

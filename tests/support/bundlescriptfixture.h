@@ -173,7 +173,7 @@ struct BundleScriptFixture {
     QString bundle;
     ClusterPlan plan;
     NodePlan node;
-    NodeChanges changes;
+    ChangeSet changes;
     decltype(&NodeScripts::bundleScript) scriptVariant = &NodeScripts::bundleScript;
 };
 

@@ -107,8 +107,8 @@ struct InMemoryHomes {
     }
 
     /// Computes the changes that the plan would make to the files of the node at index `node`.
-    Result<NodeChanges> changes(qsizetype node,
-                                const Secrets &secrets = kPasswordsInConfigFiles) const
+    Result<ChangeSet> changes(qsizetype node,
+                              const Secrets &secrets = kPasswordsInConfigFiles) const
     {
         return computeChanges(*opened.profile, plan, plan.nodes[node], secrets, *edited[node],
                               origin);
@@ -119,7 +119,7 @@ struct InMemoryHomes {
     void deploy()
     {
         for (qsizetype node = 0; node < edited.size(); ++node) {
-            const Result<NodeChanges> nodeChanges = changes(node);
+            const Result<ChangeSet> nodeChanges = changes(node);
             if (!nodeChanges)
                 qFatal("%s", qPrintable(nodeChanges.error().text()));
             for (const FileChange &file : nodeChanges->files)

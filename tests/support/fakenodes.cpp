@@ -141,7 +141,7 @@ void FakeNodes::prepareForDeployment(const DeploymentInput &input) const
     const std::unique_ptr<PackSource> pack = openPack(input.source).value();
     ChangeCalculator changes(input, {});
     for (const NodePlan &node : input.plan.nodes) {
-        const NodeChanges bundle = changes.changesFor({node, input.source}).value();
+        const ChangeSet bundle = changes.changesFor({node, input.source}).value();
         QByteArray lines;
         for (const FileChange &file : bundle.files)
             lines += u"file=%1  %2\n"_s.arg(sha256HexDigest(file.after), file.path).toUtf8();

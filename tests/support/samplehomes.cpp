@@ -77,7 +77,7 @@ void configureByHand(const ClusterPlan &plan, const Secrets &secrets)
     const DeploymentInput input{plan, secrets, {}, profileById(plan.product)};
     ChangeCalculator calculator(input, {});
     for (const NodePlan &node : plan.nodes) {
-        const Result<NodeChanges> changes =
+        const Result<ChangeSet> changes =
             calculator.changesFor({node, node.home, BaselineKind::Folder});
         if (!changes)
             qFatal("%s", qPrintable(changes.error().text()));

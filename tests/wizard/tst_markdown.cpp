@@ -49,7 +49,7 @@ QStringList renderDocuments(const ClusterPlan &plan)
             return {};
     }
     const NodePlan node = plan.nodesWith(Role::Analyzer).first();
-    NodeChanges changes;
+    ChangeSet changes;
     changes.nodeId = node.id;
     for (const QString &jar :
          QStringList{plan.connection().driverJar} + plan.deploymentSync.clientJars)

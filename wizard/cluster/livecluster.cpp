@@ -141,9 +141,9 @@ void LiveCluster::followLog(const QString &node, LogDialog &dialog)
 {
     const std::shared_ptr<ClusterTask> reader = m_tasks.start(
         [node, &dialog](ClusterTask &task, const DeploymentInput &input, const NodeAccess &access) {
-            ClusterInspector inspector(input, access);
+            NodeClient nodeClient(input, access);
             while (!task.isCancelled()) {
-                const Result<QString> log = readServerLog(inspector, node, kShownLogLines);
+                const Result<QString> log = readServerLog(nodeClient, node, kShownLogLines);
                 task.postToGuiThread([&dialog, log] { dialog.showLog(log); });
                 task.sleepUnlessCancelled(kClusterPollInterval);
             }

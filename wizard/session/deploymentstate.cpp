@@ -1,6 +1,6 @@
 #include "session/deploymentstate.h"
 
-#include "cluster/clusterinspector.h"
+#include "cluster/nodeclient.h"
 #include "deploy/deploymenthistory.h"
 
 #include <QFileInfo>

@@ -76,7 +76,7 @@ struct SecretChoice {
 };
 
 /// All file changes that configure one node. The preview and the deployment use the same bytes.
-struct NodeChanges {
+struct ChangeSet {
     QString nodeId;
     QList<FileChange> files;
     /// True if the Java system properties that select the node's roles are written into the start

@@ -52,15 +52,15 @@ struct NodeCommandLine {
     QString node;
     QStringList arguments; ///< The name of the command, followed by its options.
     /// The files that the command installs, or nullptr. They must outlive the command.
-    const NodeChanges *changes = nullptr;
+    const ChangeSet *changes = nullptr;
     std::optional<InputStream> pack = {}; ///< The product pack to unpack first, as a tar archive.
 };
 
 /// Runs node.sh on the nodes, either over SSH or on this computer, and reads their state from its
 /// output. `input` must outlive the object.
-class ClusterInspector {
+class NodeClient {
 public:
-    ClusterInspector(const DeploymentInput &input, NodeAccess access);
+    NodeClient(const DeploymentInput &input, NodeAccess access);
 
     /// Registers a node that is no longer in the plan, under the name KnownNode::displayName().
     void addFormerNode(const KnownNode &node);
@@ -130,7 +130,7 @@ private:
     QHash<QString, QString> m_previousFolderByNode;
     /// The installation folder that the last inspection found, by node ID.
     QHash<QString, QString> m_currentFolderByNode;
-    QHash<QString, NodeChanges> m_predictedStartScriptChangesByNode;
+    QHash<QString, ChangeSet> m_predictedStartScriptChangesByNode;
     QHash<QString, RemoteLog> m_serverLogByNode;
     QHash<QString, KnownWorkingCopy> m_workingCopyByNode;
     ServiceObserver m_serviceObserver;

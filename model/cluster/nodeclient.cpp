@@ -1,4 +1,4 @@
-#include "cluster/clusterinspector.h"
+#include "cluster/nodeclient.h"
 
 #include "change/computechanges.h"
 #include "support/oneline.h"
@@ -98,7 +98,7 @@ SshAccess sshAccessFromPlan(const ClusterPlan &plan)
             .owner = plan.ssh.owner};
 }
 
-ClusterInspector::ClusterInspector(const DeploymentInput &input, NodeAccess access)
+NodeClient::NodeClient(const DeploymentInput &input, NodeAccess access)
     : m_input(input),
       m_access(std::move(access)),
       m_transport(createTransport(m_access)),
@@ -107,11 +107,11 @@ ClusterInspector::ClusterInspector(const DeploymentInput &input, NodeAccess acce
 {
     for (const NodePlan &node : input.plan.nodes)
         m_nodes.insert(node.id, node);
-    for (const NodeChanges &changes : predictStartScriptChanges(*input.profile, input.plan))
+    for (const ChangeSet &changes : predictStartScriptChanges(*input.profile, input.plan))
         m_predictedStartScriptChangesByNode.insert(changes.nodeId, changes);
 }
 
-void ClusterInspector::addFormerNode(const KnownNode &node)
+void NodeClient::addFormerNode(const KnownNode &node)
 {
     NodePlan &formerNodePlan = m_nodes[node.displayName()];
     formerNodePlan.id = node.id;
@@ -119,12 +119,12 @@ void ClusterInspector::addFormerNode(const KnownNode &node)
     formerNodePlan.home = node.home;
 }
 
-QList<NodeState> ClusterInspector::observe(const QStringList &nodes)
+QList<NodeState> NodeClient::observe(const QStringList &nodes)
 {
     return queryNodeStates(nodes, {});
 }
 
-bool ClusterInspector::areServersUnchanged(const ClusterState &state)
+bool NodeClient::areServersUnchanged(const ClusterState &state)
 {
     static const QString texts =
         (relevantLogSearchTexts() << u"ERROR"_s << u"FATAL"_s << lostEventSearchTexts())
@@ -152,7 +152,7 @@ bool ClusterInspector::areServersUnchanged(const ClusterState &state)
     return areUnchanged;
 }
 
-QList<ServiceState> ClusterInspector::observeServices(const ClusterState &state)
+QList<ServiceState> NodeClient::observeServices(const ClusterState &state)
 {
     QList<ObservingNode> nodes;
     for (const NodeState &reached : state.nodes) {
@@ -173,13 +173,12 @@ QList<ServiceState> ClusterInspector::observeServices(const ClusterState &state)
     return m_serviceObserver.observe(nodes);
 }
 
-QList<NodeState> ClusterInspector::inspect(const QStringList &nodes)
+QList<NodeState> NodeClient::inspect(const QStringList &nodes)
 {
     return queryNodeStates(nodes, {u"--members"_s});
 }
 
-QList<NodeState> ClusterInspector::queryNodeStates(const QStringList &nodes,
-                                                   const QStringList &options)
+QList<NodeState> NodeClient::queryNodeStates(const QStringList &nodes, const QStringList &options)
 {
     QList<NodeCommandLine> commands;
     for (const QString &name : nodes)
@@ -194,7 +193,7 @@ QList<NodeState> ClusterInspector::queryNodeStates(const QStringList &nodes,
     return nodeStates;
 }
 
-NodeState ClusterInspector::waitUntilJoined(const QString &observerNode, const QStringList &nodes)
+NodeState NodeClient::waitUntilJoined(const QString &observerNode, const QStringList &nodes)
 {
     QStringList endpoints;
     for (const QString &name : nodes)
@@ -202,8 +201,8 @@ NodeState ClusterInspector::waitUntilJoined(const QString &observerNode, const Q
     return queryNodeStates({observerNode}, {u"--wait-for"_s, endpoints.join(u' ')}).first();
 }
 
-QList<NodeOutput> ClusterInspector::takeSnapshots(const QStringList &nodes, const QByteArray &salt,
-                                                  bool includeSecrets)
+QList<NodeOutput> NodeClient::takeSnapshots(const QStringList &nodes, const QByteArray &salt,
+                                            bool includeSecrets)
 {
     const QByteArray text = "digest_salt=" + salt + '\n' + snapshotScript({*m_input.profile});
     QList<HostCommand> commands;
@@ -216,8 +215,7 @@ QList<NodeOutput> ClusterInspector::takeSnapshots(const QStringList &nodes, cons
     return runScripts(commands);
 }
 
-QMap<QString, QByteArray> ClusterInspector::readMaskedFiles(const QString &node,
-                                                            const QStringList &paths)
+QMap<QString, QByteArray> NodeClient::readMaskedFiles(const QString &node, const QStringList &paths)
 {
     if (paths.isEmpty())
         return {};
@@ -232,7 +230,7 @@ QMap<QString, QByteArray> ClusterInspector::readMaskedFiles(const QString &node,
                                : snapshots.first().filesForNodeComparison;
 }
 
-QList<NodeOutput> ClusterInspector::run(const QList<NodeCommandLine> &commands)
+QList<NodeOutput> NodeClient::run(const QList<NodeCommandLine> &commands)
 {
     QList<HostCommand> hostCommands;
     for (const NodeCommandLine &command : commands)
@@ -240,21 +238,21 @@ QList<NodeOutput> ClusterInspector::run(const QList<NodeCommandLine> &commands)
     return runScripts(hostCommands);
 }
 
-QList<NodeOutput> ClusterInspector::runUncancellable(const QList<NodeCommandLine> &commands)
+QList<NodeOutput> NodeClient::runUncancellable(const QList<NodeCommandLine> &commands)
 {
     const QScopedValueRollback<CancelCheck> disableCancellation(m_access.isCancelled,
                                                                 [] { return false; });
     return run(commands);
 }
 
-QString ClusterInspector::installationFolder(const QString &name) const
+QString NodeClient::installationFolder(const QString &name) const
 {
     return m_access.isLocal ? node(name).folderOnThisComputer() : node(name).home;
 }
 
 /// Returns the arguments that every command of node.sh needs. The last one is the installation
 /// folder.
-QStringList ClusterInspector::commonArguments(const QString &name) const
+QStringList NodeClient::commonArguments(const QString &name) const
 {
     QStringList arguments{u"--porcelain"_s, u"--for-deployment"_s};
     if (!m_access.isLocal && !m_access.access.owner.isEmpty())
@@ -273,7 +271,7 @@ QStringList ClusterInspector::commonArguments(const QString &name) const
     return arguments << installationFolder(name);
 }
 
-HostCommand ClusterInspector::nodeScriptCommand(const NodeCommandLine &command)
+HostCommand NodeClient::nodeScriptCommand(const NodeCommandLine &command)
 {
     const QString &name = command.node;
     const QStringList arguments = command.arguments + commonArguments(name);
@@ -293,8 +291,8 @@ HostCommand ClusterInspector::nodeScriptCommand(const NodeCommandLine &command)
     return result;
 }
 
-HostCommand ClusterInspector::hostCommand(const QString &name, const QByteArray &text,
-                                          const QStringList &arguments) const
+HostCommand NodeClient::hostCommand(const QString &name, const QByteArray &text,
+                                    const QStringList &arguments) const
 {
     return {.host = node(name).ip,
             .script = text,
@@ -306,7 +304,7 @@ HostCommand ClusterInspector::hostCommand(const QString &name, const QByteArray 
                 kExtraTimeForConnecting};
 }
 
-QList<NodeOutput> ClusterInspector::runScripts(const QList<HostCommand> &commands)
+QList<NodeOutput> NodeClient::runScripts(const QList<HostCommand> &commands)
 {
     m_shellByHost.clear(); // A hardened host allows only a few sessions on one connection.
     QList<NodeOutput> outputs;
@@ -315,7 +313,7 @@ QList<NodeOutput> ClusterInspector::runScripts(const QList<HostCommand> &command
     return outputs;
 }
 
-NodeState ClusterInspector::parseStatusOutput(const QString &name, const NodeOutput &result)
+NodeState NodeClient::parseStatusOutput(const QString &name, const NodeOutput &result)
 {
     if (result.failure)
         return {
@@ -335,7 +333,7 @@ NodeState ClusterInspector::parseStatusOutput(const QString &name, const NodeOut
     return state;
 }
 
-void ClusterInspector::KnownWorkingCopy::update(const QList<KeyValueLine> &lines)
+void NodeClient::KnownWorkingCopy::update(const QList<KeyValueLine> &lines)
 {
     const QString newVersion = valuesForKey(lines, "working_copy_version"_L1).value(0);
     if (newVersion.isEmpty())
