@@ -141,8 +141,8 @@ private slots:
         }
         const QString file = folder.filePath(u"cluster.dasplan"_s);
         QVERIFY_OK(writeFile(file, planToJson(plan), kPublicFileMode));
-        const CliRun applyRun = runCliCommand({u"deploy"_s, u"--local"_s, file});
-        QVERIFY2(applyRun.exitCode == ExitDone, applyRun.err.constData());
+        const CliRun deployRun = runCliCommand({u"deploy"_s, u"--local"_s, file});
+        QVERIFY2(deployRun.exitCode == ExitDone, deployRun.err.constData());
 
         const QString importedPlanFile = folder.filePath(u"imported.dasplan"_s);
         const CliRun run = runCliCommand(QStringList{u"import"_s} + homePaths(plan) +

@@ -55,9 +55,9 @@ private slots:
         qunsetenv("DAS_SETUP_SVN_PASSWORD");
     }
 
-    void diff_reports_no_changes_after_apply()
+    void diff_reports_no_changes_after_a_deployment()
     {
-        const CliRun run = runApply();
+        const CliRun run = runDeploy();
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QCOMPARE(run.out.count("configured  "), m_plan.nodes.size());
         QVERIFY(run.out.contains(home(u"receiver1"_s).toUtf8() + "/repository/conf/carbon.xml\n"));
@@ -81,7 +81,7 @@ private slots:
         const QString logs = home(u"dashboard"_s) + u"/repository/logs"_s;
         QVERIFY(QDir().mkpath(logs));
         QVERIFY_OK(writeFile(logs + u"/wso2carbon.log"_s, "started", kPublicFileMode));
-        const CliRun run = runApply({u"--accept=data-left-behind"_s});
+        const CliRun run = runDeploy({u"--accept=data-left-behind"_s});
         QVERIFY2(run.exitCode == ExitDone && run.err.count("pack.local-registry") == 1 &&
                      run.err.contains("dashboard has run before"),
                  run.err.constData());
@@ -89,19 +89,20 @@ private slots:
                      .value()
                      .count("overwrite=\"virtual\""),
                  2);
-        QVERIFY(!runApply().err.contains("pack.local-registry"));
+        QVERIFY(!runDeploy().err.contains("pack.local-registry"));
     }
 
-    void second_apply_changes_nothing()
+    void second_deployment_changes_nothing()
     {
-        QCOMPARE(runApply().exitCode, int(ExitDone));
-        const test::FolderSnapshot filesAfterFirstApply = test::snapshotTree(installationsFolder());
-        const CliRun secondRun = runApply();
+        QCOMPARE(runDeploy().exitCode, int(ExitDone));
+        const test::FolderSnapshot filesAfterFirstDeployment =
+            test::snapshotTree(installationsFolder());
+        const CliRun secondRun = runDeploy();
         QCOMPARE(secondRun.exitCode, int(ExitDone));
         QCOMPARE(secondRun.out.count("is up to date"), m_plan.nodes.size());
-        QCOMPARE(
-            test::firstDifference(test::snapshotTree(installationsFolder()), filesAfterFirstApply),
-            QString());
+        QCOMPARE(test::firstDifference(test::snapshotTree(installationsFolder()),
+                                       filesAfterFirstDeployment),
+                 QString());
         QCOMPARE(backupFolders(u"receiver1"_s).size(), 1);
     }
 
@@ -118,13 +119,13 @@ private slots:
 
     void undo_reverts_only_the_nodes_that_the_last_deployment_changed()
     {
-        QCOMPARE(runApply().exitCode, int(ExitDone));
+        QCOMPARE(runDeploy().exitCode, int(ExitDone));
         const test::FolderSnapshot receiverFiles = test::snapshotTree(home(u"receiver1"_s));
         const test::FolderSnapshot dashboardFiles =
             test::withoutScriptContents(test::snapshotTree(home(u"dashboard"_s)));
         m_plan.nodes.last().hostName = u"renamed.example.com"_s;
         QVERIFY(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
-        QCOMPARE(runApply().exitCode, int(ExitDone));
+        QCOMPARE(runDeploy().exitCode, int(ExitDone));
         QVERIFY(test::withoutScriptContents(test::snapshotTree(home(u"dashboard"_s))) !=
                 dashboardFiles);
         QCOMPARE(runCliCommand({u"undo"_s, planFile(), u"--local"_s}).exitCode, int(ExitDone));
@@ -139,7 +140,7 @@ private slots:
     void no_node_is_changed_if_one_installation_folder_is_missing()
     {
         QVERIFY(QDir(home(u"dashboard"_s)).removeRecursively());
-        const CliRun run = runApply();
+        const CliRun run = runDeploy();
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY2(run.err.contains("dashboard"), run.err.constData());
         QCOMPARE(test::firstDifference(test::snapshotTree(home(u"receiver1"_s)),
@@ -151,7 +152,7 @@ private slots:
     {
         m_plan.nodes[1].home = m_plan.nodes[0].home;
         QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
-        const CliRun run = runApply();
+        const CliRun run = runDeploy();
         QVERIFY(run.exitCode == ExitUsage || run.exitCode == ExitFailure);
         QCOMPARE(
             test::firstDifference(test::snapshotTree(installationsFolder()), m_filesAtTestStart),
@@ -160,7 +161,7 @@ private slots:
 
     void restore_recovers_file_contents_permissions_and_timestamps()
     {
-        QCOMPARE(runApply().exitCode, int(ExitDone));
+        QCOMPARE(runDeploy().exitCode, int(ExitDone));
         const CliRun run = runRestore({});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QVERIFY(run.out.contains(home(u"receiver1"_s).toUtf8() + "/repository/conf/carbon.xml\n"));
@@ -174,7 +175,7 @@ private slots:
 
     void restore_refuses_edited_files_unless_forced()
     {
-        QCOMPARE(runApply().exitCode, int(ExitDone));
+        QCOMPARE(runDeploy().exitCode, int(ExitDone));
         const QString carbonXmlPath = home(u"receiver1"_s) + u"/repository/conf/carbon.xml"_s;
         const QByteArray editedContent = readFile(carbonXmlPath).value() + "<!-- by hand -->\n";
         QVERIFY_OK(writeFile(carbonXmlPath, editedContent, kPublicFileMode));
@@ -203,17 +204,17 @@ private slots:
         m_plan.deploymentSync.kind = DeploymentSyncKind::None;
         m_plan.cluster.domain = u"another.domain"_s;
         const QByteArray secondPlanJson = planToJson(m_plan);
-        const auto applyAndSnapshot = [this](const QByteArray &plan) {
-            if (!writeFile(planFile(), plan, kPublicFileMode) || runApply().exitCode != ExitDone)
+        const auto deployAndSnapshot = [this](const QByteArray &plan) {
+            if (!writeFile(planFile(), plan, kPublicFileMode) || runDeploy().exitCode != ExitDone)
                 return test::FolderSnapshot();
             return installedContents();
         };
-        const test::FolderSnapshot secondPlanSnapshot = applyAndSnapshot(secondPlanJson);
+        const test::FolderSnapshot secondPlanSnapshot = deployAndSnapshot(secondPlanJson);
         QCOMPARE(runRestore({}).exitCode, int(ExitDone));
         QVERIFY(!secondPlanSnapshot.isEmpty());
-        const test::FolderSnapshot firstPlanSnapshot = applyAndSnapshot(firstPlanJson);
+        const test::FolderSnapshot firstPlanSnapshot = deployAndSnapshot(firstPlanJson);
         QVERIFY(!test::firstDifference(firstPlanSnapshot, secondPlanSnapshot).isEmpty());
-        QCOMPARE(test::firstDifference(applyAndSnapshot(secondPlanJson), secondPlanSnapshot),
+        QCOMPARE(test::firstDifference(deployAndSnapshot(secondPlanJson), secondPlanSnapshot),
                  QString());
         QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitDone));
         // Each restore undoes one deployment, and the last one restores the original files.
@@ -228,12 +229,12 @@ private slots:
     void manual_edit_survives_later_deployments()
     {
         const QString file = home(u"receiver1"_s) + u"/repository/conf/axis2/axis2.xml"_s;
-        QCOMPARE(runApply().exitCode, int(ExitDone));
+        QCOMPARE(runDeploy().exitCode, int(ExitDone));
         QVERIFY_OK(writeFile(file, readFile(file).value() + "<!-- by hand -->", kPublicFileMode));
         for (const QString &domain : {u"second.domain"_s, u"third.domain"_s}) {
             m_plan.cluster.domain = domain;
             QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
-            QCOMPARE(runApply().exitCode, int(ExitDone));
+            QCOMPARE(runDeploy().exitCode, int(ExitDone));
             QVERIFY(readFile(file).value().contains(domain.toUtf8()));
             QVERIFY(readFile(file).value().endsWith("<!-- by hand -->"));
         }
@@ -254,12 +255,12 @@ private slots:
         QFETCH(const QString, shownSetting);
         const QString file =
             home(u"receiver1"_s) + u"/repository/conf/datasources/master-datasources.xml"_s;
-        QCOMPARE(runApply().exitCode, int(ExitDone));
+        QCOMPARE(runDeploy().exitCode, int(ExitDone));
         const QByteArray edited = QString::fromUtf8(readFile(file).value())
                                       .replace(QRegularExpression(pattern), replacement)
                                       .toUtf8();
         QVERIFY_OK(writeFile(file, edited, kPrivateFileMode));
-        const CliRun refusedRun = runApply();
+        const CliRun refusedRun = runDeploy();
         QVERIFY2(refusedRun.exitCode == ExitUsage &&
                      refusedRun.err.contains("overwrites values that were edited on receiver1") &&
                      refusedRun.err.contains(shownSetting.toUtf8()) &&
@@ -281,7 +282,7 @@ private slots:
         const QString datasourcesFolder = home(u"receiver1"_s) + u"/repository/conf/datasources/"_s;
         QVERIFY(QFile::copy(datasourcesFolder + u"master-datasources.xml"_s,
                             datasourcesFolder + u"old-datasources.xml"_s));
-        const CliRun run = runApply();
+        const CliRun run = runDeploy();
         QCOMPARE(run.exitCode, int(ExitDone));
         QCOMPARE(run.err.count("old-datasources.xml"), 1);
         for (const NodePlan &node : std::as_const(m_plan.nodes))
@@ -291,7 +292,7 @@ private slots:
 
     void import_takes_the_roles_from_the_last_deployment()
     {
-        QCOMPARE(runApply().exitCode, int(ExitDone));
+        QCOMPARE(runDeploy().exitCode, int(ExitDone));
         QStringList arguments{u"import"_s};
         for (const NodePlan &node : std::as_const(m_plan.nodes)) {
             arguments.append(home(u"n%1"_s.arg(arguments.size())));
@@ -333,21 +334,21 @@ private slots:
     void secure_vault_can_be_switched_off_again()
     {
         const QByteArray planWithoutVault = readFile(planFile()).value();
-        QCOMPARE(runApply().exitCode, int(ExitDone));
+        QCOMPARE(runDeploy().exitCode, int(ExitDone));
         const test::FolderSnapshot snapshotWithoutVault = installedContents();
         m_plan.cluster.usesSecureVault = true;
         QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
-        QCOMPARE(runApply().exitCode, int(ExitDone));
+        QCOMPARE(runDeploy().exitCode, int(ExitDone));
         QVERIFY(!test::firstDifference(installedContents(), snapshotWithoutVault).isEmpty());
         QVERIFY_OK(writeFile(planFile(), planWithoutVault, kPublicFileMode));
-        const CliRun run = runApply();
+        const CliRun run = runDeploy();
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QCOMPARE(test::firstDifference(installedContents(), snapshotWithoutVault), QString());
     }
 
     void no_node_is_restored_if_one_backup_is_damaged()
     {
-        QCOMPARE(runApply().exitCode, int(ExitDone));
+        QCOMPARE(runDeploy().exitCode, int(ExitDone));
         const test::FolderSnapshot snapshotBefore = test::snapshotTree(installationsFolder());
         const QString backupCopy =
             backupFolders(u"dashboard"_s).first() + u"/files/repository/conf/carbon.xml"_s;
@@ -364,9 +365,9 @@ private slots:
 
     void restore_list_option_prints_each_backup_and_its_state()
     {
-        QCOMPARE(runApply().exitCode, int(ExitDone));
+        QCOMPARE(runDeploy().exitCode, int(ExitDone));
         QCOMPARE(runRestore({}).exitCode, int(ExitDone));
-        QCOMPARE(runApply().exitCode, int(ExitDone));
+        QCOMPARE(runDeploy().exitCode, int(ExitDone));
         const CliRun run =
             runCliCommand({u"undo"_s, home(u"receiver1"_s), u"--list"_s, u"--json"_s});
         QCOMPARE(run.exitCode, int(ExitDone));
@@ -382,7 +383,7 @@ private slots:
         const QString datasources =
             home(u"receiver1"_s) + u"/repository/conf/datasources/master-datasources.xml"_s;
         QVERIFY(QFile::setPermissions(datasources, kPrivateFileMode));
-        QCOMPARE(runApply().exitCode, int(ExitDone));
+        QCOMPARE(runDeploy().exitCode, int(ExitDone));
         struct stat status {};
         const std::string name =
             QFile::encodeName(backupFolders(u"receiver1"_s).first()).toStdString();
@@ -404,7 +405,7 @@ private slots:
         const std::string name = QFile::encodeName(carbonXmlPath).toStdString();
         QCOMPARE(::chown(name.c_str(), 1234, 1235), 0);
         QCOMPARE(::chmod(name.c_str(), 0640), 0);
-        QCOMPARE(runApply().exitCode, int(ExitDone));
+        QCOMPARE(runDeploy().exitCode, int(ExitDone));
         struct stat status {};
         QCOMPARE(::stat(name.c_str(), &status), 0);
         QCOMPARE(status.st_uid, 1234U);
@@ -413,9 +414,9 @@ private slots:
 
     void restored_backups_are_removed_on_request()
     {
-        QCOMPARE(runApply().exitCode, int(ExitDone));
+        QCOMPARE(runDeploy().exitCode, int(ExitDone));
         QCOMPARE(runRestore({}).exitCode, int(ExitDone));
-        QCOMPARE(runApply().exitCode, int(ExitDone));
+        QCOMPARE(runDeploy().exitCode, int(ExitDone));
         QVERIFY(runRestore({u"--list"_s}).out.contains("restored"));
         QCOMPARE(runRestore({u"--remove-restored"_s}).exitCode, int(ExitDone));
         const QByteArray remainingBackups = runRestore({u"--list"_s}).out;
@@ -442,7 +443,7 @@ private slots:
                              QByteArray(text).insert(text.lastIndexOf("</"),
                                                      "<parameter name=\"secretKey\">x</parameter>"),
                              kPublicFileMode));
-        QCOMPARE(runApply().exitCode, int(ExitDone));
+        QCOMPARE(runDeploy().exitCode, int(ExitDone));
         QCOMPARE(fileMode(u"datasources/master-datasources.xml"_s), 0600U);
         QCOMPARE(fileMode(u"carbon.xml"_s), 0600U);
         QCOMPARE(fileMode(readOnlyFile), 0400U);
@@ -460,7 +461,7 @@ private slots:
         const QString entry =
             u"%1/%2@%3"_s.arg(lock).arg(::getpid()).arg(QSysInfo::machineHostName());
         QVERIFY_OK(writeFile(entry, {}, kPublicFileMode));
-        const CliRun run = runApply();
+        const CliRun run = runDeploy();
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
         QVERIFY2(run.out.contains("is deploying to"), run.out.constData());
         QCOMPARE(
@@ -550,34 +551,34 @@ private slots:
     {
         const test::StandInServer server(home(u"receiver1"_s));
         m_filesAtTestStart = test::snapshotTree(installationsFolder());
-        const CliRun refusedRun = runApply({u"--accept=data-left-behind"_s});
+        const CliRun refusedRun = runDeploy({u"--accept=data-left-behind"_s});
         QCOMPARE(refusedRun.exitCode, int(ExitUsage));
         QVERIFY2(refusedRun.err.contains("server is running") && refusedRun.err.contains("--yes"),
                  refusedRun.err.constData());
         QCOMPARE(
             test::firstDifference(test::snapshotTree(installationsFolder()), m_filesAtTestStart),
             QString());
-        QCOMPARE(runApply({u"--accept=data-left-behind"_s, u"--yes"_s}).exitCode, int(ExitDone));
+        QCOMPARE(runDeploy({u"--accept=data-left-behind"_s, u"--yes"_s}).exitCode, int(ExitDone));
         // The installation folder is up to date now, so there is nothing to confirm.
-        QCOMPARE(runApply().exitCode, int(ExitDone));
+        QCOMPARE(runDeploy().exitCode, int(ExitDone));
     }
 
     void refused_deployment_admits_that_it_has_undone_an_interrupted_one()
     {
-        QCOMPARE(runApply().exitCode, int(ExitDone));
+        QCOMPARE(runDeploy().exitCode, int(ExitDone));
         QVERIFY_OK(
             writeFile(backupFolders(u"receiver1"_s).first() + u"/open"_s, {}, kPublicFileMode));
         const test::StandInServer server(home(u"receiver1"_s));
-        const CliRun run = runApply({u"--accept=data-left-behind"_s});
+        const CliRun run = runDeploy({u"--accept=data-left-behind"_s});
         const QByteArray output = run.out + run.err;
         QVERIFY2(output.contains("Only the interrupted deployment was undone") &&
                      !output.toLower().contains("nothing was changed"),
                  output.constData());
     }
 
-    void node_script_can_undo_the_apply_command()
+    void node_script_can_undo_the_deploy_command()
     {
-        QCOMPARE(runApply().exitCode, int(ExitDone));
+        QCOMPARE(runDeploy().exitCode, int(ExitDone));
         m_plan.source = home(u"dashboard"_s);
         QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
         QCOMPARE(runCliCommand({u"bundle"_s, planFile(), u"--out"_s, path(u"out"_s)}).exitCode,
@@ -600,7 +601,7 @@ private:
     QString installationsFolder() const { return path(u"homes"_s); }
     QString home(const QString &node) const { return installationsFolder() + u'/' + node; }
     QString planFile() const { return test::samplePlanPath(m_folder->path()); }
-    CliRun runApply(const QStringList &options = {}) const
+    CliRun runDeploy(const QStringList &options = {}) const
     {
         return runCliCommand(QStringList{u"deploy"_s, u"--local"_s, planFile()} + options);
     }

@@ -36,7 +36,8 @@ exec "/bin/${0##*/}" "$@"
 } // namespace
 
 /// Runs `deploy --local` and `undo` on two folders, with kills and on real file systems that are
-/// full, read-only or separate from each other. tst_applyfaults has the faults of a single folder.
+/// full, read-only or separate from each other. tst_installfaults has the faults of a single
+/// folder.
 class TestLocalFaults : public QObject {
     Q_OBJECT
 

@@ -886,19 +886,19 @@ private slots:
         createAndUnzipBundle(u"receiver1"_s);
         QVERIFY(
             !QFile::exists(path(u"receiver1/das-setup/files"_s) + kConfFolder + u"datasources"_s));
-        const QStringList applyArguments{u"deploy"_s, u"--local"_s, planFile(), u"--node"_s};
-        const CliRun run = runCliCommand(applyArguments + QStringList{u"receiver2"_s});
+        const QStringList deployArguments{u"deploy"_s, u"--local"_s, planFile(), u"--node"_s};
+        const CliRun run = runCliCommand(deployArguments + QStringList{u"receiver2"_s});
         QVERIFY2(run.out.contains("axis2.xml") && !run.out.contains("datasources"),
                  (run.out + run.err).constData());
         // Change the Subversion user. The password in the node's files belongs to the old user, so
         // the command must report a missing password.
         m_plan.deploymentSync.user = u"other"_s;
         savePlan();
-        QVERIFY(runCliCommand(applyArguments + QStringList{u"indexer1"_s})
+        QVERIFY(runCliCommand(deployArguments + QStringList{u"indexer1"_s})
                     .err.contains("svn.password is missing"));
         m_plan.connection().user = u"other"_s;
         savePlan();
-        QVERIFY(runCliCommand(applyArguments + QStringList{u"indexer1"_s})
+        QVERIFY(runCliCommand(deployArguments + QStringList{u"indexer1"_s})
                     .err.contains("mysql.password is missing"));
     }
 
@@ -1023,7 +1023,7 @@ private slots:
     void scripts_pass_shellcheck()
     {
         QStringList scripts{path(u"snapshot.sh"_s)};
-        if (test::isExhaustiveRun()) { // tst_applyscript checks the node.sh of another kind of
+        if (test::isExhaustiveRun()) { // tst_installscript checks the node.sh of another kind of
                                        // bundle.
             simulateManualSetup();
             importSnapshots();

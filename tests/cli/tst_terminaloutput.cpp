@@ -139,8 +139,8 @@ private slots:
 
     void import_prints_exact_values_without_control_sequences()
     {
-        const CliRun applyRun = runCliCommand({u"deploy"_s, u"--local"_s, savePlan()});
-        QVERIFY2(applyRun.exitCode == ExitDone, applyRun.err.constData());
+        const CliRun deployRun = runCliCommand({u"deploy"_s, u"--local"_s, savePlan()});
+        QVERIFY2(deployRun.exitCode == ExitDone, deployRun.err.constData());
         const QString axis2 = m_plan.nodes.first().home + u"/repository/conf/axis2/axis2.xml"_s;
         const Result<QByteArray> bytes = readFile(axis2);
         QVERIFY_OK(bytes);

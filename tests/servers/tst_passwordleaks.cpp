@@ -56,7 +56,7 @@ private:
     void deploy_leaks_no_password();
     void connection_test_leaks_no_password();
     void databases_command_leaks_no_password();
-    void diff_bundle_and_apply_leak_no_password(test::PasswordSource passwordSource);
+    void diff_bundle_and_deploy_leak_no_password(test::PasswordSource passwordSource);
     void password_change_and_restore_leak_no_password();
     void importing_homes_leaks_no_password();
     void importing_snapshots_leaks_no_password();
@@ -136,7 +136,7 @@ void TestPasswordLeaks::no_command_leaks_a_password()
     DAS_RUN_STEP(connection_test_leaks_no_password());
     DAS_RUN_STEP(databases_command_leaks_no_password());
     for (const test::PasswordSource source : {FromKeyring, Environment, File})
-        DAS_RUN_STEP(diff_bundle_and_apply_leak_no_password(source));
+        DAS_RUN_STEP(diff_bundle_and_deploy_leak_no_password(source));
     DAS_RUN_STEP(password_change_and_restore_leak_no_password());
     DAS_RUN_STEP(importing_homes_leaks_no_password());
     DAS_RUN_STEP(importing_snapshots_leaks_no_password());
@@ -213,7 +213,7 @@ void TestPasswordLeaks::databases_command_leaks_no_password()
     QCOMPARE(run({u"databases"_s, path(u"nobody.dasplan"_s), u"--create"_s}, File).exitCode, 3);
 }
 
-void TestPasswordLeaks::diff_bundle_and_apply_leak_no_password(test::PasswordSource passwordSource)
+void TestPasswordLeaks::diff_bundle_and_deploy_leak_no_password(test::PasswordSource passwordSource)
 {
     QCOMPARE(run({u"diff"_s, planFile()}, passwordSource).exitCode, 1);
     QCOMPARE(run({u"diff"_s, planFile(), u"--json"_s}, passwordSource).exitCode, 1);
@@ -223,8 +223,8 @@ void TestPasswordLeaks::diff_bundle_and_apply_leak_no_password(test::PasswordSou
         run({u"bundle"_s, planFile(), u"--out"_s, path(u"full"_s), u"--full"_s}, passwordSource)
             .exitCode,
         0);
-    const TracedRun applyRun = run({u"deploy"_s, u"--local"_s, planFile()}, passwordSource);
-    QVERIFY2(applyRun.exitCode == 0, applyRun.err.constData());
+    const TracedRun deployRun = run({u"deploy"_s, u"--local"_s, planFile()}, passwordSource);
+    QVERIFY2(deployRun.exitCode == 0, deployRun.err.constData());
     QCOMPARE(run({u"diff"_s, planFile()}, passwordSource).exitCode, 0);
     QCOMPARE(run({u"undo"_s, m_plan.nodes.first().home, u"--list"_s}).exitCode, 0);
     QStringList homes;

@@ -11,7 +11,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das::tst_applyfaults {
+namespace das::tst_installfaults {
 
 using test::BundleScriptFixture;
 using test::FolderSnapshot;
@@ -63,7 +63,7 @@ private:
 
 /// Runs "node.sh install" and "node.sh undo" with full disks, kills and power cuts. The
 /// installation folder must not be left with a mix of old and new files.
-class TestApplyFaults : public QObject {
+class TestInstallFaults : public QObject {
     Q_OBJECT
 
 private slots:
@@ -76,7 +76,7 @@ private slots:
             DAS_SKIP_UNPRIVILEGED("no right to mount a file");
     }
 
-    void apply_completes_or_rolls_back_with_any_amount_of_free_space()
+    void installation_completes_or_rolls_back_with_any_amount_of_free_space()
     {
         const DiskImage disk(m_folder.filePath(u"full"_s));
         setUpInstallationFolder(disk.folder());
@@ -323,8 +323,8 @@ private:
     FolderSnapshot m_installedFiles;
 };
 
-const test::Registration<TestApplyFaults> registration;
+const test::Registration<TestInstallFaults> registration;
 
-} // namespace das::tst_applyfaults
+} // namespace das::tst_installfaults
 
-#include "tst_applyfaults.moc"
+#include "tst_installfaults.moc"

@@ -9,7 +9,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das::tst_applyscript {
+namespace das::tst_installscript {
 
 using test::BundleScriptFixture;
 using test::ScriptRun;
@@ -52,7 +52,7 @@ QStringList snapshot(const QString &folder)
 
 } // namespace
 
-class TestApplyScript : public QObject {
+class TestInstallScript : public QObject {
     Q_OBJECT
 
     std::unique_ptr<BundleScriptFixture> m_fixture;
@@ -503,8 +503,8 @@ private slots:
     }
 };
 
-const test::Registration<TestApplyScript> registration;
+const test::Registration<TestInstallScript> registration;
 
-} // namespace das::tst_applyscript
+} // namespace das::tst_installscript
 
-#include "tst_applyscript.moc"
+#include "tst_installscript.moc"

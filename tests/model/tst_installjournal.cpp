@@ -7,7 +7,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das::tst_applyjournal {
+namespace das::tst_installjournal {
 
 using test::BundleScriptFixture;
 using test::FolderSnapshot;
@@ -28,7 +28,7 @@ std::function<void()> asUser(unsigned user)
 } // namespace
 
 /// Tests the backups that node.sh writes to das-setup-backup, and how later runs use them.
-class TestApplyJournal : public QObject {
+class TestInstallJournal : public QObject {
     Q_OBJECT
 
 private slots:
@@ -212,8 +212,8 @@ private:
     FolderSnapshot m_originalFiles;
 };
 
-const test::Registration<TestApplyJournal> registration;
+const test::Registration<TestInstallJournal> registration;
 
-} // namespace das::tst_applyjournal
+} // namespace das::tst_installjournal
 
-#include "tst_applyjournal.moc"
+#include "tst_installjournal.moc"
