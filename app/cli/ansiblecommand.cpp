@@ -40,7 +40,7 @@ Command ansibleCommand()
         Text::tr("Creates an Ansible playbook that installs and starts the nodes"),
         Text::tr(
             "README.md in the folder lists what to enter and what to run. No password is needed."),
-        {u"das-setup ansible orders.dasplan --out rollout"_s},
+        {u"das-setup ansible orders.dasplan --out playbook"_s},
         {planOption(),
          {u"--out"_s, OptionKind::Required,
           Text::tr("The output folder. It is created if it is missing"), u"DIR"_s,

@@ -91,7 +91,7 @@ void removeDuplicateOutputs(Outputs &outputs)
     const QString ansibleSourceFolder = test::projectRootFolder() + u"/resources/ansible/"_s;
     const Outputs allOutputs = outputs;
     outputs.removeIf([&](const Outputs::iterator &output) {
-        if (!output.key().startsWith("rollout/"_L1))
+        if (!output.key().startsWith("playbook/"_L1))
             return false;
         const QString name = output.key().mid(8);
         const QString diff = QFileInfo(name).completeBaseName() + u"/changes.diff"_s;
@@ -117,7 +117,7 @@ Result<Outputs> generateOutputs(const QString &product, Pattern pattern, const Q
     const QList<QStringList> commandLines{{u"check"_s, file, u"--json"_s},
                                           {u"diff"_s, file},
                                           {u"bundle"_s, file, u"--out"_s, path(u"bundles"_s)},
-                                          {u"ansible"_s, file, u"--out"_s, path(u"rollout"_s)},
+                                          {u"ansible"_s, file, u"--out"_s, path(u"playbook"_s)},
                                           {u"diagram"_s, file, u"--out"_s, path(u"diagram.svg"_s)}};
     for (const QStringList &commandLine : commandLines) {
         const CliRun run = runCliCommand(commandLine);
@@ -129,12 +129,12 @@ Result<Outputs> generateOutputs(const QString &product, Pattern pattern, const Q
             addPerNodeDiffs(outputs, run.out);
     }
     addFolderToOutputs(outputs, {}, path(u"bundles"_s));
-    addFolderToOutputs(outputs, u"rollout/"_s, path(u"rollout"_s));
+    addFolderToOutputs(outputs, u"playbook/"_s, path(u"playbook"_s));
     removeDuplicateOutputs(outputs);
     outputs.removeIf([](const Outputs::iterator &it) { return it.key().endsWith(".zip"_L1); });
     const Result<Outputs> bundles = readFilesInZips(path(u"bundles"_s));
     const Result<Outputs> bundlesWithPasswordPlaceholders =
-        readFilesInZips(path(u"rollout/bundles"_s));
+        readFilesInZips(path(u"playbook/bundles"_s));
     if (!bundles || !bundlesWithPasswordPlaceholders)
         return bundles ? bundlesWithPasswordPlaceholders : bundles;
     outputs.insert(*bundles);
@@ -142,7 +142,7 @@ Result<Outputs> generateOutputs(const QString &product, Pattern pattern, const Q
     // replace the passwords. It is therefore enough to record one checksum per node.
     for (auto entry = bundlesWithPasswordPlaceholders->cbegin();
          entry != bundlesWithPasswordPlaceholders->cend(); ++entry)
-        outputs[u"rollout/bundles/"_s + entry.key().section(u'/', 0, 0) + u"/all"_s] +=
+        outputs[u"playbook/bundles/"_s + entry.key().section(u'/', 0, 0) + u"/all"_s] +=
             entry.key().toUtf8() + '\0' + entry.value();
     outputs.insert(u"diagram.svg"_s, readFile(path(u"diagram.svg"_s)).value_or(QByteArray()));
     return outputs;
@@ -155,7 +155,7 @@ bool isRecordedAsText(const QString &name)
 {
     static const QRegularExpression storedAsTextPattern(
         u"^sample/[^/]+/(plan.json|check.json|cluster/.*|[^/]+/(changes.diff|das-setup/README.md)|"
-        "rollout/(?!bundles/|cluster/).*)$"_s);
+        "playbook/(?!bundles/|cluster/).*)$"_s);
     return storedAsTextPattern.match(name).hasMatch();
 }
 

@@ -260,7 +260,7 @@ private slots:
     void cleanup()
     {
         if (QTest::currentTestFailed())
-            driver().saveScreenshot(u"windowrollout"_s);
+            driver().saveScreenshot(u"window-deployment"_s);
     }
 
     void cluster_is_planned_deployed_restored_and_changed()

@@ -192,12 +192,12 @@ private slots:
     {
         WizardWithFakeNodes fixture;
         fixture.enterPasswords();
-        fixture.driver.saveScreenshot(u"rollout-ready"_s);
+        fixture.driver.saveScreenshot(u"ssh-ready"_s);
         fixture.deployAndExpectHeadline(kDeployedHeadline);
         QCOMPARE(fixture.driver.dialogs().shownDialogTexts, QStringList());
         QVERIFY(fixture.cardLabel(u"receiver1"_s).contains(u"Running"_s));
         QVERIFY(fixture.detail().contains(u"Next, send a test event"_s));
-        fixture.driver.saveScreenshot(u"rollout-done"_s);
+        fixture.driver.saveScreenshot(u"ssh-done"_s);
         fixture.driver.next();
         QCOMPARE(fixture.driver.step(), u"cluster"_s);
     }
@@ -239,7 +239,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(fixture.page()->reasonNotReady(),
                                   u"Select \"Run servers as root\" to continue"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        fixture.driver.saveScreenshot(u"rollout-root"_s);
+        fixture.driver.saveScreenshot(u"ssh-root"_s);
         fixture.driver.click(u"acceptRiskCheck-root"_s);
         fixture.deployAndExpectHeadline(kDeployedHeadline);
     }
@@ -272,7 +272,7 @@ private slots:
         QVERIFY2(fixture.detail().contains(u"indexer1: The server runs, but does not listen"_s),
                  qPrintable(fixture.detail()));
         QCOMPARE(fixture.page()->status().state, StepState::Error);
-        fixture.driver.saveScreenshot(u"rollout-not-working"_s);
+        fixture.driver.saveScreenshot(u"ssh-not-working"_s);
     }
 
     void unknown_ssh_host_keys_are_trusted_in_one_step()
@@ -286,7 +286,7 @@ private slots:
                                   test::kBackgroundWorkTimeoutMs);
         QVERIFY(fixture.detail().contains(u"receiver2: SHA256:second"_s));
         QVERIFY(!fixture.page()->isComplete());
-        fixture.driver.saveScreenshot(u"rollout-new-hosts"_s);
+        fixture.driver.saveScreenshot(u"ssh-new-hosts"_s);
         fixture.driver.click(u"writeRemedyButton"_s);
         fixture.waitUntilNodesAreReady();
         QVERIFY(fixture.page()->isComplete());
@@ -305,7 +305,7 @@ private slots:
                                   test::kBackgroundWorkTimeoutMs);
         QVERIFY(!fixture.page()->isComplete());
         QVERIFY(fixture.detail().contains(u"ssh-add"_s));
-        fixture.driver.saveScreenshot(u"rollout-not-reached"_s);
+        fixture.driver.saveScreenshot(u"ssh-not-reached"_s);
         fixture.driver.click(u"writeAlternativeButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"5 nodes are ready"_s,
                                   test::kBackgroundWorkTimeoutMs);
@@ -322,7 +322,7 @@ private slots:
         fixture.waitForHeadline(u"Cannot sign in to 7 nodes"_s);
         QCOMPARE(fixture.detail().count(u"Access denied for admin"_s), 1);
         QVERIFY2(fixture.detail().contains("ssh-copy-id"_L1), qPrintable(fixture.detail()));
-        fixture.driver.saveScreenshot(u"rollout-denied"_s);
+        fixture.driver.saveScreenshot(u"ssh-denied"_s);
         fixture.driver.click(u"sshSettingsButton"_s);
         QVERIFY(fixture.driver.find(u"sshUserEdit"_s)->hasFocus());
     }
@@ -352,7 +352,7 @@ private slots:
         fixture.driver.click(u"writeRemedyButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"2 nodes have issues"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        fixture.driver.saveScreenshot(u"rollout-not-ready"_s);
+        fixture.driver.saveScreenshot(u"ssh-not-ready"_s);
         QVERIFY(!fixture.page()->isComplete());
         fixture.driver.click(u"writeAlternativeButton"_s);
         fixture.waitForHeadline(u"The host check is skipped"_s);
@@ -426,9 +426,9 @@ private slots:
         QCOMPARE(fixture.cardLabel(u"indexer1"_s), u"indexer1, Configured"_s);
         QCOMPARE(fixture.page()->nextButtonText(), u"&Resume from analyzer1"_s);
         QVERIFY(test::duplicateMnemonics(fixture.driver.wizard()).isEmpty());
-        fixture.driver.saveScreenshot(u"rollout-failed"_s);
+        fixture.driver.saveScreenshot(u"ssh-failed"_s);
         fixture.driver.wizard().resize(1024, 700);
-        fixture.driver.saveScreenshot(u"rollout-failed-1024x700"_s);
+        fixture.driver.saveScreenshot(u"ssh-failed-1024x700"_s);
         fixture.nodes.setCommandFailure(analyzerAddress, u"start"_s, {});
         fixture.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), kDeployedHeadline,
@@ -447,7 +447,7 @@ private slots:
                                  test::kBackgroundWorkTimeoutMs);
         QVERIFY(fixture.page()->blocksNavigation());
         QTRY_VERIFY(fixture.driver.find(u"stopWritingButton"_s)->isVisible());
-        fixture.driver.saveScreenshot(u"rollout-progress"_s);
+        fixture.driver.saveScreenshot(u"ssh-progress"_s);
         const auto *diagramView = fixture.driver.find<DiagramView>(u"sshDeployView"_s);
         QVERIFY(diagramView->isVisible());
         QVERIFY(diagramView->hasFocus());
@@ -525,12 +525,12 @@ private slots:
         const auto *explanation = fixture.driver.find<QLabel>(u"riskExplanation"_s);
         QTRY_VERIFY_WITH_TIMEOUT(explanation->text().contains(u"A temporary firewall rule"_s),
                                  test::kBackgroundWorkTimeoutMs);
-        fixture.driver.saveScreenshot(u"rollout-restarts"_s);
+        fixture.driver.saveScreenshot(u"ssh-restarts"_s);
         fixture.page()->validatePage();
         fixture.waitForEndOfRun(u"Failed on indexer2"_s);
         QVERIFY2(fixture.detail().startsWith(u"indexer2: no line"_s), qPrintable(fixture.detail()));
         QCOMPARE(fixture.page()->nextButtonText(), u"&Resume from indexer2"_s);
-        fixture.driver.saveScreenshot(u"rollout-changefailed"_s);
+        fixture.driver.saveScreenshot(u"ssh-changefailed"_s);
     }
 
     void removing_a_node_needs_confirmation()
