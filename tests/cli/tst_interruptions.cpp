@@ -117,7 +117,7 @@ class TestInterruptions : public QObject {
     }
 
     /// Returns the numbers of the calls at which to interrupt the last command. A quick run takes
-    /// only the last call of each step from the lock on.
+    /// only the last call of every other step from the lock on.
     QList<qsizetype> callsToInterrupt() const
     {
         const QStringList names = calls();
@@ -127,6 +127,8 @@ class TestInterruptions : public QObject {
                 (names[i] != names.value(i + 1) && (names[i] != "inspect"_L1)))
                 numbers.append(i + 1);
         }
+        for (qsizetype i = 1; !test::isExhaustiveRun() && i < numbers.size(); ++i)
+            numbers.removeAt(i);
         return numbers;
     }
 
