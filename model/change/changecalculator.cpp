@@ -185,12 +185,21 @@ Result<ChangeSet> ChangeCalculator::changesOfNewNode(const Baseline &baseline,
             return copied;
     }
 
+    return changesWithoutCopies(baseline, files, peer);
+}
+
+/// Returns the changes of a new node that starts from its own `files`, and names what it will lack.
+/// `peer` can be nullptr.
+Result<ChangeSet> ChangeCalculator::changesWithoutCopies(const Baseline &baseline,
+                                                         const NodeFiles &files, const Member *peer)
+{
+    const NodePlan &node = baseline.node;
     Result<ChangeSet> changes =
         baseline.kind == BaselineKind::Pack
             ? changesWithPasswords(*m_packCalculator, m_input, node,
                                    peer == nullptr ? nullptr : &peer->files, false)
             : changesFromOwnFiles(m_input, node, files, {.isNew = !node.wasImported()});
-    if (changes && isOriginal)
+    if (changes && peer != nullptr && hasOriginalSettings(files.current(), m_profile))
         noteDifferencesFromPeer(files, *peer, *changes);
     else if (changes && baseline.kind == BaselineKind::Pack && node.wasImported())
         changes->notes.append(
@@ -208,9 +217,12 @@ bool ChangeCalculator::canCopyUnasked(const Baseline &baseline, const Member &pe
         return false;
     // A running deployment asks the peer for its secrets, but a saved snapshot lacks them.
     const bool hasSecrets = peer.baseline.kind == BaselineKind::Node || !peer.files.isMasked();
+    // A colleague who lacks the plan's pack is asked for it, because the node needs the peer's key.
+    const bool mayAskForPack = baseline.kind == BaselineKind::Node && !m_input.source.isEmpty() &&
+                               !baseline.node.wasImported();
     return hasSecrets &&
            (baseline.kind == BaselineKind::Pack || baseline.kind == BaselineKind::Folder ||
-            QFileInfo::exists(m_input.source));
+            mayAskForPack || QFileInfo::exists(m_input.source));
 }
 
 /// Returns true if the copies of `peer` in `changes` replace a file that somebody has edited in the
@@ -250,6 +262,9 @@ Result<ChangeSet> ChangeCalculator::changesFromPeer(const NodePlan &node, const 
     OverlayPack start(original.current());
     for (const auto &[path, bytes] : copies->files.asKeyValueRange())
         start.setFile(path, PackFile{bytes});
+    // A preview knows only the names of the peer's jars, which the deployment will copy.
+    for (const QString &path : copies->hasSecrets ? QStringList() : copies->jars)
+        start.setFile(path, PackFile());
     NodeChangeCalculator calculator(
         m_profile, m_input.plan, start,
         {.isManaged = isManaged(*peerFiles),

@@ -51,6 +51,8 @@ private:
     Result<NodeFiles> openPack();
     Result<ChangeSet> chooseStartAndCompute(const Baseline &baseline);
     Result<ChangeSet> changesOfNewNode(const Baseline &baseline, const NodeFiles &files);
+    Result<ChangeSet> changesWithoutCopies(const Baseline &baseline, const NodeFiles &files,
+                                           const Member *peer);
     bool canCopyUnasked(const Baseline &baseline, const Member &peer) const;
     bool replacesEditedFile(const ChangeSet &changes, const Member &peer);
     Result<ChangeSet> changesFromPeer(const NodePlan &node, const NodeFiles &original,

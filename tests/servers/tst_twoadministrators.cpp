@@ -426,11 +426,11 @@ private:
         const test::CliRun diffRun = run({u"bob/found.dasplan"_s, found}, u"diff"_s);
         VERIFY_EXIT(diffRun, ExitDone);
 
-        // No product pack can restore a value of an imported node.
+        // The backups still have the value, although the plan was imported.
         ClusterPlan withoutPurging = found;
         withoutPurging.eventStore.eventRetentionDays = 0;
         const test::CliRun withdrawnRun = run({u"bob/found.dasplan"_s, withoutPurging}, u"diff"_s);
-        VERIFY_PRINTS(withdrawnRun, "analytics-config.xml. To restore them, undo the deployment");
+        VERIFY_PRINTS(withdrawnRun, "purging-enable in analytics-config.xml returns to false");
         QByteArrayList deployedFiles;
         for (const NodePlan &node : found.nodes) {
             deployedFiles.append(fileOf(node, kAnalyticsConfiguration));
@@ -439,8 +439,7 @@ private:
         }
         const test::CliRun editedRun = run({u"bob/found.dasplan"_s, withoutPurging}, u"diff"_s);
         VERIFY_PRINTS(editedRun, "Edited on receiver1 since the last deployment");
-        QVERIFY2(!(editedRun.out + editedRun.err).contains("stay in effect"),
-                 (editedRun.out + editedRun.err).constData());
+        QVERIFY2(!editedRun.err.contains("returns to"), editedRun.err.constData());
         for (const NodePlan &node : found.nodes)
             QVERIFY_OK(writeFile(node.home + u'/' + kAnalyticsConfiguration,
                                  deployedFiles.takeFirst(), kPublicFileMode));
@@ -486,7 +485,9 @@ private:
         const qsizetype countBefore = startAndStopCount();
         const QByteArray ownId = exchangeClusterId(m_thirdNode, "another-cluster");
         QCOMPARE(exchangeClusterId(firstNode(), ownId), ownId); // The new node has inherited it.
-        const test::CliRun deployRun = run(m_bob, u"deploy"_s, {kYes, u"--no-databases"_s});
+        // The passwords of another cluster are not kept, so the node would need this cluster's.
+        const test::CliRun deployRun = run({m_alice.planFile, m_bob.plan, "db-Passw0rd"},
+                                           u"deploy"_s, {kYes, u"--no-databases"_s});
         VERIFY_EXIT(deployRun, ExitUsage);
         VERIFY_PRINTS(deployRun, "--accept other-cluster");
         const test::CliRun stopRun = run(m_bob, u"stop"_s, {kYes, u"--node"_s, m_thirdNode.id});

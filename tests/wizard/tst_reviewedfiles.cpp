@@ -217,6 +217,10 @@ private slots:
             window.driver.find<QTextEdit>(u"reviewSummary"_s)->toPlainText().section(u'\n', -1),
             u"Database host: %1 → db2"_s.arg(window.plan.connection().host));
         window.driver.saveScreenshot(u"review-second"_s);
+        // The nodes' password is not given to another server unasked. That of Subversion stays.
+        QCOMPARE(window.changes().review().passwords.missingNames,
+                 QStringList(kDatabasePasswordName));
+        window.driver.session().setSecret(kDatabasePasswordName, u"db-works"_s);
         window.deployAndVerifyReviewedFiles(way);
         QCOMPARE_LT(window.reviewedFiles.size(), firstDeploymentFileCount);
         QVERIFY(window.productFiles().values().join().contains("db-works"));
