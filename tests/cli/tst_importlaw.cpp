@@ -101,11 +101,12 @@ private slots:
         DAS_NEEDS_PRODUCT_PACKS();
         QTest::addColumn<QString>("name");
         const QDir cases(test::fieldCasesFolder());
-        const QStringList names = cases.entryList(QDir::Dirs | QDir::NoDotAndDotDot);
-        if (names.isEmpty() || !test::isExhaustiveRun())
-            QSKIP("The field cases are part of the exhaustive run, and lie beside WSO2's original "
-                  "files.");
-        for (const QString &name : names) {
+        // The nodes of this case need no HDFS address, which only their files can show.
+        const QString quickCase = u"19-events-in-hbase-index-in-mysql"_s;
+        QTest::newRow(qPrintable(quickCase)) << quickCase;
+        if (!test::isExhaustiveRun())
+            return;
+        for (const QString &name : cases.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
             if (cases.exists(name + u"/edit.py"_s) && !cases.exists(name + u"/product"_s))
                 QTest::newRow(qPrintable(name)) << name;
         }
@@ -113,7 +114,9 @@ private slots:
     void field_case()
     {
         QFETCH(const QString, name);
-        test::LocalPair pair;
+        const QString productFile = test::fieldCasesFolder() + u'/' + name + u"/product"_s;
+        test::LocalPair pair(
+            QString::fromUtf8(readFile(productFile).value_or("wso2das-3.1.0").trimmed()));
         qputenv("DAS_SETUP", DAS_SETUP_PROGRAM);
         QCOMPARE(QProcess::execute(u"sh"_s, {test::fieldCasesFolder() + u"/build.sh"_s, name,
                                              pair.path(u"case"_s)}),
