@@ -26,7 +26,7 @@ bool reviewBundles(DeploymentInput &input, CommandContext &context)
         return false;
     }
     Review &review = offline->review;
-    review.passwords.missingNames.clear(); // They are asked for at once.
+    review.passwords.missingNames.clear(); // The command asks for missing passwords next.
     for (const QString &line : review.summary())
         context.printMessage(line);
     if (review.hasRefusedNodes())

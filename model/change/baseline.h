@@ -23,7 +23,7 @@ struct Baseline {
     QString path; ///< The path of the pack, the folder or the saved snapshot.
     BaselineKind kind = BaselineKind::Pack;
     std::shared_ptr<const Snapshot> sentFiles = {}; ///< The files of BaselineKind::Node.
-    /// The same files with their secrets. A run asks for them only if a new node copies them.
+    /// `sentFiles` with real passwords and keys. It is set only if a new node copies this node.
     std::shared_ptr<const Snapshot> sentFilesWithSecrets = {};
     /// True if the files were deployed for another cluster, whose passwords the node must not keep.
     bool belongsToOtherCluster = false;

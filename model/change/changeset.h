@@ -46,8 +46,8 @@ struct FileChange {
     QList<Change> changes;
 };
 
-/// What the changes of a node mean for its server. settingeffects.h finds that out by comparing the
-/// values before and after them.
+/// Describes the consequences of a node's changes for its server, such as a new password.
+/// compareSettings() derives them from the values before and after the changes.
 struct SettingEffects {
     /// The names of the passwords that the node has used, and that get another value. All database
     /// passwords have the name kDatabasePasswordName here.
@@ -68,7 +68,7 @@ struct SecretChoice {
     /// The passwords that the user must still enter. A preview has dummy values for them.
     QStringList missingNames = {};
     QStringList keptNames = {}; ///< The passwords that stay as the nodes have them.
-    /// Those of `keptNames` for which this computer remembers another value.
+    /// The names of the kept passwords for which this computer remembers another value.
     QStringList differingNames = {};
 
     /// Adds the choice for another node.

@@ -21,7 +21,7 @@
 
 namespace das {
 
-/// What the files that a NodeChangeCalculator edits do not show themselves.
+/// Tells a NodeChangeCalculator where its files come from, which their contents do not show.
 struct FileOrigin {
     bool isNew = false;            ///< See ChangeSet::isNew. The settings are then not compared.
     bool isManaged = false;        ///< See InstalledSettings::isManaged.

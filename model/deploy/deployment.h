@@ -21,7 +21,7 @@ enum class StopRequest : quint8 {
     Now,       ///< Returns at once. A restart that is under way finishes on its host.
 };
 
-/// What a run is asked to do. The request and the nodes alone decide what the review shows.
+/// Describes the operation that deploy() carries out. Unlike RunCallbacks, it affects the review.
 struct RunRequest {
     DeploymentKind kind = DeploymentKind::Deploy;
     SshAccess access = {};

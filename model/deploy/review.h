@@ -38,7 +38,7 @@ struct NodeReview {
     QStringList notes = {};                     ///< Translated remarks on the node.
     QString refusalReason = {}; ///< The reason why the node cannot take its changes, if any.
     bool hasStoredPlan = false;
-    QList<EditEffect> effects = {}; ///< What each of `files` means for a running server.
+    QList<EditEffect> effects = {}; ///< The effect of each of `files` on a running server.
 
     bool changesStartCommand() const { return startCommand && startCommand->isCertain(); }
 };

@@ -27,7 +27,7 @@ QStringList optionalSettingsOfNode(const ClusterPlan &plan, qsizetype nodeIndex)
 QStringList withoutSettingsOfNode(QStringList settings);
 
 /// Returns `plan` with the values of `settings`, which has the form of NodePlan::importedSettings.
-/// Those of a node go to the node at `nodeIndex`. Unknown keys are ignored.
+/// Settings that belong to a node are set on the node at `nodeIndex`. Unknown keys are ignored.
 ClusterPlan withImportedSettings(ClusterPlan plan, qsizetype nodeIndex,
                                  const QStringList &settings);
 
