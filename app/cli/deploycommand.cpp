@@ -23,7 +23,9 @@ void deployOverSsh(DeploymentInput input, DeploymentKind kind, CommandContext &c
         (kind != DeploymentKind::Check && !loadStoredSecrets(input, context)))
         return;
     runDeployment(input,
-                  {.kind = kind, .skipsHostChecks = context.hasFlag(u"--skip-host-checks"_s)},
+                  {.kind = kind,
+                   .skipsHostChecks = context.hasFlag(u"--skip-host-checks"_s),
+                   .givesUpFormerNodes = context.hasFlag(u"--give-up"_s)},
                   context);
 }
 
@@ -93,7 +95,7 @@ void runDeploy(CommandContext &context)
     if (context.hasFlag(u"--check"_s))
         kind = DeploymentKind::Check;
     const bool isLocal = context.hasFlag(u"--local"_s);
-    QStringList optionsForHosts = optionsThatNeedHosts() << u"--fetch-jars"_s;
+    QStringList optionsForHosts = optionsThatNeedHosts() << u"--fetch-jars"_s << u"--give-up"_s;
     if (kind != DeploymentKind::Check)
         optionsForHosts.append(u"--skip-host-checks"_s);
     if ((isLocal && rejectOptions(optionsForHosts, u"--local"_s, context)) ||
@@ -131,6 +133,9 @@ Command deployCommand()
                   "overwritten")},
         {u"--skip-host-checks"_s, OptionKind::Flag,
          Text::tr("Checks only Java and the installation folder of each host")},
+        {u"--give-up"_s, OptionKind::Flag,
+         Text::tr("Gives up the nodes that are no longer in the plan and cannot be reached. "
+                  "Otherwise, each deployment tries to remove them")},
         acceptOption(),
         fetchJarsOption()};
     return {

@@ -346,6 +346,8 @@ std::optional<DeploymentResult> askNodes(DeploymentInput input, RunRequest reque
         callbacks.reportReview = [&](const Review &review) {
             printReview(review, context);
             printEventPortsHint(review, input.plan, context);
+            if (review.hasUnreachableFormerNodes && !request.givesUpFormerNodes)
+                context.printMessage(Text::tr("If a host is gone for good, use --give-up."));
         };
     const bool onlyReads =
         request.kind == DeploymentKind::Compare || request.kind == DeploymentKind::History;

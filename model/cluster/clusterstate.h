@@ -64,6 +64,11 @@ struct NodeState {
     /// The node's current installation folder, if it differs from the one in the plan. The next
     /// deployment then moves the node. All other members describe the current folder.
     QString currentHome = {};
+    /// The random ID that DAS Setup has given the installation, if any. A copy has the same one.
+    QString installationId = {};
+    /// A value that is equal for two nodes if their addresses and paths lead to the same folder of
+    /// the same running host. It is empty if it is unknown, as after NodeClient::observe().
+    QString folderId = {};
     bool isInstalled = false; ///< True if the product is unpacked in the installation folder.
     /// True if the product zip must still be unpacked into the installation folder that the plan
     /// names.

@@ -1,6 +1,7 @@
 #include "deploy/deploymentrun.h"
 
 #include "cluster/logs/clusterverdict.h"
+#include "deploy/clusteridentity.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -517,9 +518,30 @@ void reviveFailoverNodes(DeploymentRun &run, const NodeStep &step, const NodeOut
     }
 }
 
+/// Marks each former node of `batch` as failed that has the lock of this run. Only the nodes of the
+/// plan were locked, so another host must have mounted one of their folders. Returns whether the
+/// deployment can continue.
+bool areFormerNodesUnlocked(DeploymentRun &run, const StepBatch &batch)
+{
+    QStringList formerNodes = nodesOfBatch(batch);
+    formerNodes.removeIf(
+        [&run](const QString &node) { return run.input.plan.node(node) != nullptr; });
+    if (formerNodes.isEmpty())
+        return true;
+    for (const NodeState &node : run.nodeClient.observe(formerNodes)) {
+        if (node.lock && node.lock->runId == run.identity.id())
+            run.fail(
+                node.node,
+                {Text::tr("It was not removed, because a node of the plan uses the same folder"),
+                 Text::tr(
+                     "Stop its server and unmount the folder on its host, then deploy again")});
+    }
+    return run.canContinue();
+}
+
 void runBatch(DeploymentRun &run, const StepBatch &batch)
 {
-    if (!areFailoverNodesRunning(run, batch.first()))
+    if (!areFailoverNodesRunning(run, batch.first()) || !areFormerNodesUnlocked(run, batch))
         return;
     const QList<NodeOutput> outputs = runStepsInParallel(run, batch);
     for (qsizetype i = 0; i < batch.size(); ++i)
@@ -554,15 +576,25 @@ QString findIndexerMissingFromCluster(DeploymentRun &run, const QStringList &obs
 
 QStringList deploymentHistoryArguments(const DeploymentRun &run)
 {
-    QStringList arguments{u"--finished"_s};
-    for (const KnownNode &node : run.schedule.removedNodes)
-        arguments += {u"--record"_s, u"removed="_s + node.toHistoryRecord()};
-    QStringList indexIdRecords;
+    QStringList records;
     for (const NodeState &state : run.state.nodes) {
-        if (!state.indexId.isEmpty() && run.input.plan.node(state.node) != nullptr)
-            indexIdRecords.append(u"index=%1\t%2"_s.arg(state.node, state.indexId));
+        if (run.input.plan.node(state.node) == nullptr)
+            continue;
+        if (!state.installationId.isEmpty() && !run.isUndo())
+            records.append(u"installation=%1\t%2"_s.arg(state.node, state.installationId));
+        if (!state.indexId.isEmpty())
+            records.append(u"index=%1\t%2"_s.arg(state.node, state.indexId));
     }
-    for (const QString &record : std::as_const(indexIdRecords))
+    // New nodes learn of a former node too, so that its record outlasts the nodes that knew it.
+    for (const KnownNode &node : run.schedule.unreachableFormerNodes) {
+        if (evidenceForFormerNode(node, run.input.plan, run.clusterStateWhenScheduled) ==
+            FormerNodeEvidence::Sufficient)
+            records.append(u"former="_s + node.toHistoryRecord());
+    }
+    for (const KnownNode &node : run.schedule.removedNodes)
+        records.append(u"removed="_s + node.toHistoryRecord());
+    QStringList arguments{u"--finished"_s};
+    for (const QString &record : std::as_const(records))
         arguments += {u"--record"_s, record};
     return arguments;
 }

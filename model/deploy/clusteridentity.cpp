@@ -53,6 +53,53 @@ bool wasDeployedWithOtherPlan(const NodeHistory &history, const ClusterPlan &pla
            !std::ranges::is_permutation(stored->nodes, plan.nodes, isSameNode);
 }
 
+bool isMemberOfCluster(const NodeState &former, const ClusterPlan &plan, const ClusterState &state)
+{
+    const QString id = former.history.clusterId();
+    if (!id.isEmpty() && id != findClusterId(plan, state))
+        return false;
+    return std::ranges::any_of(plan.nodes, [&](const NodePlan &node) {
+        const NodeState *member = state.find(node.id);
+        if (member == nullptr)
+            return false;
+        const auto isThisMember = [&](const KnownNode &known) {
+            return known.hasAddressAndFolder(node.ip, node.home) ||
+                   known.hasAddressAndFolder(node.ip, member->currentHome);
+        };
+        return (!id.isEmpty() || deployedDomain(former) == deployedDomain(*member)) &&
+               std::ranges::any_of(former.history.nodes, isThisMember);
+    });
+}
+
+/// Returns the installation ID that the nodes of the plan have recorded for `known`. Returns an
+/// empty string if none has, or if they disagree.
+QString recordedInstallationId(const KnownNode &known, const ClusterPlan &plan,
+                               const ClusterState &state)
+{
+    QSet<QString> ids;
+    for (const NodeState &node : state.nodes) {
+        const qsizetype index = node.history.nodes.indexOf(known);
+        if (index >= 0 && plan.node(node.node) != nullptr)
+            ids.insert(node.history.nodes[index].installationId);
+    }
+    ids.remove({});
+    return ids.size() == 1 ? *ids.cbegin() : QString();
+}
+
+/// Returns true if the node `known` is the node `planned`. `former` is its state, or nullptr.
+bool isSameInstallation(const KnownNode &known, const QString &recordedId, const NodeState *former,
+                        const NodeState &planned)
+{
+    const bool isFound = former != nullptr && former->isInstalled;
+    // The original of a copied node has the same ID. It must not keep running beside its copy.
+    if (isFound && !former->folderId.isEmpty() && !planned.folderId.isEmpty())
+        return former->folderId == planned.folderId;
+    if (const QString id = isFound ? former->installationId : recordedId;
+        !id.isEmpty() && !planned.installationId.isEmpty())
+        return id == planned.installationId;
+    return known.id == planned.node && planned.history.wasDeployedAt(known.address, known.home);
+}
+
 } // namespace
 
 QString findClusterId(const ClusterPlan &plan, const ClusterState &state)
@@ -150,22 +197,27 @@ QString formerNodesText(const QStringList &nodes)
         .arg(nodes.join(u", "_s));
 }
 
-bool isMemberOfCluster(const NodeState &former, const ClusterPlan &plan, const ClusterState &state)
+FormerNodeIdentity examineFormerNode(const KnownNode &known, const ClusterPlan &plan,
+                                     const ClusterState &state)
 {
-    const QString id = former.history.clusterId();
-    if (!id.isEmpty() && id != findClusterId(plan, state))
-        return false;
-    return std::ranges::any_of(plan.nodes, [&](const NodePlan &node) {
-        const NodeState *member = state.find(node.id);
-        if (member == nullptr)
-            return false;
-        const auto isThisMember = [&](const KnownNode &known) {
-            return known.hasAddressAndFolder(node.ip, node.home) ||
-                   known.hasAddressAndFolder(node.ip, member->currentHome);
-        };
-        return (!id.isEmpty() || deployedDomain(former) == deployedDomain(*member)) &&
-               std::ranges::any_of(former.history.nodes, isThisMember);
-    });
+    using enum FormerNodeIdentity::Kind;
+    const NodeState *former = state.find(known.displayName());
+    const QString installationId = recordedInstallationId(known, plan, state);
+    for (const NodePlan &node : plan.nodes) {
+        const NodeState *planned = state.find(node.id);
+        if (planned == nullptr && node.id == known.id)
+            return {SkippedNode, node.id};
+        if (planned != nullptr && isSameInstallation(known, installationId, former, *planned))
+            return {PlannedNode, node.id};
+    }
+    if (former == nullptr || former->failure)
+        return {former == nullptr ? NotContacted : Unreachable};
+    const bool hasOtherId = !installationId.isEmpty() && !former->installationId.isEmpty() &&
+                            former->installationId != installationId;
+    return {!hasOtherId && former->history.wasDeployedAt(known.address, known.home) &&
+                    isMemberOfCluster(*former, plan, state)
+                ? Member
+                : Stranger};
 }
 
 } // namespace das

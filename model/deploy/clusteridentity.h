@@ -36,11 +36,28 @@ FormerNodeEvidence evidenceForFormerNode(const KnownNode &node, const ClusterPla
 /// of `nodes`, which only one host lists as members of the cluster.
 QString formerNodesText(const QStringList &nodes);
 
-/// Returns true if `former`, the state of a node that the plan lacks, confirms that the node
-/// belongs to this cluster. It must have the cluster's ID, or without an ID the cluster's domain,
-/// and its history must list a node of the plan. The second condition protects a cluster whose
-/// hosts were cloned together with their ID.
-bool isMemberOfCluster(const NodeState &former, const ClusterPlan &plan, const ClusterState &state);
+/// Tells what a deployment has found out about a node that the plan lacks.
+struct FormerNodeIdentity {
+    enum class Kind : quint8 {
+        Member,       ///< It belongs to the cluster, and must be removed.
+        PlannedNode,  ///< It is a node of the plan, under another address or path.
+        SkippedNode,  ///< It may be a node of the plan that the run has not inspected.
+        Stranger,     ///< Its address and path do not lead to that node of this cluster.
+        Unreachable,  ///< Its host does not respond.
+        NotContacted, ///< Only one host lists it.
+    };
+
+    Kind kind = Kind::NotContacted;
+    QString plannedNode = {}; ///< The ID of the node of the plan, for the kinds that name one.
+};
+
+/// Examines the node `known`, whose state is in `state` under its display name if it was contacted.
+///
+/// A member must confirm itself that it is one: it has the cluster's ID, or without an ID the
+/// cluster's domain, it was deployed at that address and path, and its history lists a node of the
+/// plan. The last condition protects a cluster whose hosts were cloned together with their IDs.
+FormerNodeIdentity examineFormerNode(const KnownNode &known, const ClusterPlan &plan,
+                                     const ClusterState &state);
 
 /// Returns the display names of the nodes that the last deployment includes, but `plan` does not.
 /// If there are any, the plan may be older than the cluster.

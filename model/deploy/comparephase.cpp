@@ -232,9 +232,9 @@ Result<> scheduleChanges(DeploymentRun &run)
         pending.changesStoredPlan = !hasStoredPlan(run, node);
     return (run.input.isPreview ? Result<>() : decideOnDatabases(run))
         .and_then([&run] {
-            return schedule(
-                run.input.plan, run.state,
-                {run.comparison.pending.values(), run.formerNodes, run.request.createsDatabases});
+            return schedule(run.input.plan, run.state,
+                            {run.comparison.pending.values(), run.formerNodes,
+                             run.request.createsDatabases, run.request.givesUpFormerNodes});
         })
         .map([&run](const Schedule &scheduled) { run.schedule = scheduled; });
 }

@@ -39,6 +39,9 @@ struct RunRequest {
     /// True to create missing databases and tables, which also tests the database passwords. It has
     /// no effect in folders.
     bool createsDatabases = true;
+    /// True to drop the records of the nodes that have left the plan and cannot be reached.
+    /// Otherwise, each deployment tries to remove them.
+    bool givesUpFormerNodes = false;
     /// The IDs of the nodes that the user has excluded from this deployment.
     QStringList skippedNodes = {};
     /// The only node to start, stop or restart. If it is empty, all nodes are meant.

@@ -366,6 +366,7 @@ Review reviewOfRun(const DeploymentRun &run)
                   .observedAt = run.state.nodes.value(0, {}).observedAt,
                   .nodes = run.result.nodes,
                   .notes = run.notes + describeReplacedNodes(run) + describeReplacedDatabases(run),
+                  .hasUnreachableFormerNodes = !run.schedule.unreachableFormerNodes.isEmpty(),
                   .stopsServers = run.schedule.stopsServers,
                   .stopsAllServers = run.schedule.stopsAllServers,
                   .startsReceiver = !startingReceivers(run).isEmpty(),

@@ -66,6 +66,8 @@ struct Review {
     QStringList notes = {}; ///< Translated sentences about what stays as it is.
     /// The number of nodes that stop because they are no longer in the plan.
     int removedNodeCount = 0;
+    /// True if a node that is no longer in the plan cannot be reached, so that it can be given up.
+    bool hasUnreachableFormerNodes = false;
     bool stopsServers = false;    ///< True if a running server stops, even for a restart.
     bool stopsAllServers = false; ///< True if the whole cluster is down for a while.
     bool startsReceiver = false;  ///< True if closing the event ports would have an effect.

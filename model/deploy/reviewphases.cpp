@@ -37,6 +37,21 @@ void inspectCurrentAndPreviousFolders(DeploymentRun &run)
     run.identifyCluster();
 }
 
+/// Marks each node as failed whose address and path lead to the folder of another node.
+void checkHostFoldersDiffer(DeploymentRun &run)
+{
+    QHash<QString, QString> nodeByFolderId;
+    for (const NodeState &node : std::as_const(run.state.nodes)) {
+        QString &other = nodeByFolderId[node.folderId];
+        if (!other.isEmpty() && !node.folderId.isEmpty())
+            run.fail(node.node,
+                     {Text::tr("Its address and its path lead to the installation folder of %1")
+                          .arg(other),
+                      Text::tr("Correct them, or remove one of the two nodes from the plan")});
+        other = node.node;
+    }
+}
+
 /// Marks `node` as failed if its server could not start after the deployment, because the product
 /// zip or the JDBC driver is missing.
 void checkPrerequisites(DeploymentRun &run, const NodePlan &node,
@@ -186,6 +201,7 @@ Result<> inspectNodes(DeploymentRun &run)
 {
     run.showActivity(run.nodeIds(), Text::tr("Checking..."));
     inspectCurrentAndPreviousFolders(run);
+    checkHostFoldersDiffer(run);
     run.reportForeignNodes();
     return {};
 }

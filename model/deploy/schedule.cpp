@@ -241,42 +241,68 @@ Result<> describePlannedFolderMoves(ScheduleBuilder &builder, const NodesByActio
     return {};
 }
 
-/// Returns the nodes that were removed from the plan and must now be stopped. Adds an explanation
-/// for the user for each removed node that is skipped, such as an unreachable one.
-QList<KnownNode> findNodesToRemove(ScheduleBuilder &builder, const QList<KnownNode> &formerNodes,
-                                   const ClusterPlan &plan, const ClusterState &state)
+/// Returns the planned action of a former node that the deployment does not remove.
+QString describeUnremovedNode(const FormerNodeIdentity &identity, bool isGivenUp)
 {
-    QList<KnownNode> nodesToRemove;
-    for (const KnownNode &node : formerNodes) {
-        const NodeState *nodeState = state.find(node.displayName());
-        if (nodeState == nullptr)
-            builder.describeUntouchedServer(
-                node.displayName(),
-                Text::tr("is not in the plan, and was not contacted, because only one host lists "
-                         "it. If its server still runs, it must be stopped"));
-        else if (nodeState->failure)
-            builder.describeUntouchedServer(
-                node.displayName(),
-                Text::tr("is no longer in the plan, but cannot be reached. If its server still "
-                         "runs, stop it there"));
-        else if (!isMemberOfCluster(*nodeState, plan, state))
-            builder.describeUntouchedServer(
-                node.displayName(), Text::tr("is not part of this cluster, and stays as it is"));
-        else
-            nodesToRemove.append(node);
+    using enum FormerNodeIdentity::Kind;
+    switch (identity.kind) {
+    case PlannedNode:
+        return Text::tr("is the same installation as %1, and is not removed")
+            .arg(identity.plannedNode);
+    case SkippedNode:
+        return Text::tr("stays as it is, because %1 is skipped").arg(identity.plannedNode);
+    case NotContacted:
+        return Text::tr("is not in the plan, and was not contacted, because only one host lists "
+                        "it. If its server still runs, it must be stopped");
+    case Unreachable:
+        return isGivenUp ? Text::tr("cannot be reached, and is given up. If its host returns, stop "
+                                    "its server and delete its folder, which has the passwords")
+                         : Text::tr("is no longer in the plan, but cannot be reached. It stays on "
+                                    "record, and a deployment removes it once it responds");
+    case Member:
+    case Stranger:
+        break;
     }
-    return nodesToRemove;
+    return Text::tr("is not part of this cluster, and stays as it is");
 }
 
-/// Returns true if the deployment records on any node are out of date. This is the case if the node
-/// is still locked by an earlier deployment, or if the node is missing from its own list of
-/// deployed nodes.
+/// The nodes that the plan no longer has, grouped by what the deployment does with them.
+struct FormerNodes {
+    QList<KnownNode> toRemove = {};
+    QList<KnownNode> toForget = {}; ///< These nodes leave the records, and include `toRemove`.
+    QList<KnownNode> unreachable = {};
+};
+
+/// Adds an explanation for the user for each former node that is not removed.
+FormerNodes groupFormerNodes(ScheduleBuilder &builder, const ScheduleInput &input,
+                             const ClusterPlan &plan, const ClusterState &state)
+{
+    using enum FormerNodeIdentity::Kind;
+    FormerNodes nodes;
+    for (const KnownNode &node : input.formerNodes) {
+        const FormerNodeIdentity identity = examineFormerNode(node, plan, state);
+        if (identity.kind == Member)
+            nodes.toRemove.append(node);
+        else
+            builder.describeUntouchedServer(
+                node.displayName(), describeUnremovedNode(identity, input.givesUpFormerNodes));
+        if (identity.kind == Unreachable)
+            nodes.unreachable.append(node);
+        if (identity.kind != SkippedNode &&
+            (identity.kind != Unreachable || input.givesUpFormerNodes))
+            nodes.toForget.append(node);
+    }
+    return nodes;
+}
+
+/// Returns true if the deployment records on any node are out of date: the node is still locked by
+/// an earlier deployment, has no installation ID, or is missing from its own list of nodes.
 bool needsHistoryUpdate(const ClusterPlan &plan, const ClusterState &state)
 {
     return std::ranges::any_of(plan.nodes, [&state](const NodePlan &node) {
         const NodeState *nodeState = state.find(node.id);
         return nodeState != nullptr &&
-               (nodeState->lock ||
+               (nodeState->lock || nodeState->installationId.isEmpty() ||
                 !nodeState->history.nodes.contains(KnownNode{node.id, node.ip, node.home}));
     });
 }
@@ -321,8 +347,8 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
     const NodesByAction nodes = groupNodesByAction(builder, input.pending);
     const bool restartsAllServersAtOnce =
         nodes.splitsCluster || (input.areDatabasePasswordsTested && nodes.replacesPassword);
-    const QList<KnownNode> nodesToRemove =
-        findNodesToRemove(builder, input.formerNodes, plan, state);
+    const FormerNodes formerNodes = groupFormerNodes(builder, input, plan, state);
+    const QList<KnownNode> &nodesToRemove = formerNodes.toRemove;
     if (const Result<> assigned =
             builder.indexOwners().assignIndexNodeIds(nodes.nodesToStart, nodesToRemove);
         !assigned)
@@ -341,11 +367,12 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
     assignDeploymentId(scheduleWithDeploymentId, state);
     Schedule result =
         builder.takeSchedule(scheduleWithDeploymentId.resumesDeployment ||
-                             !input.formerNodes.isEmpty() || needsHistoryUpdate(plan, state));
+                             !formerNodes.toForget.isEmpty() || needsHistoryUpdate(plan, state));
     result.deployment = scheduleWithDeploymentId.deployment;
     result.resumesDeployment = scheduleWithDeploymentId.resumesDeployment;
     result.stopsAllServers = restartsAllServersAtOnce;
-    result.removedNodes = input.formerNodes;
+    result.removedNodes = formerNodes.toForget;
+    result.unreachableFormerNodes = formerNodes.unreachable;
     return result;
 }
 
@@ -358,7 +385,8 @@ Schedule scheduleFileInstallation(const ClusterState &state, const QStringList &
     for (const NodeState &node : state.nodes) {
         if (nodes.contains(node.node))
             installations.append({node.node, InstallFiles{}});
-        else if (node.lock || result.resumesDeployment)
+        else if (node.lock || result.resumesDeployment ||
+                 (node.history.isDeployed() && node.installationId.isEmpty()))
             locks.append({node.node, LockNode{}});
     }
     result.batches = {locks, installations};

@@ -93,8 +93,9 @@ struct Schedule {
     /// The planned action of each node for display, in deployment order. Empty for a first
     /// deployment, in which all nodes simply start in order.
     QList<PlannedActionMessage> plannedActionMessages = {};
-    QList<KnownNode> removedNodes = {}; ///< The nodes that this deployment removes.
-    QString deployment = {};            ///< The ID of the deployment. Empty for an undo.
+    QList<KnownNode> removedNodes = {};           ///< The nodes that leave the cluster's records.
+    QList<KnownNode> unreachableFormerNodes = {}; ///< The nodes that could not be removed.
+    QString deployment = {};                      ///< The ID of the deployment. Empty for an undo.
     bool resumesDeployment = false; ///< True if the schedule continues an unfinished deployment.
     bool resumesOperation = false;  ///< True if it only finishes an interrupted undo or restart.
     bool stopsServers = false;      ///< True if a running server stops, even for a restart.
@@ -104,12 +105,13 @@ struct Schedule {
 /// The input of schedule(), besides the plan and the cluster's state.
 struct ScheduleInput {
     QList<PendingChanges> pending;
-    /// The nodes that were deployed earlier but are no longer in the plan. Each is stopped if it
-    /// was inspected, and isMemberOfCluster() confirms it.
+    /// The nodes that were deployed earlier but are no longer in the plan. Each is removed if
+    /// examineFormerNode() finds that it is a member.
     QList<KnownNode> formerNodes = {};
     /// True if the deployment tests the database passwords before it changes anything. Only then is
     /// it safe to stop all servers at once in order to switch to a new password.
     bool areDatabasePasswordsTested = false;
+    bool givesUpFormerNodes = false; ///< The value of RunRequest::givesUpFormerNodes.
 };
 
 /// Returns the steps that make the cluster match the plan. Nodes that `state` lacks are skipped.

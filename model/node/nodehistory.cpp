@@ -94,15 +94,23 @@ void addHistoryEntry(const Record &entry, NodeHistory &history)
     history.lastFinishedDeploymentId = std::max(history.lastFinishedDeploymentId, finished);
     for (const auto &[key, value] : entry) {
         const KnownNode node = parseKnownNode(value);
-        if (key == "node"_L1 && !history.nodes.contains(node)) {
+        if (key == "node"_L1) {
             // A node that has moved to a new folder replaces its earlier entry.
             history.nodes.removeIf([&node](const KnownNode &known) {
                 return known.id == node.id && known.address == node.address;
             });
             history.nodes.append(node);
+        } else if (key == "former"_L1 && !history.nodes.contains(node)) {
+            history.nodes.prepend(node);
         } else if (key == "removed"_L1) {
             history.nodes.removeAll(node);
             history.removedNodes[finished].append(node);
+        } else if (key == "installation"_L1) {
+            // The node that has this name now was listed last.
+            if (const auto known = std::ranges::find(history.nodes.rbegin(), history.nodes.rend(),
+                                                     node.id, &KnownNode::id);
+                known != history.nodes.rend())
+                known->installationId = value.section(u'\t', 1);
         } else if (key == "index"_L1) {
             history.indexIdByNodeName.insert(value.section(u'\t', 0, 0), value.section(u'\t', 1));
         }
@@ -246,6 +254,18 @@ bool hasDeployedKeystore(const QList<Backup> &backups)
 QString NodeHistory::lastBackupName() const
 {
     return backups.isEmpty() ? u"-"_s : backups.last().name;
+}
+
+bool NodeHistory::wasDeployedAt(const QString &address, const QString &home) const
+{
+    const auto isThatPlace = [&](const NodeIdentity &identity) {
+        return identity.address == address && identity.home == home;
+    };
+    return std::ranges::any_of(previousNodeIdentities, isThatPlace) ||
+           std::ranges::any_of(backups, [&](const Backup &backup) {
+               return !backup.belongsToOtherCluster && backup.identity &&
+                      isThatPlace(*backup.identity);
+           });
 }
 
 QString NodeHistory::clusterId() const

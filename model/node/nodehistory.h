@@ -12,6 +12,9 @@ struct KnownNode {
     QString id;
     QString address;
     QString home;
+    /// The ID that the node's installation had at the end of the last deployment that listed it.
+    /// It is empty if that is unknown, and operator==() ignores it.
+    QString installationId = {};
 
     /// Returns the ID with the address, such as "receiver2 (192.0.2.206)". The address
     /// distinguishes a removed node from a new node that reuses its ID.
@@ -22,7 +25,10 @@ struct KnownNode {
     {
         return address == otherAddress && home == otherHome;
     }
-    bool operator==(const KnownNode &) const = default;
+    bool operator==(const KnownNode &other) const
+    {
+        return id == other.id && hasAddressAndFolder(other.address, other.home);
+    }
 };
 
 /// Identifies the node to which an entry of the deployment history belongs. This is needed because
@@ -154,6 +160,8 @@ struct NodeHistory {
     }
     /// Returns true if a deployment of this cluster is in effect on the node.
     bool isDeployed() const { return !backups.isEmpty() && !backups.last().belongsToOtherCluster; }
+    /// Returns true if the node was once deployed for this cluster with that address and folder.
+    bool wasDeployedAt(const QString &address, const QString &home) const;
     /// Returns the ID of the node's cluster, or an empty string if the node has none yet.
     QString clusterId() const;
     /// Returns the plan that is in effect on the node, if it has stored one. With `lastBackup`,

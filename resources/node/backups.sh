@@ -10,6 +10,8 @@
 #     plan.dasplan  the plan that was deployed, without passwords. model/plan/storedplan.h describes it.
 #     open          exists while files are moved, and contains "back" during a restore. A run that finds it restores that backup.
 # A backup that was restored is renamed to TIME-N.restored.
+#
+# The file das-setup-backup/installation-id has a random ID, by which the node is recognized under another address. An undo keeps it.
 
 staging_suffix=.das-setup-new # The product reads no file with this suffix.
 

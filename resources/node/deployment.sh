@@ -4,7 +4,9 @@
 # das-setup-backup/history is a log of key=value lines that only grows. Each entry starts with "own=". Fields are separated by tabs:
 #     own=DOMAIN ADDRESS HOME     the node that wrote the entry, which tells a copied folder from the original
 #     node=ID ADDRESS HOME        a node of the cluster
+#     former=ID ADDRESS HOME      a node that the plan no longer has, and that could not be removed
 #     removed=ID ADDRESS HOME     a node that has left the cluster
+#     installation=ID UUID        the installation ID of a node that the entry before has listed
 #     index=ID INDEX-ID           the index node ID of a node
 #     finished=DEPLOYMENT         a deployment that has reached its end on all nodes
 # An undo or a restart adds these lines without "own=". model/node/nodehistory.h explains the fields, under OperationRecord:
@@ -94,7 +96,7 @@ verify_deployment_lock() {
         rm -f -- "$run_lock/$run_id"
         refuse "another deployment has not finished ($(cat -- "$run_lock"/* 2>/dev/null)): wait until it ends, or take it over"
     fi
-    [ -z "$deployment" ] || append_history_entry "$cluster_nodes"
+    [ -z "$deployment" ] || { ensure_installation_id && append_history_entry "$cluster_nodes"; }
 }
 
 # Takes the lock that allows only one deployment at a time to change this node. It uses mkdir or mv, which are atomic, so only one

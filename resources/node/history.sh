@@ -31,6 +31,11 @@ print_record() {
         "roles=$roles" "by=${author%%, *}" "cluster=${cluster_id:-}"
 }
 
+# Gives the installation its ID, unless it has one. After a failure, the next deployment tries again.
+ensure_installation_id() {
+    [ -s "$backups/installation-id" ] || cat /proc/sys/kernel/random/uuid >"$backups/installation-id" || :
+}
+
 # Prints the command that starts the server with the currently installed files. The command is recorded in the newest backup that
 # has not been restored. Without such a record, it is $start_command.
 current_start_command() {

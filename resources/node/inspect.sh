@@ -101,8 +101,15 @@ print_stored_plans() {
     [ $# = 0 ] || (cd -- "$backups" && awk 'FNR == 1 { split(FILENAME, parts, "/"); print "plan_of=" parts[2] } { print "plan=" $0 }' "$@")
 }
 
+# Prints a value that is the same for all addresses and paths that lead to the installation folder, and that no copy has.
+print_folder_id() {
+    { read -r boot_id </proc/sys/kernel/random/boot_id && stat -L -c "folder_id=$boot_id:%d:%i" -- "$home"; } 2>/dev/null
+}
+
 print_folder_state() {
     print_lock
+    print_lines_of installation_id "$backups/installation-id"
+    [ -z "$shows_members" ] || print_folder_id
     find_backups
     report server "$(server_instance)"
     report newest_backup "$newest_name"

@@ -377,7 +377,8 @@ write_files() {
     find_pending
     [ "$from_snapshot" = 1 ] || each_file restrict_unzipped_file || exit 3
     if [ -z "$pending_changes" ]; then
-        [ -z "$applied_backups" ] || keep_script_copy # The script itself may have changed, or its last run was killed.
+        # The script itself may have changed, or its last run was killed.
+        [ -z "$applied_backups" ] || { ensure_installation_id && keep_script_copy; }
         # A run repeats the command if it has lost the answer, and must still learn that it has changed the node.
         read_record "$backups/$newest_name" run
         [ -z "$run_id" ] || [ "$record_value" != "$run_id" ] || [ "${applied_backups##* }" != "$newest_name" ] || report changed yes
@@ -394,6 +395,7 @@ write_files() {
         print_error "failed; all files of $home were restored"
         exit 3
     fi
+    ensure_installation_id
     keep_script_copy
     flush_to_disk
     report changed yes

@@ -69,7 +69,8 @@ class TestSchedule : public QObject {
         m_input.formerNodes = {formerNode};
         const NodePlan &member = m_plan.nodes.first();
         m_state.nodes.append(
-            {.node = formerNode.displayName(), .history = {.previousNodeIdentities = {{}}}});
+            {.node = formerNode.displayName(),
+             .history = {.previousNodeIdentities = {{{}, formerNode.address, formerNode.home}}}});
         m_state.nodes.last().history.nodes = {formerNode, {member.id, member.ip, member.home}};
         return formerNode;
     }
@@ -103,6 +104,7 @@ private slots:
         for (NodeState &state : m_state.nodes) {
             state.isInstalled = state.isHostPrepared = true;
             state.server = u"running"_s;
+            state.installationId = u"installation of "_s + state.node;
             state.history = {
                 .backups = {{.name = u"20260101T100005Z-101"_s, .deployment = kFirstDeploymentId}},
                 .nodes = {{state.node, m_plan.node(state.node)->ip, u"/opt/das"_s}},
@@ -147,6 +149,23 @@ private slots:
     }
 
     void unchanged_cluster_needs_no_steps() { QVERIFY(currentSchedule().batches.isEmpty()); }
+
+    void node_gets_its_installation_id_without_a_restart()
+    {
+        m_state.nodes[1].installationId.clear();
+        QCOMPARE(describeBatches(currentSchedule()), u"lock r1 r2 i1"_s);
+    }
+
+    void unreachable_former_node_stays_on_record_until_it_is_given_up()
+    {
+        const KnownNode formerNode = addFormerNode(u"old"_s);
+        m_state.nodes.last().failure = {u"No route to host"_s};
+        QVERIFY(currentSchedule().removedNodes.isEmpty());
+        QVERIFY(currentSchedule().batches.isEmpty());
+        m_input.givesUpFormerNodes = true;
+        QCOMPARE(currentSchedule().removedNodes, QList{formerNode});
+        QCOMPARE(describeBatches(currentSchedule()), u"lock r1 r2 i1"_s);
+    }
 
     void changed_nodes_restart_one_at_a_time_and_the_first_node_last()
     {

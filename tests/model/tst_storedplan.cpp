@@ -36,13 +36,22 @@ QStringList changeTexts(const ClusterPlan &before, const ClusterPlan &after)
 /// Returns the state of the node `id` after `plan` was deployed to the cluster `clusterId`.
 NodeState deployedNode(const QString &id, const ClusterPlan &plan, const QString &clusterId)
 {
-    NodeState state{.node = id};
+    NodeState state{.node = id, .isInstalled = true};
     state.history.backups = {{.name = u"1"_s, .clusterId = clusterId, .plan = planToJson(plan)}};
     state.history.previousNodeIdentities = {
         {plan.cluster.domain, plan.node(id)->ip, u"/opt/das"_s}};
     for (const NodePlan &node : plan.nodes)
         state.history.nodes.append({node.id, node.ip, node.home});
     return state;
+}
+
+/// Examines n2, which was found in the state `former` at `home`, for a plan that has only n1.
+FormerNodeIdentity::Kind examineSecondNode(const NodeState &first, NodeState former,
+                                           const QString &home = u"/opt/das"_s)
+{
+    const KnownNode known{u"n2"_s, u"192.0.2.2"_s, home};
+    former.node = known.displayName();
+    return examineFormerNode(known, planWithNodes({u"n1"_s}), {{first, former}}).kind;
 }
 
 } // namespace
@@ -142,19 +151,50 @@ private slots:
 
     void former_node_must_confirm_that_it_is_a_member()
     {
+        using enum FormerNodeIdentity::Kind;
         const ClusterPlan deployed = planWithNodes({u"n1"_s, u"n2"_s});
-        const ClusterPlan plan = planWithNodes({u"n1"_s});
-        const ClusterState state{{deployedNode(u"n1"_s, deployed, u"A"_s)}};
-        QVERIFY(isMemberOfCluster(deployedNode(u"n2"_s, deployed, u"A"_s), plan, state));
-        QVERIFY(!isMemberOfCluster(deployedNode(u"n2"_s, deployed, u"B"_s), plan, state));
+        const auto examine = [&deployed](const NodeState &former,
+                                         const QString &home = u"/opt/das"_s) {
+            return examineSecondNode(deployedNode(u"n1"_s, deployed, u"A"_s), former, home);
+        };
+        QCOMPARE(examine(deployedNode(u"n2"_s, deployed, u"A"_s)), Member);
+        QCOMPARE(examine(deployedNode(u"n2"_s, deployed, u"B"_s)), Stranger);
         // Version 2.0 gave its nodes no ID.
-        QVERIFY(isMemberOfCluster(deployedNode(u"n2"_s, deployed, {}), plan, state));
+        QCOMPARE(examine(deployedNode(u"n2"_s, deployed, {})), Member);
         ClusterPlan other = deployed;
         other.cluster.domain = u"prod"_s;
-        QVERIFY(!isMemberOfCluster(deployedNode(u"n2"_s, other, {}), plan, state));
+        QCOMPARE(examine(deployedNode(u"n2"_s, other, {})), Stranger);
         // n1 is a clone of a host of the cluster with n2 and n3.
-        QVERIFY(!isMemberOfCluster(deployedNode(u"n2"_s, planWithNodes({u"n2"_s, u"n3"_s}), u"A"_s),
-                                   plan, state));
+        QCOMPARE(examine(deployedNode(u"n2"_s, planWithNodes({u"n2"_s, u"n3"_s}), u"A"_s)),
+                 Stranger);
+        // An administrator has kept a copy of the folder.
+        QCOMPARE(examine(deployedNode(u"n2"_s, deployed, u"A"_s), u"/opt/das.old"_s), Stranger);
+    }
+
+    void installation_id_decides_whether_a_former_node_is_in_the_plan()
+    {
+        using enum FormerNodeIdentity::Kind;
+        const ClusterPlan deployed = planWithNodes({u"n1"_s, u"n2"_s});
+        NodeState planned = deployedNode(u"n1"_s, deployed, u"A"_s);
+        NodeState former = deployedNode(u"n2"_s, deployed, u"A"_s);
+        const NodeState dead{.node = {}, .failure = NodeFailure{u"No route to host"_s}};
+        planned.installationId = u"one"_s;
+        planned.history.nodes.last().installationId = former.installationId = u"two"_s;
+        QCOMPARE(examineSecondNode(planned, former), Member);
+        QCOMPARE(examineSecondNode(planned, dead), Unreachable);
+        former.installationId = u"three"_s;
+        QCOMPARE(examineSecondNode(planned, former), Stranger);
+
+        planned.installationId = former.installationId = u"two"_s;
+        QCOMPARE(examineSecondNode(planned, former), PlannedNode);
+        QCOMPARE(examineSecondNode(planned, dead), PlannedNode);
+        planned.folderId = u"a copy"_s;
+        former.folderId = u"the original"_s;
+        QCOMPARE(examineSecondNode(planned, former), Member);
+
+        planned.installationId = former.installationId = QString();
+        planned.folderId = former.folderId;
+        QCOMPARE(examineSecondNode(planned, former), PlannedNode);
     }
 };
 

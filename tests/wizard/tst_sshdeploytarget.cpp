@@ -553,6 +553,32 @@ private slots:
         fixture.waitForEndOfRun(kDeployedHeadline);
     }
 
+    void unreachable_former_node_can_be_given_up()
+    {
+        WizardWithFakeNodes fixture;
+        fixture.enterPasswords();
+        auto *giveUp = fixture.driver.find<QCheckBox>(u"sshDeployGiveUpCheck"_s);
+        QVERIFY(!giveUp->isVisible());
+        const KnownNode former{u"old"_s, u"192.0.2.99"_s, u"/opt/das"_s};
+        // Two hosts list the node, so the check signs in there without a question.
+        ClusterPlan reporters = fixture.plan();
+        fixture.nodes.addFormerNode(reporters, former);
+        reporters.nodes.removeFirst();
+        fixture.nodes.addFormerNode(reporters, former);
+        fixture.nodes.setSshError(former.address,
+                                  "ssh: connect to host 192.0.2.99 port 22: No route to host");
+        fixture.checkAgain();
+        QTRY_VERIFY(giveUp->isVisible());
+        fixture.driver.saveScreenshot(u"ssh-former-node"_s);
+
+        fixture.driver.click(giveUp->objectName());
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
+        fixture.deployAndExpectHeadline(kDeployedHeadline);
+        QVERIFY(fixture.nodes.lastArguments(fixture.nodeAddress(u"indexer1"_s), u"unlock"_s)
+                    .join(u' ')
+                    .contains("removed=old"_L1));
+    }
+
     void replacing_an_unfinished_deployment_needs_confirmation()
     {
         WizardWithFakeNodes fixture;

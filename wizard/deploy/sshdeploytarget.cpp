@@ -72,18 +72,27 @@ void SshDeployTarget::addFields()
             changed.cluster.closesEventPorts = isChecked;
         });
     });
+    m_giveUpCheckBox = new WrappingCheckBox(tr("Give up the removed nodes that cannot be reached"),
+                                            u"sshDeployGiveUpCheck"_s,
+                                            tr("Select this if their hosts are gone for good. "
+                                               "Otherwise, each deployment tries to remove them."));
     auto *column = newLayout<QVBoxLayout>(m_fields);
     column->addWidget(m_createDatabasesCheckBox);
     column->addWidget(m_closeEventPortsCheckBox);
+    column->addWidget(m_giveUpCheckBox);
     m_closeEventPortsCheckBox->hide();
+    m_giveUpCheckBox->hide();
     QPushButton *settingsButton = newLinkButton(tr("Change SSH settings"), u"sshSettingsButton"_s);
     connect(settingsButton, &QPushButton::clicked, this,
             [this] { emit page().goToFieldRequested(u"ssh/user"_s); });
     column->addWidget(settingsButton, 0, Qt::AlignLeading);
-    for (const QCheckBox *option : {m_createDatabasesCheckBox, m_closeEventPortsCheckBox})
+    for (const QCheckBox *option :
+         {m_createDatabasesCheckBox, m_closeEventPortsCheckBox, m_giveUpCheckBox})
         connect(option, &QCheckBox::clicked, &m_nodeCheck, &NodeCheck::invalidate);
-    connect(&session(), &PlanSession::planReplaced, this,
-            [this] { m_createDatabasesCheckBox->setChecked(true); });
+    connect(&session(), &PlanSession::planReplaced, this, [this] {
+        m_createDatabasesCheckBox->setChecked(true);
+        m_giveUpCheckBox->setChecked(false);
+    });
 }
 
 void SshDeployTarget::reset()
@@ -103,8 +112,13 @@ void SshDeployTarget::refresh()
     m_resumeAtNodeId.clear();
     m_failedNode.reset();
     m_closeEventPortsCheckBox->setChecked(plan().cluster.closesEventPorts);
-    if (m_nodeCheck.state() > NodeCheck::State::Running)
-        m_closeEventPortsCheckBox->setVisible(review().startsReceiver);
+    if (m_nodeCheck.state() > NodeCheck::State::Running) {
+        const Review shown = review();
+        m_closeEventPortsCheckBox->setVisible(shown.startsReceiver);
+        m_giveUpCheckBox->setVisible(shown.hasUnreachableFormerNodes);
+        if (!shown.hasUnreachableFormerNodes)
+            m_giveUpCheckBox->setChecked(false);
+    }
     if (m_nodeCheck.state() == NodeCheck::State::NotAsked && m_nodeCheck.canConnect() &&
         checkSshDeploymentSupport(plan()) && countIssues(session().issues()).errors == 0 &&
         ClusterKeys::of(session()).reasonNotReady().isEmpty())
@@ -179,6 +193,7 @@ RunRequest SshDeployTarget::createRequest(DeploymentKind kind) const
             .skipsHostChecks = m_skipsHostChecks,
             .allowsMissingDriver = kind == DeploymentKind::DryRun && m_jarDownload.isDownloadDue(),
             .createsDatabases = m_createDatabasesCheckBox->isChecked(),
+            .givesUpFormerNodes = m_giveUpCheckBox->isChecked(),
             .skippedNodes = m_skippedNodeIds};
 }
 

@@ -55,6 +55,7 @@ private:
     QWidget *m_fields;
     QCheckBox *m_createDatabasesCheckBox = nullptr;
     QCheckBox *m_closeEventPortsCheckBox = nullptr;
+    QCheckBox *m_giveUpCheckBox = nullptr;
     DiagramView *m_progressDiagram;
     QStringList m_skippedNodeIds;
     bool m_skipsHostChecks = false;
