@@ -75,6 +75,7 @@ set(sources
     pack/unpack.cpp
     pack/ziparchive.cpp
     pack/zippack.cpp
+    node/nodeagreement.cpp
     node/nodefiles.cpp
     node/nodehistory.cpp
     node/previoushome.cpp
@@ -175,6 +176,7 @@ set(sources
     import/remainingchanges.cpp
     import/remoteimport.cpp
     import/storedplans.cpp
+    cluster/agreementchecks.cpp
     cluster/causes.cpp
     cluster/nodeclient.cpp
     cluster/clusterissue.cpp
@@ -208,12 +210,12 @@ set(sources
     cluster/logs/startchecks.cpp
     deploy/batches.cpp
     deploy/changephases.cpp
-    deploy/clusteridentity.cpp
     deploy/comparephase.cpp
     deploy/deployment.cpp
     deploy/deploymenthistory.cpp
     deploy/deploymentrun.cpp
     deploy/folderphases.cpp
+    deploy/formernodes.cpp
     deploy/indexowners.cpp
     deploy/localfolders.cpp
     deploy/nodeprogress.cpp

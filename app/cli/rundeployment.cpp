@@ -7,7 +7,7 @@
 #include "cli/secretsource.h"
 #include "cli/signin.h"
 #include "cli/statusreport.h"
-#include "deploy/clusteridentity.h"
+#include "deploy/formernodes.h"
 #include "support/text.h"
 
 #include <algorithm>

@@ -173,6 +173,32 @@ QSet<QString> nodesInClusterWith(const QString &memberId, const ClusterPlan &pla
     return members;
 }
 
+NodeAgreement findAgreement(const ClusterPlan &plan, const ClusterState &state, NodePlace place)
+{
+    QMap<QString, NodeHistory> histories;
+    for (const NodeState &node : state.nodes) {
+        if (node.isInstalled && plan.node(node.node) != nullptr)
+            histories.insert(node.node, node.history);
+    }
+    return compareNodeHistories(plan, histories, place);
+}
+
+void separateOtherClusters(ClusterState &state, const NodeAgreement &agreement)
+{
+    for (NodeState &node : state.nodes) {
+        const bool isForeign = agreement.foreignNodes.contains(node.node);
+        if (isForeign)
+            node.history = {.backups = node.history.backups};
+        // A backup without an ID belongs to the same cluster as the backup before it.
+        bool isOfOtherCluster = isForeign;
+        for (Backup &backup : node.history.backups) {
+            if (!backup.clusterId.isEmpty())
+                isOfOtherCluster = backup.clusterId != agreement.clusterId;
+            backup.belongsToOtherCluster |= isOfOtherCluster;
+        }
+    }
+}
+
 QList<KnownNode> nodesMissingFromPlan(const ClusterPlan &plan, const ClusterState &state)
 {
     QSet<QString> seenAddressesAndFolders;

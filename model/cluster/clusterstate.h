@@ -6,7 +6,7 @@
 
 #include "cluster/logs/logfacts.h"
 #include "cluster/workingcopy.h"
-#include "node/nodehistory.h"
+#include "node/nodeagreement.h"
 #include "pack/keystore.h"
 #include "pack/snapshot.h"
 #include "plan/clusterplan.h"
@@ -153,6 +153,14 @@ NodeState readNodeState(const QString &node, const QList<KeyValueLine> &lines,
 /// according to the server logs. The result includes `memberId`.
 QSet<QString> nodesInClusterWith(const QString &memberId, const ClusterPlan &plan,
                                  const ClusterState &state);
+
+/// Compares the records of the nodes of `plan` that `state` has and that could be inspected.
+NodeAgreement findAgreement(const ClusterPlan &plan, const ClusterState &state,
+                            NodePlace place = NodePlace::Hosts);
+
+/// Marks the backups in `state` that another cluster has made, and discards the rest of the history
+/// of the nodes that belong to another cluster now.
+void separateOtherClusters(ClusterState &state, const NodeAgreement &agreement);
 
 /// Returns the nodes that are in the deployment history but no longer in the plan. Nodes are
 /// compared by address and installation folder. Invalid history entries are skipped, because the

@@ -1,5 +1,6 @@
 #include "cluster/diagnosis.h"
 
+#include "cluster/agreementchecks.h"
 #include "cluster/causes.h"
 #include "cluster/hostchecks.h"
 #include "cluster/logs/clusterverdict.h"
@@ -362,6 +363,10 @@ ClusterDiagnosis diagnose(const ProductProfile &profile, const ClusterPlan &plan
     }
     assessHarm(diagnosis.nodes, plan);
     diagnosis.issues = findServiceIssues(diagnosis.services);
+    for (const ClusterIssue &issue : findAgreementIssues(plan, state)) {
+        const auto node = std::ranges::find(diagnosis.nodes, issue.node, &NodeDiagnosis::node);
+        (node == diagnosis.nodes.end() ? diagnosis.issues : node->issues).append(issue);
+    }
     groupIssuesByCause(diagnosis, plan);
     diagnosis.verdicts = judgeFunctions(diagnosis, plan, state);
     return diagnosis;

@@ -1,7 +1,7 @@
 #include "deploy/deploymentrun.h"
 
 #include "cluster/logs/clusterverdict.h"
-#include "deploy/clusteridentity.h"
+#include "deploy/formernodes.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -162,7 +162,7 @@ NodeCommandLine commandForStep(DeploymentRun &run, const QString &node,
                           u"--deployment"_s, run.schedule.deployment,
                           u"--by"_s,         run.identity.holder()};
     if (details.installsFiles) {
-        command.arguments += {u"--cluster"_s, run.clusterId};
+        command.arguments += {u"--cluster"_s, run.agreement.clusterId};
         if (run.comparison.pending.constFind(node)->changesStoredPlan)
             command.arguments.append(u"--store-plan"_s);
         command.changes = &run.comparison.pending.constFind(node)->changes;
@@ -574,9 +574,30 @@ QString findIndexerMissingFromCluster(DeploymentRun &run, const QStringList &obs
     return {};
 }
 
-QStringList deploymentHistoryArguments(const DeploymentRun &run)
+/// Returns the lines from which a later run can tell that a node has missed this one.
+QStringList coverageRecords(const DeploymentRun &run)
 {
     QStringList records;
+    for (const QString &node : run.nodeIds()) {
+        if (!run.lockedNodes.contains(node))
+            records.append(u"unchanged="_s + node);
+    }
+    for (const StepBatch &batch : run.isUndo() ? run.schedule.batches : QList<StepBatch>()) {
+        for (const auto &[node, action] : batch) {
+            const QString restoreTo = backupNameToRestoreTo(action);
+            for (const Backup &backup : run.clusterStateWhenScheduled.find(node)->history.backups) {
+                if (!restoreTo.isEmpty() && backup.name > restoreTo && !backup.deployment.isEmpty())
+                    records.append(u"undone="_s + backup.deployment);
+            }
+        }
+    }
+    records.removeDuplicates();
+    return records;
+}
+
+QStringList deploymentHistoryArguments(const DeploymentRun &run)
+{
+    QStringList records = coverageRecords(run);
     for (const NodeState &state : run.state.nodes) {
         if (run.input.plan.node(state.node) == nullptr)
             continue;

@@ -207,7 +207,7 @@ bool hasStoredPlan(const DeploymentRun &run, const QString &node)
 {
     const NodeHistory &history = run.state.find(node)->history;
     const std::optional<ClusterPlan> plan = history.storedPlan();
-    return plan && history.clusterId() == run.clusterId &&
+    return plan && history.clusterId() == run.agreement.clusterId &&
            changedSettings(*plan, run.input.plan).isEmpty();
 }
 

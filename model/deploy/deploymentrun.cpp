@@ -1,6 +1,5 @@
 #include "deploy/deploymentrun.h"
 
-#include "deploy/clusteridentity.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -114,19 +113,20 @@ void DeploymentRun::identifyCluster()
 {
     if (isFilesOnly() && input.plan.cluster.domain.isEmpty())
         return; // The user has named folders instead of a plan.
-    if (clusterId.isEmpty())
-        clusterId = findClusterId(input.plan, state);
-    if (isFilesOnly())
-        foreignNodes += separateOtherClustersWithoutId(state, input.plan);
-    else if (clusterId.isEmpty())
-        clusterId = QUuid::createUuid().toString(QUuid::WithoutBraces);
-    foreignNodes += separateOtherClusters(state, clusterId);
-    foreignNodes.removeDuplicates();
+    agreement =
+        findAgreement(input.plan, state, isFilesOnly() ? NodePlace::Folders : NodePlace::Hosts);
+    for (const QStringList &nodes : std::as_const(agreement.rivalClusters)) {
+        for (const QString &node : nodes)
+            fail(node, {agreement.rivalsText(), NodeAgreement::rivalsRemedy()});
+    }
+    if (agreement.clusterId.isEmpty() && !isFilesOnly())
+        agreement.clusterId = QUuid::createUuid().toString(QUuid::WithoutBraces);
+    separateOtherClusters(state, agreement);
 }
 
 void DeploymentRun::reportForeignNodes()
 {
-    for (const QString &node : std::as_const(foreignNodes))
+    for (const QString &node : std::as_const(agreement.foreignNodes))
         progressForNode(node).warnings.append(Text::tr("It belongs to another cluster"));
     if (isUndo())
         skipForeignNodes();
@@ -134,9 +134,9 @@ void DeploymentRun::reportForeignNodes()
 
 void DeploymentRun::skipForeignNodes()
 {
-    skippedNodes += foreignNodes;
+    skippedNodes += agreement.foreignNodes;
     state.nodes.removeIf(
-        [this](const NodeState &node) { return foreignNodes.contains(node.node); });
+        [this](const NodeState &node) { return agreement.foreignNodes.contains(node.node); });
 }
 
 NodeAccess DeploymentRun::nodeAccess()

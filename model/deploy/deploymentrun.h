@@ -30,8 +30,7 @@ struct DeploymentRun {
     ClusterState clusterStateWhenScheduled;
     ClusterState state; ///< The latest state of each node.
     QList<KnownNode> formerNodes;
-    QString clusterId;         ///< The ID that the nodes have or get. Local folders may have none.
-    QStringList foreignNodes;  ///< The nodes of the plan that belong to another cluster.
+    NodeAgreement agreement;   ///< The comparison of the nodes' records before any change.
     QList<Baseline> baselines; ///< The newest files of the nodes that the run knows.
     Comparison comparison;
     /// The files that an undo restores, for display, by node ID.
@@ -96,12 +95,13 @@ struct DeploymentRun {
     void fail(const QString &node, const NodeFailure &failure);
     /// Inspects `nodes` and updates `state`. A node that cannot be inspected is marked as failed.
     void inspect(const QStringList &nodes);
-    /// Sets `clusterId` and `foreignNodes` from `state`. A cluster without an ID gets a new one,
-    /// except in local folders.
+    /// Sets `agreement` from `state`, which must have just been inspected. A cluster without an ID
+    /// gets a new one, except in local folders. Nodes are marked as failed if it is unknown which
+    /// cluster the plan means.
     void identifyCluster();
-    /// Warns of each of `foreignNodes`. An undo also skips them.
+    /// Warns of each node of another cluster. An undo also skips them.
     void reportForeignNodes();
-    /// Leaves `foreignNodes` out of the run, so that they are not even locked.
+    /// Leaves the nodes of other clusters out of the run, so that they are not even locked.
     void skipForeignNodes();
 
 private:

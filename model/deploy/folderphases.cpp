@@ -95,7 +95,7 @@ Result<> recoverInterruptedFolders(DeploymentRun &run)
     const StepBatch steps = stepsAfterInterruption(run.state);
     // Nothing may change in another cluster's folder before the user has accepted that.
     for (const NodeStep &step : steps) {
-        if (run.foreignNodes.contains(step.node))
+        if (run.agreement.foreignNodes.contains(step.node))
             run.fail(step.node, {Text::tr("An earlier deployment was interrupted"),
                                  Text::tr("Undo that deployment first")});
     }

@@ -1,6 +1,6 @@
 #include "deploy/offlinereview.h"
 
-#include "deploy/clusteridentity.h"
+#include "support/text.h"
 
 namespace das {
 
@@ -14,8 +14,8 @@ NodeState stateFromFiles(const Baseline &baseline, const DeploymentInput &input)
     NodeState state{.node = node.id, .isInstalled = baseline.kind != BaselineKind::Pack};
     const Result<NodeFiles> files =
         state.isInstalled ? openBaseline(baseline, *input.profile) : fail({});
-    for (const Backup &backup : files ? files->backups() : QList<Backup>())
-        addBackup(backup, {input.plan.cluster.domain, node.ip, node.home}, state.history);
+    if (files)
+        state.history = files->history({input.plan.cluster.domain, node.ip, node.home});
     return state;
 }
 
@@ -30,9 +30,10 @@ Result<OfflineReview> reviewOffline(const DeploymentInput &input, QList<Baseline
         state.nodes.append(stateFromFiles(baseline, input));
         result.review.nodes.append({.node = baseline.node.id});
     }
-    const QString clusterId = findClusterId(input.plan, state);
-    separateOtherClustersWithoutId(state, input.plan);
-    separateOtherClusters(state, clusterId);
+    const NodeAgreement agreement = findAgreement(input.plan, state, NodePlace::Folders);
+    if (!agreement.rivalClusters.isEmpty())
+        return fail(agreement.rivalsText() + u". "_s + NodeAgreement::rivalsRemedy());
+    separateOtherClusters(state, agreement);
     QList<Baseline> known = knownBaselines(input);
     markOtherClusters(known, state);
     markOtherClusters(baselines, state);

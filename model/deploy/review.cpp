@@ -141,7 +141,7 @@ QList<Risk> risksOfRun(const DeploymentRun &run, const QList<Risk> &risksOfChang
     QList<Risk> risks = risksOfChanges;
     if (!run.isUndo())
         risks += run.result.hostRisks;
-    if (!run.isUndo() && !run.foreignNodes.isEmpty())
+    if (!run.isUndo() && !run.agreement.foreignNodes.isEmpty())
         risks.append(Risk::OtherCluster);
     if (!describeReplacedNodes(run).isEmpty())
         risks.append(Risk::OtherNode);

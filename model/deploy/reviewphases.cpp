@@ -1,6 +1,6 @@
 #include "deploy/phases.h"
 
-#include "deploy/clusteridentity.h"
+#include "deploy/formernodes.h"
 #include "pack/missingdrivers.h"
 #include "support/text.h"
 
@@ -20,9 +20,10 @@ constexpr qint64 kBytesPerMegabyte = qint64(1024) * 1024;
 void inspectCurrentAndPreviousFolders(DeploymentRun &run)
 {
     run.inspect(run.nodeIds());
-    run.identifyCluster();
+    ClusterState members = run.state;
+    separateOtherClusters(members, findAgreement(run.input.plan, members));
     QStringList nodesNotFound;
-    for (const KnownNode &known : nodesMissingFromPlan(run.input.plan, run.state)) {
+    for (const KnownNode &known : nodesMissingFromPlan(run.input.plan, members)) {
         const NodePlan *node = run.input.plan.node(known.id);
         if (run.state.find(known.id) == nullptr || node == nullptr || node->ip != known.address ||
             node->home == known.home)
@@ -30,11 +31,8 @@ void inspectCurrentAndPreviousFolders(DeploymentRun &run)
         run.nodeClient.setPreviousInstallationFolder(known.id, known.home);
         nodesNotFound.append(known.id);
     }
-    if (nodesNotFound.isEmpty() || !run.canContinue())
-        return;
-    run.inspect(nodesNotFound);
-    run.clusterId.clear(); // These nodes may be the only ones that have the ID.
-    run.identifyCluster();
+    if (!nodesNotFound.isEmpty() && run.canContinue())
+        run.inspect(nodesNotFound);
 }
 
 /// Marks each node as failed whose address and path lead to the folder of another node.
@@ -201,6 +199,7 @@ Result<> inspectNodes(DeploymentRun &run)
 {
     run.showActivity(run.nodeIds(), Text::tr("Checking..."));
     inspectCurrentAndPreviousFolders(run);
+    run.identifyCluster();
     checkHostFoldersDiffer(run);
     run.reportForeignNodes();
     return {};

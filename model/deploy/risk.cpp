@@ -19,7 +19,8 @@ RiskTexts riskTexts(Risk risk)
             u"other-cluster"_s,
             Text::tr("A node of the plan belongs to another cluster, which would lose that "
                      "node. To avoid this, remove the node from the plan. If you have only changed "
-                     "the cluster domain, deploy that change without adding or removing nodes."),
+                     "the name or the domain of the cluster, deploy that change without adding or "
+                     "removing nodes."),
             Text::tr("Take the node away from the other cluster?"),
             Text::tr("Take nodes away from another cluster")};
     case Risk::OtherNode:

@@ -1,6 +1,6 @@
 #include "deploy/schedule.h"
 
-#include "deploy/clusteridentity.h"
+#include "deploy/formernodes.h"
 #include "deploy/schedulebuilder.h"
 #include "support/text.h"
 

@@ -1,6 +1,6 @@
 #include "deploy/phases.h"
 
-#include "deploy/clusteridentity.h"
+#include "deploy/formernodes.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -17,14 +17,36 @@ QStringList selectedNodes(const DeploymentRun &run)
 }
 
 /// Returns true for a stopped node that was removed from a deployed cluster, or not yet added. Its
-/// server would start with the passwords of the product pack. An imported node needs no deployment.
+/// server would start with the passwords of the product pack, or with the address of the node that
+/// it was copied from. An imported node needs no deployment.
 bool lacksClusterSettings(const DeploymentRun &run, const QString &node)
 {
     const auto isDeployed = [](const NodeState &state) { return state.history.isDeployed(); };
     const NodeState *state = run.state.find(node);
-    return state != nullptr && !state->isRunning() && !isDeployed(*state) &&
-           run.nodeClient.node(node).snapshot.isEmpty() &&
+    if (state == nullptr || state->isRunning())
+        return false;
+    if (!state->otherNode.isEmpty())
+        return true;
+    return !isDeployed(*state) && run.nodeClient.node(node).snapshot.isEmpty() &&
            std::ranges::any_of(run.state.nodes, isDeployed);
+}
+
+/// Fails if the plan lacks a node of the cluster, and has one that no node knows and that could not
+/// be asked. That one may be what is left of the cluster which the plan means.
+Result<> checkPlanIsConfirmed(const DeploymentRun &run)
+{
+    const QStringList missing = deployedNodesMissingFromPlan(run.input.plan, run.state);
+    for (const QString &id : missing.isEmpty() ? QStringList() : run.skippedNodes) {
+        const auto listsHost = [host = run.nodeClient.node(id).ip](const NodeState &node) {
+            return std::ranges::count(node.history.nodes, host, &KnownNode::address) > 0;
+        };
+        if (std::ranges::none_of(run.state.nodes, listsHost))
+            return fail(Text::tr("Nothing was changed, because the nodes may belong to another "
+                                 "cluster: theirs has %1, but not %2. Use the plan that was "
+                                 "deployed, or import it from the nodes")
+                            .arg(missing.join(u", "_s), id));
+    }
+    return {};
 }
 
 } // namespace
@@ -50,13 +72,20 @@ Result<> inspectServers(DeploymentRun &run)
                                                    Text::tr("Deploy the plan first")}));
     }
     run.identifyCluster();
+    if (!run.canContinue())
+        return {};
+    // Such a node was deployed with another domain and another address.
+    for (const NodeState &node : std::as_const(run.state.nodes)) {
+        if (!node.history.backups.isEmpty() && !node.history.isDeployed())
+            run.agreement.foreignNodes.append(node.node);
+    }
     run.skipForeignNodes();
-    for (const QString &node : std::as_const(run.foreignNodes)) {
+    for (const QString &node : std::as_const(run.agreement.foreignNodes)) {
         if (selected.contains(node))
             run.progressForNode(node).fail(
                 {Text::tr("It belongs to another cluster"), Text::tr("Remove it from the plan")});
     }
-    return {};
+    return checkPlanIsConfirmed(run);
 }
 
 Result<> scheduleServers(DeploymentRun &run)

@@ -87,6 +87,15 @@ Result<NodeFiles> NodeFiles::read(std::shared_ptr<const PackSource> files)
     });
 }
 
+NodeHistory NodeFiles::history(const NodeIdentity &identity) const
+{
+    const QByteArray lines = bytesOrEmpty(*m_files, kBackupFolderName + u"/history"_s);
+    NodeHistory history = parseHistoryFile(QString::fromUtf8(lines).split(u'\n'), identity);
+    for (const Backup &backup : m_backups)
+        addBackup(backup, identity, history);
+    return history;
+}
+
 OverlayPack NodeFiles::before(qsizetype backupIndex) const
 {
     OverlayPack files(*m_files);

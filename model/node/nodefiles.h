@@ -39,6 +39,9 @@ public:
     /// Returns the backups of the deployments that are in effect, oldest first.
     const QList<Backup> &backups() const { return m_backups; }
 
+    /// Returns the history of the node `identity`. That of a snapshot lists no nodes.
+    NodeHistory history(const NodeIdentity &identity) const;
+
     /// Returns the files as they were before the deployment with this index in backups(). The
     /// result refers to this object.
     OverlayPack before(qsizetype backupIndex) const;

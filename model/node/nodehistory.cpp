@@ -88,10 +88,19 @@ QList<Record> historyEntriesOfNode(const QList<Record> &entries, NodeIdentity id
 
 void addHistoryEntry(const Record &entry, NodeHistory &history)
 {
-    if (!history.previousNodeIdentities.contains(parseNodeIdentity(entry)))
-        history.previousNodeIdentities.append(parseNodeIdentity(entry));
+    history.previousNodeIdentities.removeAll(parseNodeIdentity(entry));
+    history.previousNodeIdentities.append(parseNodeIdentity(entry));
     const QString finished = recordValue(entry, "finished"_L1);
     history.lastFinishedDeploymentId = std::max(history.lastFinishedDeploymentId, finished);
+    if (!finished.isEmpty()) {
+        history.finishedDeployments.append(finished);
+        history.undoneDeployments.removeAll(finished);
+        history.unchangedNodes[finished] += valuesForKey(entry, "unchanged"_L1);
+    }
+    for (const QString &undone : valuesForKey(entry, "undone"_L1)) {
+        history.finishedDeployments.removeAll(undone);
+        history.undoneDeployments.append(undone);
+    }
     for (const auto &[key, value] : entry) {
         const KnownNode node = parseKnownNode(value);
         if (key == "node"_L1) {
@@ -278,6 +287,13 @@ QString NodeHistory::clusterId() const
     return id;
 }
 
+QString NodeHistory::deployedDomain() const
+{
+    if (!previousNodeIdentities.isEmpty())
+        return previousNodeIdentities.last().domain;
+    return isDeployed() ? backups.last().identity.value_or(NodeIdentity()).domain : QString();
+}
+
 std::optional<ClusterPlan> NodeHistory::storedPlan(const QString &lastBackup) const
 {
     QByteArray json;
@@ -313,11 +329,11 @@ QStringList valuesForKey(const QList<KeyValueLine> &lines, QLatin1StringView key
     return values;
 }
 
-NodeHistory readNodeHistory(const QList<KeyValueLine> &lines, const NodeIdentity &identity)
+NodeHistory parseHistoryFile(const QStringList &lines, const NodeIdentity &identity)
 {
     NodeHistory history;
     QList<Record> entries;
-    for (const QString &text : valuesForKey(lines, "history"_L1)) {
+    for (const QString &text : lines) {
         const KeyValueLine line = splitKeyValue(text);
         addOperationLine(line, history);
         if (line.key == "own"_L1)
@@ -327,6 +343,12 @@ NodeHistory readNodeHistory(const QList<KeyValueLine> &lines, const NodeIdentity
     }
     for (const Record &entry : historyEntriesOfNode(entries, identity))
         addHistoryEntry(entry, history);
+    return history;
+}
+
+NodeHistory readNodeHistory(const QList<KeyValueLine> &lines, const NodeIdentity &identity)
+{
+    NodeHistory history = parseHistoryFile(valuesForKey(lines, "history"_L1), identity);
     const QHash<QString, QByteArray> plans = parseStoredPlans(lines);
     for (const BackupFromStatusOutput &reported : parseBackupsFromStatusOutput(lines)) {
         Backup backup = parseBackup(reported.name, reported.list, reported.record);

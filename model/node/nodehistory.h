@@ -89,8 +89,8 @@ struct Backup {
     QString previousHome = {};
     QString author = {};    ///< The deploying user as "user@computer", or empty if unknown.
     QString clusterId = {}; ///< Empty unless version 3.0 or later has deployed over SSH.
-    /// The JSON of the stored plan. It is empty if the backup has none, or if the node was only
-    /// observed.
+    /// The JSON of the stored plan. It is empty if the backup has none. Of a node that was only
+    /// observed, only the last backup has it.
     QByteArray plan = {};
     QString nodeId = {}; ///< The node's ID in that plan. Only version 3.1 and later record it.
     /// The node that has written the backup. It is unknown for a folder of version 2.0.
@@ -139,6 +139,11 @@ struct NodeHistory {
     QHash<QString, QString> indexIdByNodeName = {};
     /// The ID of the last deployment that finished on all nodes.
     QString lastFinishedDeploymentId = {};
+    /// The IDs of the deployments that have finished on this node, and were not undone on it.
+    QStringList finishedDeployments = {};
+    QStringList undoneDeployments = {}; ///< The IDs of the deployments that were undone over SSH.
+    /// The IDs of the nodes that needed no change and so have recorded nothing, by deployment ID.
+    QHash<QString, QStringList> unchangedNodes = {};
     /// The identities (cluster domain, address and folder) that this node had in earlier
     /// deployments. There are several if, for example, its folder was renamed. The list is empty if
     /// this cluster was never deployed to the node.
@@ -164,6 +169,8 @@ struct NodeHistory {
     bool wasDeployedAt(const QString &address, const QString &home) const;
     /// Returns the ID of the node's cluster, or an empty string if the node has none yet.
     QString clusterId() const;
+    /// Returns the cluster domain with which the node was deployed last, or an empty string.
+    QString deployedDomain() const;
     /// Returns the plan that is in effect on the node, if it has stored one. With `lastBackup`,
     /// returns the plan that is in effect after all newer backups are restored.
     std::optional<ClusterPlan> storedPlan(const QString &lastBackup = {}) const;
@@ -190,6 +197,10 @@ Backup parseBackup(const QString &name, const QStringList &list, const QStringLi
 /// Appends `backup` to the `history` of the node `identity`, and marks it if another cluster has
 /// made it.
 void addBackup(Backup backup, const NodeIdentity &identity, NodeHistory &history);
+
+/// Returns the history that the lines of the file "history" describe, without the backups. Entries
+/// that belong to a node other than `identity` are ignored.
+NodeHistory parseHistoryFile(const QStringList &lines, const NodeIdentity &identity);
 
 /// Parses a node's deployment history from the output of `node.sh inspect`. Entries that belong to
 /// a node other than `identity` are ignored.

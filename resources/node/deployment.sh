@@ -8,6 +8,8 @@
 #     removed=ID ADDRESS HOME     a node that has left the cluster
 #     installation=ID UUID        the installation ID of a node that the entry before has listed
 #     index=ID INDEX-ID           the index node ID of a node
+#     unchanged=ID                a folder that the deployment has compared with the plan, and left as it was
+#     undone=DEPLOYMENT           a deployment that was undone on all nodes
 #     finished=DEPLOYMENT         a deployment that has reached its end on all nodes
 # An undo or a restart adds these lines without "own=". model/node/nodehistory.h explains the fields, under OperationRecord:
 #     begun=OPERATION ID BACKUP SERVER RESTORE-TO GOAL

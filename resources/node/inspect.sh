@@ -92,10 +92,11 @@ print_lines_of() { # KEY FILE
     done <"$2"
 }
 
-# Prints the stored plan of each backup that has not been restored. The name of the backup comes before its lines.
-print_stored_plans() {
+# Prints the stored plan of each of the backups NAMES. The name of the backup comes before its lines.
+print_stored_plans() { # NAMES
+    names=$1
     set --
-    for name in $applied_backups; do
+    for name in $names; do
         [ ! -f "$backups/$name/plan.dasplan" ] || set -- "$@" "./$name/plan.dasplan"
     done
     [ $# = 0 ] || (cd -- "$backups" && awk 'FNR == 1 { split(FILENAME, parts, "/"); print "plan_of=" parts[2] } { print "plan=" $0 }' "$@")
@@ -121,7 +122,7 @@ print_folder_state() {
     done
     [ -z "$applied_backups" ] || ! changes_only_passwords || report backup_changes_password yes
     print_lines_of history "$backups/history"
-    [ -z "$shows_members" ] || print_stored_plans
+    if [ -n "$shows_members" ]; then print_stored_plans "$applied_backups"; else print_stored_plans "${applied_backups##* }"; fi
     [ -z "$shows_members" ] || report other_node "$(print_other_node)"
     [ -z "$shows_members" ] || print_replaced_databases | sed 's/^/replaced_database=/'
     print_file_hashes

@@ -132,6 +132,7 @@ snapshot_print_backups() { # PATHS
     # shellcheck disable=SC2016 # The inner shell expands the variables.
     as_owner sh -c 'cd -- "$0" || exit
         print_as() { text=$(cat) && printf "file %d %s\n%s\n" "${#text}" "$1" "$text"; }
+        [ ! -f das-setup-backup/history ] || grep -E "^(own|finished|unchanged|undone)=" das-setup-backup/history | print_as das-setup-backup/history
         for backup in das-setup-backup/*Z-*[0-9]; do
             [ -f "$backup/list" ] && [ ! -e "$backup/open" ] || continue
             sed "s/[0-9a-f]\{64\}/x/g" "$backup/list" | print_as "$backup/list"

@@ -1,4 +1,4 @@
-#include "deploy/clusteridentity.h"
+#include "deploy/formernodes.h"
 #include "plan/planjson.h"
 #include "plan/planvalues.h"
 #include "plan/storedplan.h"
@@ -108,30 +108,6 @@ private slots:
                  u"source connections/main/driverJar deploymentSync/clientJars ssh/user ssh/port "
                  "ssh/keyFile ssh/jumpHost ssh/owner ssh/timeoutSeconds nodes/0/localFolder "
                  "nodes/0/snapshot nodes/0/imported"_s);
-    }
-
-    void cluster_id_is_that_of_the_nodes_with_the_planned_domain()
-    {
-        const ClusterPlan plan = planWithNodes({u"n1"_s, u"n2"_s, u"n3"_s});
-        ClusterPlan other = plan;
-        other.cluster.domain = u"prod"_s;
-        ClusterState state{{deployedNode(u"n1"_s, other, u"B"_s),
-                            deployedNode(u"n2"_s, other, u"B"_s),
-                            deployedNode(u"n3"_s, plan, u"A"_s)}};
-        QCOMPARE(findClusterId(plan, state), u"A"_s);
-        QCOMPARE(separateOtherClusters(state, u"A"_s), QStringList({u"n1"_s, u"n2"_s}));
-        QVERIFY(!state.nodes[0].history.isDeployed());
-        QVERIFY(state.nodes[0].history.nodes.isEmpty());
-        QVERIFY(state.nodes[2].history.isDeployed());
-    }
-
-    void plan_with_another_domain_and_other_hosts_is_another_cluster()
-    {
-        ClusterPlan deployed = planWithNodes({u"n1"_s, u"n2"_s});
-        deployed.cluster.domain = u"prod"_s;
-        const ClusterState state{{deployedNode(u"n2"_s, deployed, u"A"_s)}};
-        QCOMPARE(findClusterId(planWithNodes({u"n1"_s, u"n2"_s}), state), u"A"_s);
-        QCOMPARE(findClusterId(planWithNodes({u"n2"_s, u"n3"_s}), state), QString());
     }
 
     void former_node_needs_more_than_the_word_of_one_host()

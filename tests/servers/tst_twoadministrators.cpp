@@ -485,6 +485,21 @@ private:
         const qsizetype countBefore = startAndStopCount();
         const QByteArray ownId = exchangeClusterId(m_thirdNode, "another-cluster");
         QCOMPARE(exchangeClusterId(firstNode(), ownId), ownId); // The new node has inherited it.
+        const test::CliRun undecidedRun = run(m_bob, u"stop"_s, {kYes});
+        VERIFY_EXIT(undecidedRun, ExitIssuesFound);
+        VERIFY_PRINTS(undecidedRun, "different clusters (indexer1 | receiver1, receiver2)");
+
+        // With another name in the stored plan of that node, the stored plans decide.
+        const QDir backups(m_thirdNode.home + u"/das-setup-backup"_s);
+        const QString planFile =
+            backups.filePath(backups.entryList({u"*Z-*[0-9]"_s}).last() + u"/plan.dasplan"_s);
+        ClusterPlan stored = planFromJson(readFile(planFile).value(), {}).value();
+        const auto storeName = [&](const QString &name) {
+            stored.name = name;
+            QFile file(planFile); // The file must keep its owner.
+            QVERIFY(file.open(QIODevice::WriteOnly) && file.write(planToJson(stored)) > 0);
+        };
+        storeName(u"another"_s);
         // The passwords of another cluster are not kept, so the node would need this cluster's.
         const test::CliRun deployRun = run({m_alice.planFile, m_bob.plan, "db-Passw0rd"},
                                            u"deploy"_s, {kYes, u"--no-databases"_s});
@@ -496,6 +511,7 @@ private:
         VERIFY_PRINTS(removalRun, "is not part of this cluster, and stays as it is");
         QCOMPARE(startAndStopCount(), countBefore);
         exchangeClusterId(m_thirdNode, ownId);
+        storeName(m_bob.plan.name);
     }
 
     void removed_node_keeps_no_secret()

@@ -1,7 +1,7 @@
 #include "review/interactiverun.h"
 
 #include "connections/connectionstatus.h"
-#include "deploy/clusteridentity.h"
+#include "deploy/formernodes.h"
 #include "page/clustertasks.h"
 #include "page/dialogs.h"
 #include "plan/secretsfile.h"

@@ -1,26 +1,13 @@
 #pragma once
 
 /// \file
-/// Decides which nodes belong to the cluster of a plan. The cluster's ID is random and exists only
-/// on its nodes, because people copy plans. Everything that a node reports is untrusted, so a
-/// decision about another host never rests on the report of one node alone.
+/// Decides what becomes of the nodes that the history lists, but that the plan no longer has.
+/// Everything that a node reports is untrusted, so a decision about another host never rests on the
+/// report of one node alone.
 
 #include "cluster/clusterstate.h"
 
 namespace das {
-
-/// Returns the ID of the cluster that `plan` describes, or an empty string if no node has an ID.
-/// If the nodes have different IDs, those that were deployed with the plan's cluster domain are
-/// preferred, and then the majority.
-QString findClusterId(const ClusterPlan &plan, const ClusterState &state);
-
-/// Marks the backups in `state` that have another ID than `clusterId`, and discards the history of
-/// the nodes that now have such an ID. Returns the names of these nodes.
-QStringList separateOtherClusters(ClusterState &state, const QString &clusterId);
-
-/// Does the same for the folders on this computer that have no cluster ID. Such a folder belongs to
-/// another cluster if its stored plan has another domain and other nodes than `plan`.
-QStringList separateOtherClustersWithoutId(ClusterState &state, const ClusterPlan &plan);
 
 /// Tells how well it is established that a node which the plan lacks was part of the cluster.
 enum class FormerNodeEvidence : quint8 {

@@ -1,4 +1,4 @@
-#include "deploy/clusteridentity.h"
+#include "deploy/formernodes.h"
 
 #include "deploy/deploymenthistory.h"
 #include "plan/storedplan.h"
@@ -10,13 +10,6 @@ namespace das {
 
 namespace {
 
-/// Returns the cluster domain with which the node was deployed last, or an empty string.
-QString deployedDomain(const NodeState &node)
-{
-    const QList<NodeIdentity> &identities = node.history.previousNodeIdentities;
-    return identities.isEmpty() ? QString() : identities.last().domain;
-}
-
 /// Returns true if the node has stored a plan with every deployment, and none contains `known`.
 bool doStoredPlansLack(const NodeHistory &history, const KnownNode &known)
 {
@@ -27,36 +20,10 @@ bool doStoredPlansLack(const NodeHistory &history, const KnownNode &known)
     return !history.backups.isEmpty() && std::ranges::all_of(history.backups, lacksNode);
 }
 
-/// Returns true if the node's history lists exactly the hosts of `plan`.
-bool listsHostsOfPlan(const NodeState &node, const ClusterPlan &plan)
-{
-    QSet<QString> listed;
-    for (const KnownNode &known : node.history.nodes)
-        listed.insert(known.address);
-    QSet<QString> planned;
-    for (const NodePlan &other : plan.nodes)
-        planned.insert(other.ip);
-    return listed == planned;
-}
-
-bool wasDeployedWithOtherPlan(const NodeHistory &history, const ClusterPlan &plan)
-{
-    if (history.backups.isEmpty())
-        return false;
-    const std::optional<ClusterPlan> stored = readStoredPlan(history.backups.last().plan);
-    if (!stored) // Version 2.0 recorded only the node's own domain, address and folder.
-        return history.backups.last().belongsToOtherCluster;
-    const auto isSameNode = [](const NodePlan &a, const NodePlan &b) {
-        return a.id == b.id && a.ip == b.ip;
-    };
-    return stored->cluster.domain != plan.cluster.domain &&
-           !std::ranges::is_permutation(stored->nodes, plan.nodes, isSameNode);
-}
-
 bool isMemberOfCluster(const NodeState &former, const ClusterPlan &plan, const ClusterState &state)
 {
     const QString id = former.history.clusterId();
-    if (!id.isEmpty() && id != findClusterId(plan, state))
+    if (!id.isEmpty() && id != findAgreement(plan, state).clusterId)
         return false;
     return std::ranges::any_of(plan.nodes, [&](const NodePlan &node) {
         const NodeState *member = state.find(node.id);
@@ -66,7 +33,8 @@ bool isMemberOfCluster(const NodeState &former, const ClusterPlan &plan, const C
             return known.hasAddressAndFolder(node.ip, node.home) ||
                    known.hasAddressAndFolder(node.ip, member->currentHome);
         };
-        return (!id.isEmpty() || deployedDomain(former) == deployedDomain(*member)) &&
+        return (!id.isEmpty() ||
+                former.history.deployedDomain() == member->history.deployedDomain()) &&
                std::ranges::any_of(former.history.nodes, isThisMember);
     });
 }
@@ -101,60 +69,6 @@ bool isSameInstallation(const KnownNode &known, const QString &recordedId, const
 }
 
 } // namespace
-
-QString findClusterId(const ClusterPlan &plan, const ClusterState &state)
-{
-    QStringList ids;
-    QStringList idsWithPlannedDomain;
-    for (const NodeState &node : state.nodes) {
-        const QString id = node.history.clusterId();
-        if (id.isEmpty() || plan.node(node.node) == nullptr)
-            continue;
-        if (deployedDomain(node) == plan.cluster.domain)
-            idsWithPlannedDomain.append(id);
-        // Another domain on the same hosts is a changed setting. On other hosts, it is a new
-        // cluster that would take a node from an existing one.
-        else if (listsHostsOfPlan(node, plan))
-            ids.append(id);
-    }
-    const QStringList &votes = idsWithPlannedDomain.isEmpty() ? ids : idsWithPlannedDomain;
-    const auto countVotes = [&votes](const QString &id) { return votes.count(id); };
-    return votes.isEmpty() ? QString() : std::ranges::max(votes, {}, countVotes);
-}
-
-QStringList separateOtherClusters(ClusterState &state, const QString &clusterId)
-{
-    QStringList foreignNodes;
-    for (NodeState &node : state.nodes) {
-        const QString id = node.history.clusterId();
-        if (!id.isEmpty() && id != clusterId) {
-            foreignNodes.append(node.node);
-            node.history = {.backups = node.history.backups};
-        }
-        // A backup without an ID belongs to the same cluster as the backup before it.
-        bool isOfOtherCluster = foreignNodes.contains(node.node);
-        for (Backup &backup : node.history.backups) {
-            if (!backup.clusterId.isEmpty())
-                isOfOtherCluster = backup.clusterId != clusterId;
-            backup.belongsToOtherCluster |= isOfOtherCluster;
-        }
-    }
-    return foreignNodes;
-}
-
-QStringList separateOtherClustersWithoutId(ClusterState &state, const ClusterPlan &plan)
-{
-    QStringList foreignNodes;
-    for (NodeState &node : state.nodes) {
-        if (!node.history.clusterId().isEmpty() || !wasDeployedWithOtherPlan(node.history, plan))
-            continue;
-        foreignNodes.append(node.node);
-        node.history = {.backups = node.history.backups};
-        for (Backup &backup : node.history.backups)
-            backup.belongsToOtherCluster = true;
-    }
-    return foreignNodes;
-}
 
 FormerNodeEvidence evidenceForFormerNode(const KnownNode &node, const ClusterPlan &plan,
                                          const ClusterState &state)
