@@ -209,6 +209,7 @@ set(sources
     cluster/logs/rolechecks.cpp
     cluster/logs/startchecks.cpp
     deploy/batches.cpp
+    deploy/catchup.cpp
     deploy/changephases.cpp
     deploy/comparephase.cpp
     deploy/deployment.cpp

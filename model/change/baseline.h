@@ -30,6 +30,9 @@ struct Baseline {
     bool isForBundle = false;
     /// True if the hashes that the node has sent show that its files are not those of the pack.
     bool differsFromPack = false;
+    /// The passwords that the node gets because it has missed a deployment, by name. An empty value
+    /// stands for the password that the user enters.
+    Secrets missedPasswords = {};
 
     /// Returns the old and the new installation folder if the files are known to be in another
     /// folder than the plan names.

@@ -1,8 +1,10 @@
 #include "change/changecalculator.h"
 
+#include "change/adminpassword.h"
 #include "change/ownfiles.h"
 #include "change/peerfiles.h"
 #include "change/withdrawal.h"
+#include "node/nodeagreement.h"
 #include "pack/packinspection.h"
 #include "plan/storedplan.h"
 #include "support/text.h"
@@ -32,6 +34,36 @@ Result<ChangeSet> changesWithPasswords(NodeChangeCalculator &calculator,
             changes.passwords = secrets.choice;
             return changes;
         });
+    });
+}
+
+/// Returns the result of `compute` for an input in which the `missed` passwords count as new ones.
+/// They are not new for the cluster, so the changes do not report them as such.
+Result<ChangeSet>
+withMissedPasswords(const DeploymentInput &input, const Secrets &missed,
+                    const std::function<Result<ChangeSet>(const DeploymentInput &)> &compute)
+{
+    if (missed.isEmpty())
+        return compute(input);
+    DeploymentInput completed = input;
+    QStringList missingNames;
+    for (const auto &[name, value] : missed.asKeyValueRange()) {
+        if (value.isEmpty() && !input.secrets.contains(name))
+            missingNames.append(name);
+        completed.secrets[name] =
+            value.isEmpty() ? input.secrets.value(name, kMissingPassword) : value;
+        completed.newPasswordNames.append(name);
+    }
+    return compute(completed).map([&](ChangeSet changes) {
+        const auto wasMissed = [&missed](const QString &name) { return missed.contains(name); };
+        changes.passwords.missingNames += missingNames;
+        changes.passwords.writtenNames.removeIf(wasMissed);
+        changes.effects.changedPasswordNames.removeIf(wasMissed);
+        if (!changes.effects.changedPasswordNames.contains(kDatabasePasswordName))
+            changes.effects.pathsWithOnlyNewPassword.clear();
+        if (wasMissed(kAdminPasswordName))
+            changes.notes.removeAll(adminPasswordChangeAdvice());
+        return changes;
     });
 }
 
@@ -103,6 +135,16 @@ const QList<ChangeCalculator::Member> &ChangeCalculator::members()
             m_members->append({baseline, *files, isConfigured,
                                hasOriginalSettings(files->original(), m_profile)});
     }
+    QMap<QString, NodeHistory> histories;
+    for (const Member &member : std::as_const(*m_members)) {
+        const NodePlan &node = member.baseline.node;
+        histories[node.id] =
+            member.files.history({m_input.plan.cluster.domain, node.ip, node.home});
+    }
+    const NodeAgreement agreement =
+        compareNodeHistories(m_input.plan, histories, NodePlace::Folders);
+    for (Member &member : *m_members)
+        member.hasMissedDeployment = agreement.missedDeployments.contains(member.baseline.node.id);
     return *m_members;
 }
 
@@ -116,14 +158,15 @@ bool ChangeCalculator::isManaged(const NodeFiles &files)
 }
 
 /// Returns the member whose files `node` should equal, or nullptr. That is the one which the plan
-/// names, or else the node itself, or else preferably one with the same roles.
+/// names. Otherwise it has missed no deployment if possible, and is the node itself, or else
+/// preferably one with the same roles.
 const ChangeCalculator::Member *ChangeCalculator::findPeer(const NodePlan &node)
 {
     const Member *peer = nullptr;
     const auto rank = [&node](const Member &member) {
         const NodePlan &other = member.baseline.node;
-        return std::tuple(other.id == node.templateNodeId, other.id == node.id,
-                          other.roles == node.roles);
+        return std::tuple(other.id == node.templateNodeId, !member.hasMissedDeployment,
+                          other.id == node.id, other.roles == node.roles);
     };
     for (const Member &member : members()) {
         if ((member.isConfigured || member.baseline.node.id == node.templateNodeId) &&
@@ -151,9 +194,12 @@ Result<ChangeSet> ChangeCalculator::chooseStartAndCompute(const Baseline &baseli
         .and_then([&](const NodeFiles &files) {
             if (!isPack &&
                 !(files.backups().isEmpty() && hasOriginalSettings(files.current(), m_profile)))
-                return changesFromOwnFiles(
-                    m_input, baseline.node, files,
-                    {.isNew = baseline.belongsToOtherCluster, .isManaged = isManaged(files)});
+                return withMissedPasswords(
+                    m_input, baseline.missedPasswords, [&](const DeploymentInput &input) {
+                        return changesFromOwnFiles(input, baseline.node, files,
+                                                   {.isNew = baseline.belongsToOtherCluster,
+                                                    .isManaged = isManaged(files)});
+                    });
             return changesOfNewNode(baseline, files);
         });
 }
@@ -270,7 +316,10 @@ Result<ChangeSet> ChangeCalculator::changesFromPeer(const NodePlan &node, const 
         {.isManaged = isManaged(*peerFiles),
          .isCopyOfPeer = peerNode.id != node.id,
          .keepsKey = !reasonToKeepKey(m_profile, m_input.plan, *peerFiles).isEmpty()});
-    return changesWithPasswords(calculator, m_input, node, &*peerFiles, true)
+    const auto compute = [&](const DeploymentInput &input) {
+        return changesWithPasswords(calculator, input, node, &*peerFiles, true);
+    };
+    return withMissedPasswords(m_input, peer.baseline.missedPasswords, compute)
         .and_then([&](ChangeSet changes) {
             changes.isNew = true;
             // A deployment asks a node for its secrets, but a saved snapshot cannot be completed.

@@ -43,6 +43,7 @@ private:
         bool isConfigured = true;
         /// True if its files were those of the product pack before its first deployment.
         bool wasSetUpFromPack = false;
+        bool hasMissedDeployment = false;
     };
 
     const QList<Member> &members();

@@ -1,7 +1,6 @@
 #include "change/secretchoice.h"
 
 #include "change/adminpassword.h"
-#include "change/clusterkey.h"
 #include "change/computechanges.h"
 #include "change/leftbehind.h"
 #include "pack/home.h"
@@ -29,6 +28,18 @@ QString connectionPasswordName(const ClusterPlan &plan, const Database &database
     return databasePasswordNames(plan).contains(name) ? name : QString(kDatabasePasswordName);
 }
 
+/// Returns `password` in a form that can be compared between files, even if `pack` has masked it.
+QString comparablePassword(const QString &password, const PackSource &pack)
+{
+    constexpr qsizetype kHashLength = 16; // The result must be a valid administrator's password.
+    const auto *snapshot = dynamic_cast<const Snapshot *>(&pack);
+    const QByteArray hash =
+        snapshot == nullptr ? QByteArray() : snapshot->passwordHashByPlaceholder.value(password);
+    return hash.isEmpty()
+               ? withUniformPlaceholders(password)
+               : kPasswordPlaceholderPrefix + QString::fromLatin1(hash.left(kHashLength));
+}
+
 /// Returns the passwords that `files` have for the servers and users of the plan, and for the
 /// administrator. They can be placeholders. A password is left out if it cannot be read, or if two
 /// datasources disagree about it.
@@ -40,8 +51,8 @@ Secrets passwordsInFiles(const DeploymentInput &input, const NodePlan &node, con
     Secrets passwords;
     QStringList uncertainNames;
     const auto add = [&](const QString &name, const ConfigValue &value) {
-        const QString password =
-            withUniformPlaceholders(readPassword(value, files, *input.profile).value_or(QString()));
+        const QString password = comparablePassword(
+            readPassword(value, files, *input.profile).value_or(QString()), pack);
         if (password.isEmpty() || passwords.value(name, password) != password)
             uncertainNames.append(name);
         passwords.insert(name, password);
@@ -89,8 +100,7 @@ QStringList differingPasswordNames(const DeploymentInput &input, const NodePlan 
 {
     if (input.secrets.isEmpty() || (files.isMasked() && files.snapshot()->salt.isEmpty()))
         return {};
-    const Secrets own =
-        passwordsInFiles(input, node, files.withValuesUnmasked(input.secrets).current());
+    const Secrets own = installedPasswords(input, node, files);
     QStringList names = own.keys();
     names.removeIf(
         [&](const QString &name) { return input.secrets.value(name, own[name]) == own[name]; });
@@ -128,8 +138,7 @@ ChosenSecrets chooseSecrets(const DeploymentInput &input, const NodePlan &node,
         const QString name = effectivePasswordName(input.plan, node, neededName, available);
         if (chosen.values.contains(name))
             continue;
-        chosen.values.insert(
-            name, available.value(name, kPasswordPlaceholderPrefix + u"not-given-yet"_s));
+        chosen.values.insert(name, available.value(name, kMissingPassword));
         if (!available.contains(name))
             chosen.choice.missingNames.append(name);
         else if (own.contains(name))
@@ -149,6 +158,12 @@ ChosenSecrets chooseSecrets(const DeploymentInput &input, const NodePlan &node,
     chosen.choice.differingNames = differingPasswordNames(input, node, *configured);
     chosen.choice.differingNames.removeIf(isWritten);
     return chosen;
+}
+
+Secrets installedPasswords(const DeploymentInput &input, const NodePlan &node,
+                           const NodeFiles &files)
+{
+    return passwordsInFiles(input, node, files.withValuesUnmasked(input.secrets).current());
 }
 
 bool hasOwnAdminPassword(const PackSource &files, const ProductProfile &profile)

@@ -7,10 +7,14 @@
 /// therefore cannot replace one that works.
 
 #include "change/changeset.h"
+#include "change/clusterkey.h"
 #include "change/deploymentinput.h"
 #include "node/nodefiles.h"
 
 namespace das {
+
+/// The dummy value of a password that the user must still enter.
+inline const QString kMissingPassword = kPasswordPlaceholderPrefix + u"not-given-yet"_s;
 
 /// The passwords that are written into the files of one node.
 struct ChosenSecrets {
@@ -28,6 +32,12 @@ struct ChosenSecrets {
 ChosenSecrets chooseSecrets(const DeploymentInput &input, const NodePlan &node,
                             const QStringList &neededNames, const NodeFiles *configured,
                             bool keepsPasswords);
+
+/// Returns the passwords that `files` have for the servers and the users of the plan, and for the
+/// administrator. In a snapshot with a salt, each one that `input` lacks is a dummy value that is
+/// equal for equal passwords.
+Secrets installedPasswords(const DeploymentInput &input, const NodePlan &node,
+                           const NodeFiles &files);
 
 /// Returns true if `files` have another administrator's password than the default.
 bool hasOwnAdminPassword(const PackSource &files, const ProductProfile &profile);

@@ -59,7 +59,15 @@ Result<NodeKeystore> readKeystoreFromNodes(const DeploymentInput &input, const N
     for (const NodePlan &node : input.plan.nodes)
         ids.append(node.id);
     NodeClient nodeClient(input, access);
-    return findNodeWithKey(nodeClient.observe(ids))
+    ClusterState state{nodeClient.observe(ids)};
+    const NodeAgreement agreement = findAgreement(input.plan, state);
+    if (!agreement.rivalClusters.isEmpty())
+        return fail(agreement.rivalsText() + u". "_s + NodeAgreement::rivalsRemedy());
+    state.nodes.removeIf([&agreement](const NodeState &node) {
+        return agreement.foreignNodes.contains(node.node) ||
+               agreement.missedDeployments.contains(node.node);
+    });
+    return findNodeWithKey(state.nodes)
         .and_then([&nodeClient](const QString &node) -> Result<NodeKeystore> {
             const NodeOutput result = nodeClient.run({{node, {u"keystore"_s}}}).first();
             if (result.failure)

@@ -1,5 +1,6 @@
 #include "deploy/phases.h"
 
+#include "deploy/catchup.h"
 #include "pack/packinspection.h"
 #include "plan/databases.h"
 #include "plan/storedplan.h"
@@ -90,6 +91,78 @@ Result<> compareNodes(DeploymentRun &run, const QStringList &nodes, Comparison &
         .map([&comparison](const Comparison &result) { comparison = result; });
 }
 
+/// Replaces the dummy values in `passwords` with those of a reference node, which sends its files
+/// with their secrets for that.
+Result<> fetchMissedPasswords(DeploymentRun &run, Secrets &passwords)
+{
+    const auto isDummy = [](const QString &value) {
+        return value.startsWith(kPasswordPlaceholderPrefix);
+    };
+    for (const QString &node : std::as_const(run.agreement.referenceNodes)) {
+        if (std::ranges::none_of(passwords, isDummy))
+            break;
+        const Baseline &reference = baselineOf(run, node);
+        if (Result<> read = readFilesOfNodes(
+                run, reference.sentFilesWithSecrets ? QStringList() : QStringList(node), true);
+            !read || !run.canContinue())
+            return read;
+        const Result<NodeFiles> files = NodeFiles::read(reference.sentFilesWithSecrets);
+        const Secrets real =
+            files ? installedPasswords(run.input, reference.node, *files) : Secrets();
+        for (const auto &[name, value] : passwords.asKeyValueRange())
+            value = isDummy(value) ? real.value(name, value) : value;
+    }
+    std::ranges::replace_if(passwords, isDummy, QString());
+    return {};
+}
+
+/// Gives the nodes that have missed a deployment the passwords that they lack, and compares the
+/// nodes again if there are any.
+Result<> addMissedPasswords(DeploymentRun &run)
+{
+    bool hasMissedPasswords = false;
+    for (const auto &[node, missed] :
+         std::as_const(run.agreement.missedDeployments).asKeyValueRange()) {
+        Secrets passwords = findMissedPasswords(run, node);
+        if (Result<> fetched = run.input.isPreview || run.isFilesOnly()
+                                   ? Result<>()
+                                   : fetchMissedPasswords(run, passwords);
+            !fetched)
+            return fetched;
+        const QStringList namesToEnter = passwords.keys(QString());
+        for (const QString &name : namesToEnter)
+            run.input.secrets.remove(name); // No reference node has the remembered value.
+        if (!namesToEnter.isEmpty())
+            run.progressForNode(node).warnings.append(
+                Text::tr("%1. The other nodes do not confirm these passwords, so they must be "
+                         "entered: %2")
+                    .arg(missed.text(), namesToEnter.join(u", "_s)));
+        hasMissedPasswords = hasMissedPasswords || !passwords.isEmpty();
+        baselineOf(run, node).missedPasswords = passwords;
+    }
+    if (!hasMissedPasswords || !run.canContinue())
+        return {};
+    run.showActivity({}, {});
+    return compareNodes(run, run.nodeIds(), run.comparison);
+}
+
+/// Adds to the comparison what follows from the records of the nodes. Except in a preview, it fails
+/// if a node cannot take its changes.
+Result<> finishComparison(DeploymentRun &run)
+{
+    for (const QString &node : run.canContinue() ? run.nodeIds() : QStringList()) {
+        PendingChanges &pending = run.comparison.pending[node];
+        pending.catchesUp =
+            run.agreement.missedDeployments.contains(node) && !pending.changes.isNew;
+        QString &reason = pending.changes.refusalReason;
+        if (reason.isEmpty() && pending.catchesUp)
+            reason = describeMissedKey(run, node);
+        if (!reason.isEmpty() && !run.input.isPreview)
+            return fail(reason);
+    }
+    return {};
+}
+
 /// Fails if an imported node has the original files again, and takes those of no other node.
 Result<> checkNoConfigurationIsLost(DeploymentRun &run)
 {
@@ -166,15 +239,7 @@ Result<> completeChanges(DeploymentRun &run)
                                            run, passwordRequestFor(run.input, run.comparison))
                                      : Result<>();
         })
-        .and_then([&] { return compareAgainIf(run.input.secrets != secretsAtHand); })
-        .and_then([&run]() -> Result<> {
-            for (const QString &node : run.canContinue() ? run.nodeIds() : QStringList()) {
-                if (const QString reason = run.comparison.pending[node].changes.refusalReason;
-                    !reason.isEmpty())
-                    return fail(reason);
-            }
-            return {};
-        });
+        .and_then([&] { return compareAgainIf(run.input.secrets != secretsAtHand); });
 }
 
 /// Decides whether the run creates databases. If the nodes keep their database password, it is
@@ -223,13 +288,15 @@ Result<> compareFiles(DeploymentRun &run)
     return compareNodes(run, run.nodeIds(), run.comparison)
         .and_then(
             [&run] { return run.isFilesOnly() ? Result<>() : checkNoConfigurationIsLost(run); })
-        .and_then([&run] { return run.input.isPreview ? Result<>() : completeChanges(run); });
+        .and_then([&run] { return addMissedPasswords(run); })
+        .and_then([&run] { return run.input.isPreview ? Result<>() : completeChanges(run); })
+        .and_then([&run] { return finishComparison(run); });
 }
 
 Result<> scheduleChanges(DeploymentRun &run)
 {
     for (const auto &[node, pending] : run.comparison.pending.asKeyValueRange())
-        pending.changesStoredPlan = !hasStoredPlan(run, node);
+        pending.changesStoredPlan = pending.catchesUp || !hasStoredPlan(run, node);
     return (run.input.isPreview ? Result<>() : decideOnDatabases(run))
         .and_then([&run] {
             return schedule(run.input.plan, run.state,

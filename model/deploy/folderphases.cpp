@@ -61,6 +61,8 @@ QString describeFolderChanges(const PendingChanges &pending, const NodeState &st
                            .arg(folder));
     if (pending.changesStartCommand())
         phrases.append(Text::tr("gets another start command"));
+    if (phrases.isEmpty() && pending.catchesUp)
+        phrases.append(Text::tr("needs no change, and records that it is up to date"));
     return phrases.join(u"; "_s);
 }
 
@@ -132,7 +134,8 @@ Result<> scheduleFolderChanges(DeploymentRun &run)
     QList<PlannedActionMessage> messages;
     for (const QString &node : run.nodeIds()) {
         const NodeState &state = *run.state.find(node);
-        const PendingChanges &pending = run.comparison.pending[node];
+        PendingChanges &pending = run.comparison.pending[node];
+        pending.changesStoredPlan = pending.catchesUp;
         if (state.needsProductUnpacked && !QFileInfo(run.input.source).isFile())
             run.fail(node,
                      {Text::tr("%1 does not contain the product").arg(folderOfNode(run, node)),
@@ -143,7 +146,8 @@ Result<> scheduleFolderChanges(DeploymentRun &run)
         if (description.isEmpty())
             continue;
         changingNodes.append(node);
-        warnIfServerRuns(run, node);
+        if (pending.changesNode())
+            warnIfServerRuns(run, node);
         for (const FileChange &file : pending.changes.files)
             progress.details.append(folderOfNode(run, node) + u'/' + file.path);
     }

@@ -28,6 +28,8 @@ struct PendingChanges {
     bool changesStoredPlan = false;
     std::optional<FolderMove> move = {}; ///< Set if the node moves to another installation folder.
     BaselineKind baseline = BaselineKind::Pack;
+    /// True if the node has missed a deployment. It then records this one even without a change.
+    bool catchesUp = false;
 
     bool hasEffect(EditEffect effect) const;
     bool changesStartCommand() const { return startCommand && startCommand->isCertain(); }

@@ -1,6 +1,7 @@
 #include "deploy/review.h"
 
 #include "change/clusterkey.h"
+#include "deploy/catchup.h"
 #include "deploy/deploymentrun.h"
 #include "plan/databases.h"
 #include "profile/poolsettings.h"
@@ -323,6 +324,22 @@ void addRestoredNode(Review &review, const DeploymentRun &run, const NodeStep &s
         addSettings(review, *current, *previous);
 }
 
+/// Says which nodes have missed a deployment, and which passwords they get because of that.
+void addMissedDeployments(Review &review, const DeploymentRun &run)
+{
+    for (const Baseline &baseline : run.baselines) {
+        const QString &node = baseline.node.id;
+        if (!run.comparison.pending.value(node).catchesUp)
+            continue;
+        QStringList &notes = review.filesByNode[node].notes;
+        notes.append(run.agreement.missedDeployments[node].text());
+        if (!baseline.missedPasswords.isEmpty())
+            notes.append(Text::tr("It gets these passwords, which the other nodes have: %1")
+                             .arg(baseline.missedPasswords.keys().join(u", "_s)));
+        review.restsOnOneNode |= restsOnOneHost(run, baseline.missedPasswords);
+    }
+}
+
 } // namespace
 
 void addComparison(Review &review, const DeploymentInput &input, const ClusterState &state,
@@ -373,6 +390,7 @@ Review reviewOfRun(const DeploymentRun &run)
                   .eventLossWarning = eventLossWarning(run)};
     if (!run.isUndo() && !run.isControllingServers()) {
         addComparison(review, run.input, run.state, run.comparison);
+        addMissedDeployments(review, run);
         if (review.lastDeployment && !review.isFilesOnly && !run.schedule.batches.isEmpty() &&
             std::ranges::none_of(run.state.nodes, &NodeState::isRunning))
             review.notes.append(Text::tr("No server is running. The deployment starts them."));

@@ -68,6 +68,8 @@ struct Review {
     int removedNodeCount = 0;
     /// True if a node that is no longer in the plan cannot be reached, so that it can be given up.
     bool hasUnreachableFormerNodes = false;
+    /// True if a node gets passwords or files for which only one other node vouches.
+    bool restsOnOneNode = false;
     bool stopsServers = false;    ///< True if a running server stops, even for a restart.
     bool stopsAllServers = false; ///< True if the whole cluster is down for a while.
     bool startsReceiver = false;  ///< True if closing the event ports would have an effect.

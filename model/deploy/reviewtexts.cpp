@@ -236,10 +236,16 @@ QStringList Review::summary() const
 
 QString Review::question() const
 {
+    QStringList questions;
+    if (restsOnOneNode)
+        questions.append(
+            Text::tr("Only one node confirms what is copied from it. Copy it anyway?"));
     if (!describeOverwrittenEdits().isEmpty())
-        return (Text::tr("Overwrite the edited values?") + u' ' +
-                (stopsServers ? questionOfDeployment(*this) : QString()))
-            .trimmed();
+        questions.append(Text::tr("Overwrite the edited values?"));
+    if (!questions.isEmpty() && stopsServers)
+        questions.append(questionOfDeployment(*this));
+    if (!questions.isEmpty())
+        return questions.join(u' ');
     if (isFilesOnly)
         return unmanagedServers.isEmpty() || kind == DeploymentKind::Undo
                    ? QString()
@@ -267,6 +273,8 @@ QString Review::consent() const
         sentences.append(Text::tr("Stop all servers at the same time."));
     if (std::ranges::any_of(filesByNode, changesEditedFile))
         sentences.append(Text::tr("Change files that were edited on the nodes."));
+    if (restsOnOneNode)
+        sentences.append(Text::tr("Copy what only one node confirms."));
     return sentences.join(u' ');
 }
 
