@@ -211,6 +211,7 @@ set(sources
     deploy/batches.cpp
     deploy/catchup.cpp
     deploy/changephases.cpp
+    deploy/clones.cpp
     deploy/comparephase.cpp
     deploy/deployment.cpp
     deploy/deploymenthistory.cpp

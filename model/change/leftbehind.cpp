@@ -235,8 +235,15 @@ QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &p
         installedSettings.address == "127.0.0.1"_L1 || installedSettings.address.isEmpty() ||
         installedSettings.address == templateVariables.texts.value(u"node.ip"_s))
         return notes;
-    for (const QString &path : filesStillContainingAddress(
-             installedSettings.address, filesWithNodeAddress(profile), pack, changes))
+    // A clone has the address of its original, which rightly stays in the list of members.
+    QStringList paths = filesWithNodeAddress(profile);
+    if (std::ranges::any_of(templateVariables.lists.value(u"cluster.members"_s),
+                            [&](const TextMap &member) {
+                                return !member.keys(installedSettings.address).isEmpty();
+                            }))
+        paths.removeIf([](const QString &path) { return path.endsWith("/axis2.xml"_L1); });
+    for (const QString &path :
+         filesStillContainingAddress(installedSettings.address, paths, pack, changes))
         notes.append(
             Text::tr("%1 still contains the old address %2; change it there if it means this node")
                 .arg(pack.describe(path), installedSettings.address));

@@ -163,9 +163,14 @@ NodeCommandLine commandForStep(DeploymentRun &run, const QString &node,
                           u"--by"_s,         run.identity.holder()};
     if (details.installsFiles) {
         command.arguments += {u"--cluster"_s, run.agreement.clusterId};
-        if (run.comparison.pending.constFind(node)->changesStoredPlan)
+        const PendingChanges &pending = *run.comparison.pending.constFind(node);
+        if (pending.changesStoredPlan)
             command.arguments.append(u"--store-plan"_s);
-        command.changes = &run.comparison.pending.constFind(node)->changes;
+        if (pending.cloneOrigin)
+            command.arguments +=
+                {u"--clone"_s,
+                 pending.changesIndexId() ? pending.cloneOrigin->sharedIndexId : u"-"_s};
+        command.changes = &pending.changes;
         if (run.clusterStateWhenScheduled.find(node)->needsProductUnpacked)
             command.pack = run.pack;
     }

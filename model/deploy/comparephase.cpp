@@ -154,6 +154,8 @@ Result<> finishComparison(DeploymentRun &run)
         PendingChanges &pending = run.comparison.pending[node];
         pending.catchesUp =
             run.agreement.missedDeployments.contains(node) && !pending.changes.isNew;
+        pending.cloneOrigin =
+            findCloneOrigin(*run.input.plan.node(node), run.input.plan, run.state);
         QString &reason = pending.changes.refusalReason;
         if (reason.isEmpty() && pending.catchesUp)
             reason = describeMissedKey(run, node);
@@ -296,7 +298,8 @@ Result<> compareFiles(DeploymentRun &run)
 Result<> scheduleChanges(DeploymentRun &run)
 {
     for (const auto &[node, pending] : run.comparison.pending.asKeyValueRange())
-        pending.changesStoredPlan = pending.catchesUp || !hasStoredPlan(run, node);
+        pending.changesStoredPlan =
+            pending.catchesUp || pending.cloneOrigin || !hasStoredPlan(run, node);
     return (run.input.isPreview ? Result<>() : decideOnDatabases(run))
         .and_then([&run] {
             return schedule(run.input.plan, run.state,

@@ -1,7 +1,5 @@
 #include "deploy/indexowners.h"
 
-#include "support/text.h"
-
 #include <algorithm>
 
 namespace das {
@@ -26,18 +24,6 @@ QList<QList<ShardOwner>> latestLoggedShardOwners(const ClusterState &state)
                                         : nodeWithNewestLog->log->shards;
 }
 
-bool wasRemovedByEarlierDeployment(const NodePlan &node, const ClusterState &state)
-{
-    const auto isThisNode = [&node](const KnownNode &known) {
-        return known.hasAddressAndFolder(node.ip, node.home);
-    };
-    return std::ranges::any_of(state.nodes, [&](const NodeState &other) {
-        return std::ranges::any_of(other.history.removedNodes, [&](const QList<KnownNode> &nodes) {
-            return std::ranges::any_of(nodes, isThisNode);
-        });
-    });
-}
-
 } // namespace
 
 IndexOwners::IndexOwners(const ClusterPlan &plan, const ClusterState &state)
@@ -50,21 +36,12 @@ IndexOwners::IndexOwners(const ClusterPlan &plan, const ClusterState &state)
     }
 }
 
-Result<> IndexOwners::assignIndexNodeIds(const QStringList &starting,
-                                         const QList<KnownNode> &leaving)
+void IndexOwners::assignIndexNodeIds(const QStringList &nodes, const QList<KnownNode> &leaving)
 {
     QStringList newIndexers;
-    for (const QString &node : starting) {
-        const QString ownIndexNodeId = m_state.find(node)->indexId;
-        if (!ownIndexNodeId.isEmpty()) {
-            if (!wasRemovedByEarlierDeployment(*m_plan.node(node), m_state))
-                continue;
-            if (const QString holder = findOtherNodeWithId(ownIndexNodeId, node); !holder.isEmpty())
-                return fail(Text::tr("%1 cannot return with its old index node ID, which %2 uses "
-                                     "now. Move its installation folder away, then deploy again")
-                                .arg(node, holder));
-        } else if (const QString id = recordedIndexNodeId(node);
-                   !id.isEmpty() && findOtherNodeWithId(id, node).isEmpty()) {
+    for (const QString &node : nodes) {
+        if (const QString id = recordedIndexNodeId(node);
+            !id.isEmpty() && findOtherNodeWithId(id, node).isEmpty()) {
             m_inheritedIndexIdByNode.insert(node, id);
         } else if (m_plan.node(node)->roles.testFlag(Role::Indexer)) {
             newIndexers.append(node);
@@ -73,7 +50,6 @@ Result<> IndexOwners::assignIndexNodeIds(const QStringList &starting,
     const QStringList ids = newIndexers.isEmpty() ? QStringList() : unusedIndexNodeIds(leaving);
     for (qsizetype i = 0; i < std::min(ids.size(), newIndexers.size()); ++i)
         m_inheritedIndexIdByNode.insert(newIndexers[i], ids[i]);
-    return {};
 }
 
 bool IndexOwners::mustReleaseShards(const QString &node) const

@@ -12,12 +12,10 @@ class IndexOwners {
 public:
     IndexOwners(const ClusterPlan &plan, const ClusterState &state);
 
-    /// Chooses the search index ID for each node in `starting`. The ID determines which index
-    /// shards a node owns. A node that had an ID before gets it back. A new indexer inherits the ID
-    /// of an indexer that is in `leaving` or is no longer in the cluster.
-    ///
-    /// Fails if a previously removed node is added again, and another node now uses its old ID.
-    Result<> assignIndexNodeIds(const QStringList &starting, const QList<KnownNode> &leaving);
+    /// Chooses the search index ID for each of `nodes`, which start without one. The ID determines
+    /// which index shards a node owns. A node that had an ID before gets it back. A new indexer
+    /// inherits the ID of an indexer that is in `leaving` or is no longer in the cluster.
+    void assignIndexNodeIds(const QStringList &nodes, const QList<KnownNode> &leaving);
 
     /// Returns the ID that assignIndexNodeIds() has chosen for `node`, or an empty string.
     QString inheritedIndexNodeId(const QString &node) const

@@ -6,6 +6,7 @@
 
 #include "change/changecalculator.h"
 #include "cluster/clusterstate.h"
+#include "deploy/clones.h"
 #include "deploy/startcommand.h"
 
 namespace das {
@@ -30,11 +31,16 @@ struct PendingChanges {
     BaselineKind baseline = BaselineKind::Pack;
     /// True if the node has missed a deployment. It then records this one even without a change.
     bool catchesUp = false;
+    std::optional<CloneOrigin> cloneOrigin = {}; ///< Set if the node gets IDs of its own.
 
     bool hasEffect(EditEffect effect) const;
     bool changesStartCommand() const { return startCommand && startCommand->isCertain(); }
-    /// Returns true if a file, the start command or the installation folder changes.
-    bool changesNode() const { return !files.isEmpty() || changesStartCommand() || move; }
+    bool changesIndexId() const { return cloneOrigin && !cloneOrigin->sharedIndexId.isEmpty(); }
+    /// Returns true if a file, the start command, the installation folder or an ID changes.
+    bool changesNode() const
+    {
+        return !files.isEmpty() || changesStartCommand() || move || cloneOrigin;
+    }
 };
 
 /// The result of comparing nodes with the plan.

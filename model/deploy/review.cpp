@@ -231,6 +231,9 @@ NodeReview reviewOfNode(const PendingChanges &pending, const NodeState &state)
                     .notes = changes.notes,
                     .refusalReason = changes.refusalReason};
     node.editedPaths.removeDuplicates();
+    if (pending.changesIndexId())
+        node.notes.append(Text::tr("It has the index node ID of %1, and gets its own")
+                              .arg(pending.cloneOrigin->node));
     for (const PendingFileChange &file : pending.files)
         node.effects.append(file.effect);
     return node;

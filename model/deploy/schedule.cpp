@@ -72,6 +72,8 @@ QString restartReason(const PendingChanges &pending)
     if (pending.hasEffect(EditEffect::NeedsRestart))
         return Text::tr("restarts: %1")
             .arg(describeFilesWithEffect(pending, EditEffect::NeedsRestart));
+    if (pending.changesIndexId())
+        return Text::tr("restarts, because it gets its own index node ID");
     return pending.changesStartCommand()
                ? Text::tr("restarts, because its start command changes")
                : Text::tr("restarts, because its files have changed since it started");
@@ -104,7 +106,7 @@ NodesByAction groupNodesByAction(ScheduleBuilder &builder,
             nodes.nodesToRestart.append(node);
             nodes.splitsCluster = true;
         } else if (pending.hasEffect(EditEffect::NeedsRestart) || pending.changesStartCommand() ||
-                   pending.move || isRestartOverdue(state)) {
+                   pending.move || pending.changesIndexId() || isRestartOverdue(state)) {
             nodes.nodesToRestart.append(node);
             nodes.replacesPassword =
                 nodes.replacesPassword ||
@@ -349,10 +351,11 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
         nodes.splitsCluster || (input.areDatabasePasswordsTested && nodes.replacesPassword);
     const FormerNodes formerNodes = groupFormerNodes(builder, input, plan, state);
     const QList<KnownNode> &nodesToRemove = formerNodes.toRemove;
-    if (const Result<> assigned =
-            builder.indexOwners().assignIndexNodeIds(nodes.nodesToStart, nodesToRemove);
-        !assigned)
-        return tl::unexpected(assigned.error());
+    QStringList nodesWithoutIndexId = nodes.nodesToStart;
+    nodesWithoutIndexId.removeIf([&](const QString &node) {
+        return !state.find(node)->indexId.isEmpty() && !nodes.pending[node].changesIndexId();
+    });
+    builder.indexOwners().assignIndexNodeIds(nodesWithoutIndexId, nodesToRemove);
     if (restartsAllServersAtOnce) {
         scheduleFullRestart(builder, nodes, nodesToRemove);
     } else {

@@ -129,9 +129,7 @@ struct ScheduleInput {
 /// cluster domain and the membership settings, because a restarted server could not join the
 /// others.
 ///
-/// Fails in these cases:
-/// - A running node gets a new installation folder while all servers restart together.
-/// - A previously removed node is added again, but another node now uses its search index ID.
+/// Fails if a running node gets a new installation folder while all servers restart together.
 Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
                           const ScheduleInput &input);
 

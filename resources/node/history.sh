@@ -36,6 +36,40 @@ ensure_installation_id() {
     [ -s "$backups/installation-id" ] || cat /proc/sys/kernel/random/uuid >"$backups/installation-id" || :
 }
 
+# Prints the index node ID, or nothing if the server has never run (facts: event store, node id).
+print_index_id() {
+    for path in $index_id_files; do
+        [ ! -f "$home/$path" ] || { tr -d '[:space:]' <"$home/$path" && break; }
+    done
+}
+
+# Deletes the index node ID and the list of its shards. The server then asks for shards at its next start, and rebuilds them.
+delete_index_id() {
+    for path in $index_id_files "$configuration/analytics/local-shard-allocation-config.conf" \
+        "${analytics_folder:+$analytics_folder/}repository/data/local-shard-allocation-config.conf"; do
+        rm -f -- "$home/$path" || return 1
+    done
+}
+
+# Sets `copied_index_id` if a bundle is installed in a copy of a node that the plan still has at its own address and folder. DAS Setup
+# compares the IDs of the nodes instead.
+find_if_cloned() {
+    ! command -v read_deployment_option >/dev/null || return 0
+    read_record "$backup" own
+    original_node=$(print_node_at "$record_value")
+    read_record "$backup" node
+    [ -n "$original_node" ] && [ "$original_node" != "$node" ] && [ "${record_value:-$original_node}" = "$original_node" ] || return 0
+    copied_index_id=$(print_index_id)
+    copied_index_id=${copied_index_id:--}
+}
+
+# If the folder is a copy of another node, deletes the IDs that it shares with that node.
+delete_copied_ids() {
+    [ -n "$copied_index_id" ] || return 0
+    [ "$copied_index_id" != "$(print_index_id)" ] || delete_index_id || return 1
+    rm -f -- "$backups/installation-id"
+}
+
 # Prints the command that starts the server with the currently installed files. The command is recorded in the newest backup that
 # has not been restored. Without such a record, it is $start_command.
 current_start_command() {

@@ -133,9 +133,7 @@ print_folder_state() {
     done <<FOLDERS
 $jar_folders
 FOLDERS
-    say "$index_id_files" | while IFS= read -r path; do
-        [ ! -f "$home/$path" ] || { report index_id "$(tr -d '[:space:]' <"$home/$path")" && break; }
-    done
+    report index_id "$(print_index_id)"
     [ -z "$shows_members$awaited_members" ] || wait_for_members
     report_artifact_state
     [ -z "$log_cursor" ] || print_observations

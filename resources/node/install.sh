@@ -337,6 +337,9 @@ find_pending() {
         pending_changes="$pending_changes  the installation folder: $planned_home gets the settings, node ID, index and applications of $home$newline"
     fi
     [ -z "$stores_plan" ] || is_plan_stored || pending_changes="$pending_changes  the stored plan$newline"
+    find_if_cloned
+    [ "${copied_index_id:--}" = - ] || [ "$copied_index_id" != "$(print_index_id)" ] ||
+        pending_changes="$pending_changes  the index node ID, which was copied from another node$newline"
     hash_replaced_files
     each_target verify_target
     each_link verify_link
@@ -388,7 +391,7 @@ write_files() {
     prepare_backup || { report_full_disk; print_error "failed; nothing was changed in $home" && exit 3; }
     backup=$backups/$(new_backup_name)
     mv -- "$new_backup" "$backup" || exit 3
-    if ! switch_files written || ! rm -f -- "$backup/open"; then
+    if ! switch_files written || ! delete_copied_ids || ! rm -f -- "$backup/open"; then
         report_full_disk
         switch_files files || fail_incomplete_restore
         mv -- "$backup" "$new_backup" # unlock_files deletes the unused backup.

@@ -253,11 +253,25 @@ private slots:
         addShardOwner(2, u"abc"_s);
         addNode(u"old"_s, Role::Indexer, u"192.0.2.99"_s);
         m_state.nodes[0].history.indexIdByNodeName = {{u"old"_s, u"abc"_s}};
-        m_state.nodes[0].history.removedNodes[kFirstDeploymentId] = {
-            {u"old"_s, u"192.0.2.99"_s, u"/opt/das"_s}};
         QCOMPARE(inheritedIndexNodeId(), QString());
+
+        // The node returns with its old ID, which i1 has inherited.
         m_state.nodes[3].indexId = u"abc"_s;
-        QVERIFY(!schedule(m_plan, m_state, m_input));
+        QCOMPARE(findCloneOrigin(m_plan.nodes[3], m_plan, m_state).value().sharedIndexId, u"abc"_s);
+        QVERIFY(!findCloneOrigin(m_plan.nodes[2], m_plan, m_state));
+    }
+
+    void running_clone_restarts_with_its_own_index_id()
+    {
+        m_state.nodes[1].indexId = m_state.nodes[2].indexId = u"abc"_s;
+        // Another node's claim to have the same ID takes nothing away.
+        QVERIFY(!findCloneOrigin(m_plan.nodes[1], m_plan, m_state));
+        QVERIFY(!findCloneOrigin(m_plan.nodes[2], m_plan, m_state));
+
+        m_state.nodes[2].history.backups.first().nodeId = u"r2"_s;
+        QVERIFY(!findCloneOrigin(m_plan.nodes[1], m_plan, m_state));
+        m_input.pending[2].cloneOrigin = findCloneOrigin(m_plan.nodes[2], m_plan, m_state);
+        QCOMPARE(describeBatches(currentSchedule()), u"lock r1 r2 i1, restart i1"_s);
     }
 
     void undo_releases_shards_unless_it_removes_the_whole_cluster()
