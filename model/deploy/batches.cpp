@@ -54,6 +54,12 @@ struct NodeActionDetailsVisitor {
     }
     NodeActionDetails operator()(const RestartServer &action) const
     {
+        if (!action.releasedIndexIds.isEmpty())
+            return {{u"restart"_s, u"--release-ids"_s, action.releasedIndexIds.join(u' ')},
+                    Text::tr("restarts, and takes over the index shards of former indexers"),
+                    DeploymentStep::Started,
+                    false,
+                    true};
         if (action.keepsFiles)
             return {{u"restart"_s}, Text::tr("restarts"), DeploymentStep::Started, false, true};
         if (action.restoreTo.isEmpty())
@@ -467,8 +473,9 @@ void checkNodesJoinedCluster(DeploymentRun &run, const StepBatch &batch)
         else if (wasJoinCheckCompleted)
             progress.step = std::max(progress.step, DeploymentStep::Joined);
     }
+    const auto *restart = std::get_if<RestartServer>(&batch.first().action);
     if (unjoinedNodes.isEmpty() || run.request.kind != DeploymentKind::Deploy ||
-        !std::holds_alternative<RestartServer>(batch.first().action))
+        restart == nullptr || restart->keepsFiles)
         return;
     const QString &node = batch.first().node;
     const RestartServer restore{

@@ -1,5 +1,7 @@
 #include "deploy/indexowners.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace das {
@@ -56,6 +58,27 @@ bool IndexOwners::mustReleaseShards(const QString &node) const
 {
     const QString id = m_state.find(node)->indexId;
     return m_shardOwnerAddressByIndexId.contains(id) && findOtherNodeWithId(id, node).isEmpty();
+}
+
+QStringList IndexOwners::abandonedIndexNodeIds(const QList<KnownNode> &leaving) const
+{
+    // The IDs come from a log, and become the contents of a file.
+    static const QRegularExpression validId(uR"(\A\w[\w-]*\z)"_s);
+    for (const NodePlan &node : m_plan.nodesWith(Role::Indexer)) {
+        const NodeState *state = m_state.find(node.id);
+        if (state == nullptr || (state->indexId + inheritedIndexNodeId(node.id)).isEmpty())
+            return {};
+    }
+    QStringList ids = unusedIndexNodeIds({});
+    for (const KnownNode &node : leaving)
+        ids.removeAll(m_state.find(node.displayName())->indexId);
+    ids = ids.filter(validId);
+    const auto isAbandoned = [&ids](const QList<ShardOwner> &owners) {
+        return !owners.isEmpty() && std::ranges::all_of(owners, [&ids](const ShardOwner &owner) {
+            return ids.contains(owner.indexId);
+        });
+    };
+    return std::ranges::any_of(latestLoggedShardOwners(m_state), isAbandoned) ? ids : QStringList();
 }
 
 /// Returns the ID under which `node` owns search index shards according to the deployment history,

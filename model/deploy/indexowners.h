@@ -25,6 +25,10 @@ public:
     /// Returns true if `node` owns search index shards that no new node takes over. It must then
     /// hand them to the other indexers before it is removed.
     bool mustReleaseShards(const QString &node) const;
+    /// Returns the IDs that own shards, but that no node will have after assignIndexNodeIds() and
+    /// the removal of `leaving`. The list is empty unless a shard has no other owner, so that
+    /// searches miss events.
+    QStringList abandonedIndexNodeIds(const QList<KnownNode> &leaving) const;
 
 private:
     QString recordedIndexNodeId(const QString &node) const;

@@ -212,6 +212,21 @@ void scheduleRollingChange(ScheduleBuilder &builder, NodesByAction nodes,
     builder.start(nodesToStartLast);
 }
 
+/// Restarts an indexer that gives up the shards of former indexers, if no node would own some.
+void scheduleReleaseOfShards(ScheduleBuilder &builder, const ClusterPlan &plan,
+                             const QList<KnownNode> &leaving)
+{
+    const QStringList ids = builder.indexOwners().abandonedIndexNodeIds(leaving);
+    QStringList indexers = builder.nodesInStartOrder();
+    indexers.removeIf(
+        [&plan](const QString &node) { return !plan.node(node)->roles.testFlag(Role::Indexer); });
+    if (ids.isEmpty() || indexers.isEmpty())
+        return;
+    builder.restart(builder.restartOrder(indexers).first(),
+                    Text::tr("restarts, and takes over the index shards of former indexers"),
+                    {.keepsFiles = true, .releasedIndexIds = ids});
+}
+
 void describeNodesThatKeepRunning(ScheduleBuilder &builder, const NodesByAction &nodes)
 {
     for (const QString &node : builder.nodesInStartOrder()) {
@@ -362,6 +377,7 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
         describeNodesThatKeepRunning(builder, nodes);
         scheduleRollingChange(builder, nodes, nodesToRemove, plan);
     }
+    scheduleReleaseOfShards(builder, plan, nodesToRemove);
     if (const Result<> announced =
             describePlannedFolderMoves(builder, nodes, restartsAllServersAtOnce);
         !announced)

@@ -36,6 +36,8 @@ struct RestartServer {
     /// - "-" undoes all changes.
     QString restoreTo = {};
     bool keepsFiles = false; ///< True to restart with the current files, and to change none.
+    /// The IDs of former indexers whose shards the node hands to the present ones meanwhile.
+    QStringList releasedIndexIds = {};
 };
 /// An action that restarts an indexer node that has dropped out of the cluster's group of indexers.
 /// No files change. The action is never scheduled in advance; the deployment runs it when it

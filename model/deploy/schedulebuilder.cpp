@@ -144,6 +144,10 @@ void ScheduleBuilder::restart(const QString &node, const QString &reason, Restar
         else if (!action.failoverNodeIds.contains(*nodeWithSameRole))
             action.failoverNodeIds.append(*nodeWithSameRole);
     }
+    // The node may have been described as one that keeps running.
+    m_schedule.plannedActionMessages.removeIf([&node](const PlannedActionMessage &message) {
+        return message.node == node && message.positionInDeploymentOrder == 0;
+    });
     describeNextStep({node}, isOnlyNodeWithRole
                                  ? Text::tr("%1; no other node takes over meanwhile").arg(reason)
                                  : reason);

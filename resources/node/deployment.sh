@@ -52,6 +52,7 @@ read_deployment_value() { # OPTION VALUE
     --only) only_folder=$2 ;;
     --to) undo_target=$2 ;;
     --index-id) index_id=$2 ;;
+    --release-ids) former_index_ids=$2 ;;
     --clone) copied_index_id=$2 ;;
     --partners) partners=$2 ;;
     --wait-for) awaited_members=$2 ;;

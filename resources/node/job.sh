@@ -184,6 +184,21 @@ release_shards() {
     stop_server
 }
 
+# Hands the shards of indexers that no longer exist to the running ones. Only a server with such an ID can give them up.
+release_former_shards() {
+    ask_owner print_index_id
+    own_index_id=$owner_output
+    for index_id in ${former_index_ids:-}; do
+        { call_as_owner replace_index_id && release_shards; } || break
+    done
+    index_id=$own_index_id
+    call_as_owner replace_index_id
+}
+
+replace_index_id() {
+    delete_index_id && write_index_id
+}
+
 # Frees disk space by deleting the 4 MB filler file that was created when the job began. This lets the job restore the previous
 # files and write its result even if the disk has filled up.
 delete_reserve_file() {
@@ -279,6 +294,7 @@ PROCESS
             sleep 3 # Clients turn to the other receiver, and the server stores what it has accepted.
             ;;
         release) release_shards || exit 3 ;;
+        release-former) release_former_shards || exit 3 ;;
         stop)
             stopped_server=$(server_instance)
             [ -z "$stopped_server" ] || was_stopped=1
@@ -484,7 +500,7 @@ run_restart() {
     find_units
     require_usable_unit restart
     require_server_outlasts_session
-    run_job close stop ${file_action:+"$file_action"} hosts service synchronizer start
+    run_job close stop ${file_action:+"$file_action"} ${former_index_ids:+release-former} hosts service synchronizer start
     [ -n "$porcelain" ] || say "$node is running."
     [ "$file_action" != install ] || note_kept_key
 }

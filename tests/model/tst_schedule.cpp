@@ -274,6 +274,20 @@ private slots:
         QCOMPARE(describeBatches(currentSchedule()), u"lock r1 r2 i1, restart i1"_s);
     }
 
+    void indexer_releases_former_ids_only_if_a_shard_has_no_other_owner()
+    {
+        m_state.nodes[2].indexId = u"own"_s;
+        m_state.nodes[0].log->shards = {{{u"own"_s, u"member"_s}, {u"a"_s, {}}}};
+        QVERIFY(currentSchedule().batches.isEmpty());
+        m_state.nodes[0].log->shards.append({{u"a"_s, {}}, {u"b"_s, {}}});
+        QCOMPARE(describeBatches(currentSchedule()), u"lock r1 r2 i1, restart i1"_s);
+        QCOMPARE(std::get<RestartServer>(currentSchedule().batches[1][0].action).releasedIndexIds,
+                 QStringList({u"a"_s, u"b"_s}));
+        QCOMPARE(std::ranges::count(currentSchedule().plannedActionMessages, u"i1"_s,
+                                    &PlannedActionMessage::node),
+                 1);
+    }
+
     void undo_releases_shards_unless_it_removes_the_whole_cluster()
     {
         const auto handsOverIndexShards = [this] {

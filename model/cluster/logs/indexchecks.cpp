@@ -120,6 +120,26 @@ qsizetype countUnownedShards(const LogCheckInput &input, const IndexerGroupState
         [&](const QList<ShardOwner> &owners) { return std::ranges::none_of(owners, isRunning); });
 }
 
+bool isIndexerWithUnknownId(const LogCheckInput &node)
+{
+    return isIndexer(node) && findIndexerId(node).isEmpty();
+}
+
+/// Returns the number of shards whose owners are all former indexers. No restart helps these.
+qsizetype countAbandonedShards(const LogCheckInput &input, const IndexerGroupState &group)
+{
+    if (group.logWithNewestShardMapping == nullptr || input.anyNodeMatches(isIndexerWithUnknownId))
+        return 0;
+    const QSet<QString> formerIds = unplannedShardOwnerIds(input, group);
+    const auto isFormer = [&formerIds](const ShardOwner &owner) {
+        return formerIds.contains(owner.indexId);
+    };
+    return std::ranges::count_if(
+        group.logWithNewestShardMapping->shards, [&](const QList<ShardOwner> &owners) {
+            return !owners.isEmpty() && std::ranges::all_of(owners, isFormer);
+        });
+}
+
 /// Reports shards of the search index that no running indexer owns. Searches do not find the events
 /// in such shards. The issue concerns the whole cluster, so it is added only to the first indexer.
 void checkShardsHaveOwners(const LogCheckInput &input)
@@ -137,8 +157,18 @@ void checkShardsHaveOwners(const LogCheckInput &input)
         return;
     }
     const IndexerGroupState group = currentIndexerGroupState(input);
-    if (const qsizetype count =
-            group.logWithNewestShardMapping == nullptr ? 0 : countUnownedShards(input, group))
+    if (const qsizetype abandonedCount = countAbandonedShards(input, group))
+        input.addIssue(
+            group.logWithNewestShardMapping->shardOwnersLogLine.place,
+            Text::tr(
+                "Searches miss events, because %1 of %2 index shards belong to former indexers "
+                "that have used the same event store")
+                .arg(abandonedCount)
+                .arg(group.logWithNewestShardMapping->shards.size()),
+            Text::tr("Deploy the plan over SSH once more. That restarts one indexer, which takes "
+                     "these shards over"));
+    else if (const qsizetype count =
+                 group.logWithNewestShardMapping == nullptr ? 0 : countUnownedShards(input, group))
         input.addIssue(
             group.logWithNewestShardMapping->shardOwnersLogLine.place,
             Text::tr("Searches miss events. Index shards without a running owner: %1 of %2 (as "
@@ -176,20 +206,19 @@ void checkOwnShardMapping(const LogCheckInput &input)
 /// so it is added only to the first indexer.
 void checkShardOwnersAreInPlan(const LogCheckInput &input)
 {
-    const auto isIndexerWithUnknownId = [](const LogCheckInput &node) {
-        return isIndexer(node) && findIndexerId(node).isEmpty();
-    };
     if (!isIndexer(input) || input.findFirstNode(isIndexer) != input.index ||
         input.anyNodeMatches(isIndexerWithUnknownId))
         return;
     const IndexerGroupState group = currentIndexerGroupState(input);
     QStringList ids = unplannedShardOwnerIds(input, group).values();
     ids.sort();
-    if (!ids.isEmpty())
-        input.addIssue(group.logWithNewestShardMapping->shardOwnersLogLine.place,
-                       Text::tr("Copies of the index belong to a node ID that no node has: %1")
-                           .arg(ids.join(u", "_s)),
-                       Text::tr("Give this ID to the indexer that has replaced the former one"));
+    if (!ids.isEmpty() && countAbandonedShards(input, group) == 0)
+        input.addIssue(
+            group.logWithNewestShardMapping->shardOwnersLogLine.place,
+            Text::tr("Copies of the index belong to a node ID that no node has: %1")
+                .arg(ids.join(u", "_s)),
+            Text::tr(
+                "Add an indexer to the plan, and deploy it over SSH. It takes these copies over"));
 }
 
 constexpr LogCheck kIndexChecks[] = {
