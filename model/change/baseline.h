@@ -33,6 +33,9 @@ struct Baseline {
     /// The passwords that the node gets because it has missed a deployment, by name. An empty value
     /// stands for the password that the user enters.
     Secrets missedPasswords = {};
+    /// The paths of the deployed files that differ from the node's own record, and of the jars and
+    /// keystores that no other deployed node has in this form.
+    QStringList unconfirmedPaths = {};
 
     /// Returns the old and the new installation folder if the files are known to be in another
     /// folder than the plan names.

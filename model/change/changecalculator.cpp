@@ -311,17 +311,24 @@ Result<ChangeSet> ChangeCalculator::changesFromPeer(const NodePlan &node, const 
     // A preview knows only the names of the peer's jars, which the deployment will copy.
     for (const QString &path : copies->hasSecrets ? QStringList() : copies->jars)
         start.setFile(path, PackFile());
-    NodeChangeCalculator calculator(
-        m_profile, m_input.plan, start,
-        {.isManaged = isManaged(*peerFiles),
-         .isCopyOfPeer = peerNode.id != node.id,
-         .keepsKey = !reasonToKeepKey(m_profile, m_input.plan, *peerFiles).isEmpty()});
+    const bool keepsKey = !reasonToKeepKey(m_profile, m_input.plan, *peerFiles).isEmpty();
+    NodeChangeCalculator calculator(m_profile, m_input.plan, start,
+                                    {.isManaged = isManaged(*peerFiles),
+                                     .isCopyOfPeer = peerNode.id != node.id,
+                                     .keepsKey = keepsKey});
     const auto compute = [&](const DeploymentInput &input) {
         return changesWithPasswords(calculator, input, node, &*peerFiles, true);
     };
     return withMissedPasswords(m_input, peer.baseline.missedPasswords, compute)
         .and_then([&](ChangeSet changes) {
             changes.isNew = true;
+            QStringList &unrecorded = changes.unrecordedPaths;
+            unrecorded = findUnrecordedCopies(*copies, *peerFiles, peer.baseline.unconfirmedPaths,
+                                              original.current(), changes);
+            unrecorded += findUnplannedFiles({node, peerNode}, original,
+                                             withChanges(start, changes.files), keepsKey);
+            unrecorded.removeDuplicates();
+            unrecorded.sort();
             // A deployment asks a node for its secrets, but a saved snapshot cannot be completed.
             if (!copies->hasSecrets && peer.baseline.kind != BaselineKind::Node)
                 changes.refusalReason = Text::tr("%1 needs the passwords and keystores of %2; "
@@ -332,6 +339,29 @@ Result<ChangeSet> ChangeCalculator::changesFromPeer(const NodePlan &node, const 
                                   changes)
                 .map([&changes] { return changes; });
         });
+}
+
+/// Returns the paths of those `files` of a new node that have more than the plan would write into
+/// its `original` ones for any of `nodes`. Unlike the records of a peer, that cannot be forged. If
+/// the plan cannot be applied to the original files, each difference from them counts.
+QStringList ChangeCalculator::findUnplannedFiles(const QList<NodePlan> &nodes,
+                                                 const NodeFiles &original, const PackSource &files,
+                                                 bool keepsKey)
+{
+    // A colleague may lack the plan's jars, which the node gets from its peer.
+    OverlayPack withJars(original.current());
+    for (const QString &folder : {m_profile.driverFolder, m_profile.osgiBundleFolder}) {
+        for (const QString &name : files.fileNames(folder))
+            withJars.setFile(folder + u'/' + name, PackFile());
+    }
+    NodeChangeCalculator calculator(m_profile, m_input.plan, withJars,
+                                    {.isNew = true, .keepsKey = keepsKey});
+    QList<FileChange> planned;
+    for (const NodePlan &node : nodes)
+        planned += changesWithPasswords(calculator, m_input, node, nullptr, false)
+                       .value_or(ChangeSet())
+                       .files;
+    return filesWithUnplannedLines(m_profile, files, withJars, planned);
 }
 
 /// Names what a node that starts from its `original` files lacks, compared with `peer`. Refuses the

@@ -96,6 +96,10 @@ struct ChangeSet {
     bool isNew = false;
     /// The ID of the node whose settings, passwords, key and jars a new node gets, if any.
     QString peerId = {};
+    /// The paths of the files that are copied from that node, although no deployment has written
+    /// them in this form. A preview knows only the names of jars and the files that a plan can
+    /// edit.
+    QStringList unrecordedPaths = {};
     bool startsFromSnapshot = false;
     /// The files on which such changes rest, as the snapshot has
     /// them. A file that must be missing is empty. The node refuses if one has changed, and fills

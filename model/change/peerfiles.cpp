@@ -153,8 +153,10 @@ void removeUncopiedFiles(Snapshot &files, const ProductProfile &profile, const C
     const QStringList applications = plan.deploymentSync.kind != DeploymentSyncKind::Svn
                                          ? artifactPathsToCopy(profile, files)
                                          : QStringList();
-    for (const QString &path : generatedBundlePaths(profile, files))
+    for (const QString &path : generatedBundlePaths(profile, files)) {
         files.files.remove(path);
+        files.jars.removeAll(path);
+    }
     for (const QString &path : files.files.keys()) {
         // Copy the start script only if both nodes have the same roles, because the script may
         // contain Java options that select the roles (facts: launcher, flags).
@@ -322,6 +324,60 @@ Result<> addCopiedFiles(const ProductProfile &profile, const ClusterPlan &plan,
             return added;
     }
     return {};
+}
+
+QStringList findUnrecordedCopies(const Snapshot &copies, const NodeFiles &peerFiles,
+                                 const QStringList &unconfirmedPaths,
+                                 const PackSource &originalPack, const ChangeSet &changes)
+{
+    QStringList paths;
+    for (const auto &[path, bytes] : copies.files.asKeyValueRange()) {
+        const QByteArray original = bytesOrEmpty(originalPack, path);
+        const bool differs = copies.hasSecrets
+                                 ? bytes != original
+                                 : !bytes.contains('\0') && hasLineMissingFrom(bytes, original);
+        if (differs || unconfirmedPaths.contains(path))
+            paths.append(path);
+    }
+    for (const QString &path : copies.hasSecrets ? QStringList() : copies.jars) {
+        if (!originalPack.fileNames(path.section(u'/', 0, -2)).contains(path.section(u'/', -1)))
+            paths.append(path);
+    }
+    const QStringList editedPaths = peerFiles.editedPaths() + unconfirmedPaths;
+    paths.removeIf([&](const QString &path) {
+        const auto hasWritten = [&path](const Backup &backup) {
+            return backup.findFile(path) != nullptr;
+        };
+        const bool isJarOfPlan = path.endsWith(".jar"_L1) && changes.findFile(path) != nullptr;
+        return isJarOfPlan || (std::ranges::any_of(peerFiles.backups(), hasWritten) &&
+                               !editedPaths.contains(path));
+    });
+    return paths;
+}
+
+QStringList filesWithUnplannedLines(const ProductProfile &profile, const PackSource &files,
+                                    const PackSource &original, const QList<FileChange> &planned)
+{
+    const auto masked = [](const QByteArray &bytes) {
+        return withPasswordsMasked(QString::fromLatin1(bytes)).toLatin1();
+    };
+    QStringList paths;
+    for (const FileEditRules &file : profile.files) {
+        QByteArray known = masked(bytesOrEmpty(original, file.path));
+        for (const FileChange &version : planned)
+            known += version.path == file.path ? masked(version.after) : QByteArray();
+        const QByteArray bytes = bytesOrEmpty(files, file.path);
+        QByteArrayList lines = masked(bytes).split('\n');
+        // The lines that a snapshot has masked are unknown, but no longer show that.
+        const QByteArrayList sentLines = bytes.split('\n');
+        for (qsizetype i = 0; i < std::min(lines.size(), sentLines.size()); ++i) {
+            if (!secretPlaceholdersIn(sentLines[i]).isEmpty())
+                lines[i].clear();
+        }
+        if (hasLineMissingFrom(lines.join('\n'), known))
+            paths.append(file.path);
+    }
+    return paths;
 }
 
 QStringList filesWithOwnSettings(const ProductProfile &profile, const Snapshot &files,

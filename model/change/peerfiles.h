@@ -37,6 +37,18 @@ Result<> addCopiedFiles(const ProductProfile &profile, const ClusterPlan &plan,
                         const NodePlan &peer, const Snapshot &files, const PackSource &originalPack,
                         ChangeSet &changes);
 
+/// Returns the paths of the `copies` that differ from `originalPack`, although no deployment on the
+/// peer has written them, or that have changed since. Those among `unconfirmedPaths` count too.
+/// `changes` start from the copies.
+QStringList findUnrecordedCopies(const Snapshot &copies, const NodeFiles &peerFiles,
+                                 const QStringList &unconfirmedPaths,
+                                 const PackSource &originalPack, const ChangeSet &changes);
+
+/// Returns the paths of the files that a plan can edit, and that have a line in `files` which
+/// neither `original` nor one of the `planned` versions has. Passwords are not compared.
+QStringList filesWithUnplannedLines(const ProductProfile &profile, const PackSource &files,
+                                    const PackSource &original, const QList<FileChange> &planned);
+
 /// Returns the paths of the configuration files of a node's snapshot that have a line which `other`
 /// lacks. Masked lines cannot be compared.
 QStringList filesWithOwnSettings(const ProductProfile &profile, const Snapshot &files,

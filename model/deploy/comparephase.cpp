@@ -286,7 +286,7 @@ Result<> compareFiles(DeploymentRun &run)
         run.baselines = folderBaselines(run.input);
     else if (Result<> read = readBaselinesFromNodes(run); !read || !run.canContinue())
         return read;
-    markOtherClusters(run.baselines, run.state);
+    markBaselines(run.baselines, run.state);
     return compareNodes(run, run.nodeIds(), run.comparison)
         .and_then(
             [&run] { return run.isFilesOnly() ? Result<>() : checkNoConfigurationIsLost(run); })

@@ -35,8 +35,8 @@ Result<OfflineReview> reviewOffline(const DeploymentInput &input, QList<Baseline
         return fail(agreement.rivalsText() + u". "_s + NodeAgreement::rivalsRemedy());
     separateOtherClusters(state, agreement);
     QList<Baseline> known = knownBaselines(input);
-    markOtherClusters(known, state);
-    markOtherClusters(baselines, state);
+    markBaselines(known, state);
+    markBaselines(baselines, state);
     return compareWithPlan(input, baselines, known, state, progress)
         .map([&](const Comparison &comparison) {
             addComparison(result.review, input, state, comparison);

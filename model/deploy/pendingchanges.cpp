@@ -40,6 +40,31 @@ PendingChanges pendingChangesOf(const ProductProfile &profile, const Baseline &b
     return pending;
 }
 
+/// Returns the value of Baseline::unconfirmedPaths. The server's user can forge a node's records,
+/// so the other nodes are asked too.
+QStringList findUnconfirmedPaths(const NodeState &node, const ClusterState &state)
+{
+    QMap<QString, QString> deployedHashes;
+    for (const Backup &backup : node.history.backups) {
+        for (const BackupFileRecord &file : backup.files)
+            deployedHashes[file.path] = file.after;
+    }
+    const auto canConfirm = [&node](const NodeState &other) {
+        return other.node != node.node && other.history.isDeployed();
+    };
+    const bool hasWitness = std::ranges::any_of(state.nodes, canConfirm);
+    QStringList paths = deployedHashes.keys();
+    paths.removeIf([&](const QString &path) {
+        const auto confirms = [&](const NodeState &other) {
+            return canConfirm(other) && other.fileHashes.value(path) == deployedHashes[path];
+        };
+        const bool isShared = hasWitness && (path.endsWith(".jar"_L1) || path.endsWith(".jks"_L1));
+        return !node.fileHashes.contains(path) ||
+               (node.fileHashes[path] == deployedHashes[path] && (!isShared || std::ranges::any_of(state.nodes, confirms)));
+    });
+    return paths;
+}
+
 } // namespace
 
 bool PendingChanges::hasEffect(EditEffect effect) const
@@ -70,12 +95,14 @@ void addRequestedPasswords(DeploymentInput &input, const PasswordRequest &reques
     input.newPasswordNames += request.optionalNames;
 }
 
-void markOtherClusters(QList<Baseline> &baselines, const ClusterState &state)
+void markBaselines(QList<Baseline> &baselines, const ClusterState &state)
 {
     for (Baseline &baseline : baselines) {
         const NodeState *node = state.find(baseline.node.id);
         baseline.belongsToOtherCluster =
             node != nullptr && !node->history.backups.isEmpty() && !node->history.isDeployed();
+        if (node != nullptr)
+            baseline.unconfirmedPaths = findUnconfirmedPaths(*node, state);
     }
 }
 

@@ -67,8 +67,8 @@ PasswordRequest passwordRequestFor(const DeploymentInput &input, const Compariso
 void addRequestedPasswords(DeploymentInput &input, const PasswordRequest &request,
                            const Secrets &answer);
 
-/// Sets Baseline::belongsToOtherCluster for the nodes whose history in `state` says so.
-void markOtherClusters(QList<Baseline> &baselines, const ClusterState &state);
+/// Sets Baseline::belongsToOtherCluster and Baseline::unconfirmedPaths from the records in `state`.
+void markBaselines(QList<Baseline> &baselines, const ClusterState &state);
 
 /// Compares the node of each of `baselines` with the plan. `state` must have these nodes, and
 /// `known` is described at ChangeCalculator. The result is a preview, in which a node can have

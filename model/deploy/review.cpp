@@ -361,6 +361,15 @@ void addComparison(Review &review, const DeploymentInput &input, const ClusterSt
         const NodeState &nodeState = *state.find(planned.id);
         NodeReview &node = review.filesByNode[planned.id] = reviewOfNode(*pending, nodeState);
         addNotesAndRisks(review, pending->changes, nodeState, *input.profile);
+        if (const ChangeSet &changes = pending->changes; !changes.unrecordedPaths.isEmpty()) {
+            node.notes.append(
+                Text::tr("It also gets these files of %1, which no deployment is known to have "
+                         "written in this form: %2")
+                    .arg(changes.peerId, oneLine(changes.unrecordedPaths.join(u", "_s))));
+            // The user has chosen a named peer, and controls the folders on this computer.
+            review.restsOnOneNode |= planned.templateNodeId.isEmpty() &&
+                                     changes.peerId != planned.id && !review.isFilesOnly;
+        }
         if (!node.isNew || history.isEmpty())
             addEffects(review, pending->changes.effects);
         // A folder stores the plan only together with a change, so its plan can be an older one.
@@ -394,6 +403,11 @@ Review reviewOfRun(const DeploymentRun &run)
     if (!run.isUndo() && !run.isControllingServers()) {
         addComparison(review, run.input, run.state, run.comparison);
         addMissedDeployments(review, run);
+        const auto copiesPeer = [](const NodeReview &node) { return !node.peerId.isEmpty(); };
+        if (run.input.isPreview && !run.isFilesOnly() &&
+            std::ranges::any_of(review.filesByNode, copiesPeer))
+            review.notes.append(Text::tr("Only the deployment reads all files that a new node "
+                                         "copies, so its review can name further ones."));
         if (review.lastDeployment && !review.isFilesOnly && !run.schedule.batches.isEmpty() &&
             std::ranges::none_of(run.state.nodes, &NodeState::isRunning))
             review.notes.append(Text::tr("No server is running. The deployment starts them."));
