@@ -1,6 +1,7 @@
 #pragma once
 
 #include "import/importhomes.h"
+#include "node/nodehistory.h"
 #include "pack/applications.h"
 #include "pack/home.h"
 #include "pack/packinspection.h"
@@ -31,6 +32,7 @@ struct ImportedInstallation : Home {
     std::optional<Roles> declaredRoles = {};
     /// The plan that the node's last deployment has stored, if that plan contains the node.
     std::optional<ClusterPlan> storedPlan = {};
+    NodeHistory history = {};
     qsizetype storedNodeIndex = 0; ///< The index of the node in `storedPlan`.
     /// The roles for which the node's files are checked. They are based on `declaredRoles` if that
     /// is set.
@@ -169,10 +171,12 @@ QString toNodeId(const QString &name);
 void readStoredPlans(QList<ImportedInstallation> &homes);
 /// Gives the nodes the IDs and the order of their stored plans, if each has a different ID there.
 void applyStoredNodeIds(QList<ImportedInstallation> &homes);
-/// Replaces the plan that was read from the files by the stored one, if all nodes have stored the
-/// same plan and their files match it. Otherwise, only the name of the cluster is taken. A stored
-/// jump host is only offered, because it decides where this computer connects to.
-/// Returns true if the plan was adopted, in which case a deployment of it changes no file.
+/// Replaces the plan that was read from the files by the newest stored one, unless another node or
+/// the files contradict it. Only the name of the cluster is taken then. The nodes that were not
+/// read, or have missed a deployment, are reported.
+///
+/// A stored jump host is only offered, because it decides where this computer connects to. So is an
+/// SSH user that only one node names. Returns true if the plan was adopted.
 bool adoptStoredPlan(ImportState &state);
 
 } // namespace das

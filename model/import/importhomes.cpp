@@ -259,11 +259,17 @@ Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
         importClusterMembers(state);
         checkNodeConfigurations(state);
         compareDeployedArtifacts(state);
+        const bool hasStoredPlan = adoptStoredPlan(state);
         addValidationIssues(state, folderInspections);
         reportPlannedChanges(state);
         reportDifferingSettings(state);
         dropClusterIssuesIfStandalone(state);
-        if (!adoptStoredPlan(state)) {
+        if (hasStoredPlan) {
+            // The stored plan has the values that were masked in the files.
+            state.issues.removeIf([](const Issue &issue) {
+                return !secretPlaceholdersIn(issue.message.toUtf8()).isEmpty();
+            });
+        } else {
             for (const ImportedInstallation &home : std::as_const(state.homes))
                 state.plan.nodes[home.nodeIndex].importedSettings =
                     optionalSettingsOfNode(state.plan, home.nodeIndex);

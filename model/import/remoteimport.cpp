@@ -101,7 +101,7 @@ Issue unreachableMemberIssue(const QString &host, const QString &reason)
     return {.id = u"import.member.unreachable"_s,
             .severity = Severity::Warning,
             .where = u"nodes"_s,
-            .message = Text::tr("The member %1 was not imported").arg(host),
+            .message = Text::tr("The files of the member %1 were not read").arg(host),
             .detail = reason,
             .fix = {Text::tr("Import again, and enter its address too")}};
 }
@@ -199,6 +199,9 @@ Result<ImportedCluster> RemoteImport::import(const QString &folder, const QStrin
         opened ? importHomes(*opened) : tl::unexpected(opened.error().error);
     if (cluster) {
         enterSignIn(cluster->plan.ssh, m_user, m_snapshots);
+        // The user has just signed in, which is better evidence than a stored plan.
+        cluster->issues.removeIf(
+            [](const Issue &issue) { return issue.id == "import.ssh-user"_L1; });
         cluster->issues = m_issues + cluster->issues;
         std::ranges::stable_sort(cluster->issues, std::ranges::greater{}, &Issue::severity);
     }

@@ -1,6 +1,7 @@
 #include "import/importedhome.h"
 
 #include "change/computechanges.h"
+#include "node/nodeagreement.h"
 #include "node/nodefiles.h"
 #include "pack/snapshot.h"
 #include "plan/sshvalues.h"
@@ -14,27 +15,57 @@ namespace das {
 
 namespace {
 
-/// Returns true if every node has stored the same plan, and that plan has exactly these nodes.
-bool doAllNodesShareOnePlan(const ImportState &state)
+using Homes = QList<const ImportedInstallation *>;
+
+bool haveSamePlan(const ImportedInstallation &one, const ImportedInstallation &other)
 {
-    const std::optional<ClusterPlan> &first = state.homes.first().storedPlan;
-    return first && first->nodes.size() == state.homes.size() &&
-           state.plan.nodes.size() == state.homes.size() &&
-           std::ranges::all_of(state.homes, [&first](const ImportedInstallation &home) {
-               return home.storedPlan && home.storedNodeIndex == home.nodeIndex &&
-                      (first == home.storedPlan ||
-                       changedSettings(*first, *home.storedPlan).isEmpty());
+    return one.storedPlan && other.storedPlan &&
+           (one.storedPlan == other.storedPlan ||
+            changedSettings(*one.storedPlan, *other.storedPlan).isEmpty());
+}
+
+/// Compares the records of the imported nodes, and warns of each that has missed a deployment.
+NodeAgreement compareImportedNodes(ImportState &state, const ClusterPlan &plan)
+{
+    QMap<QString, NodeHistory> histories;
+    for (const ImportedInstallation &home : std::as_const(state.homes))
+        histories.insert(home.id, home.history);
+    NodeAgreement agreement = compareNodeHistories(plan, histories);
+    for (const ImportedInstallation &home : std::as_const(state.homes)) {
+        if (agreement.missedDeployments.contains(home.id))
+            state.addIssue(
+                home, {home.path},
+                {u"import.missed-deployment"_s,
+                 Text::tr("%1: %2").arg(home.id, agreement.missedDeployments[home.id].text()),
+                 Text::tr("Its settings and its passwords may be out of date."),
+                 Text::tr("Check the imported values, then deploy the plan"), Severity::Warning});
+    }
+    return agreement;
+}
+
+/// Returns true if all `witnesses` have stored the same plan, and no imported node contradicts it.
+/// An older plan is no contradiction if several nodes have the newer one.
+bool isPlanConfirmed(const ImportState &state, const Homes &witnesses)
+{
+    const ImportedInstallation &first = *witnesses.first();
+    return state.plan.nodes.size() == state.homes.size() &&
+           std::ranges::all_of(state.homes, [&](const ImportedInstallation &home) {
+               const NodePlan *node = first.storedPlan->node(home.id);
+               const bool isOutvoted = witnesses.size() > 1 && !witnesses.contains(&home);
+               return node != nullptr && node->endpoint() == home.endpoint &&
+                      (isOutvoted || haveSamePlan(first, home));
            });
 }
 
-/// Returns true if `plan` has no error, and the files of no node are known to differ from it.
-bool doFilesMatch(const ImportState &state, const ClusterPlan &plan)
+/// Returns true if `plan` has no error, and the files of no witness are known to differ from it.
+bool doFilesMatch(const ImportState &state, const Homes &witnesses, const ClusterPlan &plan)
 {
     const QList<Issue> issues = validate(plan, &state.profile);
-    return std::ranges::count(issues, Severity::Error, &Issue::severity) == 0 &&
-           std::ranges::all_of(state.homes, [&](const ImportedInstallation &home) {
+    return plan.product == state.plan.product &&
+           std::ranges::count(issues, Severity::Error, &Issue::severity) == 0 &&
+           std::ranges::all_of(witnesses, [&](const ImportedInstallation *home) {
                const Result<ChangeSet> changes =
-                   computeChanges(state.profile, plan, plan.nodes[home.nodeIndex], {}, *home.pack);
+                   computeChanges(state.profile, plan, *plan.node(home->id), {}, *home->pack);
                return changes && std::ranges::all_of(changes->files, changesOnlyMaskedText);
            });
 }
@@ -50,6 +81,91 @@ Issue jumpHostIssue(const QString &jumpHost)
                     [jumpHost](ClusterPlan &plan) { plan.ssh.jumpHost = jumpHost; }}};
 }
 
+/// Removes from `ssh` what the `witnesses` cannot be trusted with, and reports it.
+void removeUntrustedSignIn(ImportState &state, const Homes &witnesses, SshPlan &ssh)
+{
+    const auto doAllName = [&](auto SshPlan::*setting) {
+        return std::ranges::all_of(witnesses, [&](const ImportedInstallation *home) {
+            return home->storedPlan && home->storedPlan->ssh.*setting == ssh.*setting;
+        });
+    };
+    const bool isValid = findInvalidSshValues(ssh, {}).isEmpty();
+    if (!ssh.jumpHost.isEmpty() && isValid)
+        state.issues.append(jumpHostIssue(ssh.jumpHost));
+    ssh.jumpHost.clear();
+    const bool needsSsh = witnesses.first()->snapshot != nullptr; // Folders are on this computer.
+    const bool isUserConfirmed = witnesses.size() > 1 && doAllName(&SshPlan::user);
+    if (needsSsh && !isUserConfirmed && !ssh.user.isEmpty() && isValid)
+        state.issues.append(
+            {.id = u"import.ssh-user"_s,
+             .severity = Severity::Hint,
+             .where = u"ssh/user"_s,
+             .message = Text::tr("According to %1, the cluster was deployed as the SSH user %2")
+                            .arg(witnesses.first()->id, ssh.user),
+             .detail = Text::tr("It is not in the plan, because no other node confirms it."),
+             .fix = {Text::tr("If that is your user, enter it as ssh/user"),
+                     [user = ssh.user](ClusterPlan &plan) { plan.ssh.user = user; }}});
+    if (!needsSsh || !isUserConfirmed)
+        ssh.user.clear();
+    if (!needsSsh || !doAllName(&SshPlan::owner))
+        ssh.owner.clear();
+    if (!needsSsh || !doAllName(&SshPlan::port))
+        ssh.port = 0;
+}
+
+/// Makes `plan` the imported plan. It can have more nodes than were read, and another order.
+void replacePlan(ImportState &state, const ClusterPlan &plan)
+{
+    QHash<QString, QString> newNodeKeys;
+    for (ImportedInstallation &home : state.homes) {
+        const QString oldKey = home.nodePlanKey();
+        home.nodeIndex = std::ranges::find(plan.nodes, home.id, &NodePlan::id) - plan.nodes.begin();
+        newNodeKeys[oldKey] = home.nodePlanKey();
+    }
+    const auto renumbered = [&newNodeKeys](const QString &key) -> QString {
+        const QString node = key.section(u'/', 0, 1);
+        return newNodeKeys.value(node, node) + key.sliced(node.size());
+    };
+    // The files match the plan, so each member that they list is one of its nodes.
+    state.issues.removeIf(
+        [](const Issue &issue) { return issue.id == "import.member.unknown"_L1; });
+    for (Issue &issue : state.issues)
+        issue.where = renumbered(issue.where);
+    const QMap<QString, FileLocation> locations = std::exchange(state.fileLocationByPlanKey, {});
+    for (const auto &[key, location] : locations.asKeyValueRange())
+        state.fileLocationByPlanKey.insert(renumbered(key), location);
+    state.plan = plan;
+}
+
+void reportUnconfirmedPlan(ImportState &state, const Homes &witnesses)
+{
+    QStringList names;
+    for (const NodePlan &node : std::as_const(state.plan.nodes)) {
+        if (std::ranges::count(witnesses, node.id, &ImportedInstallation::id) == 0)
+            names.append(KnownNode{node.id, node.ip, node.home}.displayName());
+    }
+    if (!names.isEmpty())
+        state.issues.append(
+            {.id = u"import.unconfirmed"_s,
+             .severity = Severity::Warning,
+             .where = u"nodes"_s,
+             .message =
+                 Text::tr("These nodes could not confirm the plan: %1").arg(names.join(u", "_s)),
+             .detail = Text::tr("The plan is the newest one that the other nodes have stored."),
+             .fix = {
+                 Text::tr("Check their addresses, and run `das-setup diff` when they respond")}});
+}
+
+Issue contradictedPlanIssue(const QString &message)
+{
+    return {.id = u"import.stored-plan"_s,
+            .severity = Severity::Hint,
+            .where = u"nodes"_s,
+            .message = message,
+            .detail = Text::tr("The imported plan has the values of the files."),
+            .fix = {Text::tr("Review the differences with `das-setup diff`")}};
+}
+
 } // namespace
 
 void readStoredPlans(QList<ImportedInstallation> &homes)
@@ -57,11 +173,10 @@ void readStoredPlans(QList<ImportedInstallation> &homes)
     // The nodes of a cluster usually store the same plan, which is parsed only once.
     QHash<QByteArray, std::optional<ClusterPlan>> planByJson;
     for (ImportedInstallation &home : homes) {
-        const QList<Backup> backups = readBackups(*home.pack).value_or(QList<Backup>());
-        for (const Backup &backup : backups) {
-            if (!backup.isRestored() && !backup.isInterrupted)
-                home.declaredRoles = backup.roles;
-        }
+        home.history = readHistoryOfFiles(*home.pack, {});
+        const QList<Backup> &backups = home.history.backups;
+        if (!backups.isEmpty())
+            home.declaredRoles = backups.last().roles;
         const QByteArray json = lastStoredPlan(backups);
         if (!planByJson.contains(json))
             planByJson.insert(json, readStoredPlan(json));
@@ -92,49 +207,49 @@ void applyStoredNodeIds(QList<ImportedInstallation> &homes)
 
 bool adoptStoredPlan(ImportState &state)
 {
-    const ImportedInstallation &firstHome = state.homes.first();
-    if (!firstHome.storedPlan)
+    const auto hasPlan = [](const ImportedInstallation &home) {
+        return home.storedPlan.has_value();
+    };
+    const auto anyHome = std::ranges::find_if(std::as_const(state.homes), hasPlan);
+    if (anyHome == state.homes.cend())
         return false;
-    ClusterPlan plan = *firstHome.storedPlan;
-    state.plan.name = plan.name;
-    if (!plan.ssh.jumpHost.isEmpty() && findInvalidSshValues(plan.ssh, {}).isEmpty())
-        state.issues.append(jumpHostIssue(plan.ssh.jumpHost));
-    plan.ssh.jumpHost.clear();
-    if (firstHome.snapshot == nullptr) { // The folders are on this computer, and need no SSH.
-        plan.ssh.user.clear();
-        plan.ssh.owner.clear();
-        plan.ssh.port = 0;
+    const NodeAgreement agreement = compareImportedNodes(state, *anyHome->storedPlan);
+    Homes witnesses;
+    for (const ImportedInstallation &home : std::as_const(state.homes)) {
+        if (hasPlan(home) && agreement.referenceNodes.contains(home.id))
+            witnesses.append(&home);
     }
-    if (!doAllNodesShareOnePlan(state))
+    ClusterPlan plan = *(witnesses.isEmpty() ? *anyHome : *witnesses.first()).storedPlan;
+    state.plan.name = plan.name;
+    if (!witnesses.isEmpty())
+        removeUntrustedSignIn(state, witnesses, plan.ssh);
+    if (witnesses.isEmpty() || !agreement.foreignNodes.isEmpty() ||
+        !isPlanConfirmed(state, witnesses)) {
+        state.issues.append(
+            contradictedPlanIssue(Text::tr("The nodes have not all stored the same plan")));
         return false;
-    for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
-        plan.nodes[i].home = state.plan.nodes[i].home;
-        plan.nodes[i].snapshot = state.plan.nodes[i].snapshot;
     }
     // A plan without purging matches any files, but it must not hide that the nodes delete events.
     const bool hidesPurging =
         plan.eventStore.eventRetentionDays == 0 && state.plan.eventStore.eventRetentionDays > 0;
-    if (hidesPurging) {
+    if (hidesPurging)
         plan.eventStore.eventRetentionDays = state.plan.eventStore.eventRetentionDays;
-        for (qsizetype i = 0; i < plan.nodes.size(); ++i)
+    for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
+        if (const NodePlan *imported = state.plan.node(plan.nodes[i].id)) {
+            plan.nodes[i].home = imported->home;
+            plan.nodes[i].snapshot = imported->snapshot;
+        }
+        if (hidesPurging)
             plan.nodes[i].importedSettings = optionalSettingsOfNode(plan, i);
     }
-    if (plan.product == state.plan.product && doFilesMatch(state, plan)) {
-        state.plan = plan;
-        // The stored plan has the values that were masked in the files.
-        state.issues.removeIf([](const Issue &issue) {
-            return !secretPlaceholdersIn(issue.message.toUtf8()).isEmpty();
-        });
-        return true;
+    if (!doFilesMatch(state, witnesses, plan)) {
+        state.issues.append(contradictedPlanIssue(
+            Text::tr("The files of the nodes do not match the plan that they have stored")));
+        return false;
     }
-    state.issues.append(
-        {.id = u"import.stored-plan"_s,
-         .severity = Severity::Hint,
-         .where = u"nodes"_s,
-         .message = Text::tr("The files of the nodes do not match the plan that they have stored"),
-         .detail = Text::tr("The imported plan has the values of the files."),
-         .fix = {Text::tr("Review the differences with `das-setup diff`")}});
-    return false;
+    replacePlan(state, plan);
+    reportUnconfirmedPlan(state, witnesses);
+    return true;
 }
 
 } // namespace das

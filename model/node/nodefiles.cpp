@@ -34,6 +34,18 @@ Result<Backup> readBackup(const PackSource &files, const QString &name)
     return backup;
 }
 
+NodeHistory historyWith(const QList<Backup> &backups, const PackSource &files,
+                        const NodeIdentity &identity)
+{
+    const QByteArray lines = bytesOrEmpty(files, kBackupFolderName + u"/history"_s);
+    NodeHistory history = parseHistoryFile(QString::fromUtf8(lines).split(u'\n'), identity);
+    for (const Backup &backup : backups) {
+        if (!backup.isRestored() && !backup.isInterrupted)
+            addBackup(backup, identity, history);
+    }
+    return history;
+}
+
 } // namespace
 
 Result<QList<Backup>> readBackups(const PackSource &files)
@@ -58,6 +70,11 @@ Result<QList<Backup>> readBackups(const PackSource &files)
         backups.append(*backup);
     }
     return backups;
+}
+
+NodeHistory readHistoryOfFiles(const PackSource &files, const NodeIdentity &identity)
+{
+    return historyWith(readBackups(files).value_or(QList<Backup>()), files, identity);
 }
 
 QByteArray lastStoredPlan(const QList<Backup> &backups)
@@ -89,11 +106,7 @@ Result<NodeFiles> NodeFiles::read(std::shared_ptr<const PackSource> files)
 
 NodeHistory NodeFiles::history(const NodeIdentity &identity) const
 {
-    const QByteArray lines = bytesOrEmpty(*m_files, kBackupFolderName + u"/history"_s);
-    NodeHistory history = parseHistoryFile(QString::fromUtf8(lines).split(u'\n'), identity);
-    for (const Backup &backup : m_backups)
-        addBackup(backup, identity, history);
-    return history;
+    return historyWith(m_backups, *m_files, identity);
 }
 
 OverlayPack NodeFiles::before(qsizetype backupIndex) const

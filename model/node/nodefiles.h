@@ -17,6 +17,10 @@ inline const QString kBackupFolderName = u"das-setup-backup"_s;
 /// neither restored nor interrupted ones. Fails if a backup is damaged or cannot be read.
 Result<QList<Backup>> readBackups(const PackSource &files);
 
+/// Returns the history of the node `identity`, with the backups that are in effect. It has none if
+/// they cannot be read. The history of a snapshot lists no nodes.
+NodeHistory readHistoryOfFiles(const PackSource &files, const NodeIdentity &identity);
+
 /// Returns the JSON of the plan that is in effect according to `backups`, or an empty array.
 QByteArray lastStoredPlan(const QList<Backup> &backups);
 
@@ -39,7 +43,7 @@ public:
     /// Returns the backups of the deployments that are in effect, oldest first.
     const QList<Backup> &backups() const { return m_backups; }
 
-    /// Returns the history of the node `identity`. That of a snapshot lists no nodes.
+    /// Returns the result of readHistoryOfFiles() without reading the backups again.
     NodeHistory history(const NodeIdentity &identity) const;
 
     /// Returns the files as they were before the deployment with this index in backups(). The

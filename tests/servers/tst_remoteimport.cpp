@@ -204,8 +204,8 @@ private slots:
         m_cluster.servers.pop_back();
         const test::CliRun run = runImport({firstNodeAddress(), u"--new-keys"_s, u"--yes"_s});
         QVERIFY(m_cluster.servers.emplace_back().start(m_cluster.path(u"key.pub"_s)));
-        QVERIFY2(run.err.contains("The member " + m_cluster.plan.nodes.last().ip.toUtf8() +
-                                  " was not imported"),
+        QVERIFY2(run.err.contains("The files of the member " +
+                                  m_cluster.plan.nodes.last().ip.toUtf8() + " were not read"),
                  run.err.constData());
         QCOMPARE(importedNodeIds(), (QStringList{u"receiver1"_s, u"receiver2"_s}));
     }
