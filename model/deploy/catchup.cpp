@@ -92,7 +92,7 @@ QString describeMissedKey(const DeploymentRun &run, const QString &node)
     };
     if (getsKeystore(node) || std::ranges::none_of(run.agreement.referenceNodes, keepsOtherKey))
         return {};
-    return (run.agreement.missedDeployments[node].isUndo
+    return (run.agreement.missedDeployments.value(node).isUndo
                 ? Text::tr("%1 has missed the undo of a change of the key or the certificate. Run "
                            "the undo again first")
                 : Text::tr(

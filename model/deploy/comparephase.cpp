@@ -150,14 +150,13 @@ Result<> addMissedPasswords(DeploymentRun &run)
 /// if a node cannot take its changes.
 Result<> finishComparison(DeploymentRun &run)
 {
+    markMissedDeployments(run.comparison, run.agreement);
     for (const QString &node : run.canContinue() ? run.nodeIds() : QStringList()) {
         PendingChanges &pending = run.comparison.pending[node];
-        pending.catchesUp =
-            run.agreement.missedDeployments.contains(node) && !pending.changes.isNew;
         pending.cloneOrigin =
             findCloneOrigin(*run.input.plan.node(node), run.input.plan, run.state);
         QString &reason = pending.changes.refusalReason;
-        if (reason.isEmpty() && pending.catchesUp)
+        if (reason.isEmpty() && pending.missed)
             reason = describeMissedKey(run, node);
         if (!reason.isEmpty() && !run.input.isPreview)
             return fail(reason);
@@ -299,7 +298,7 @@ Result<> scheduleChanges(DeploymentRun &run)
 {
     for (const auto &[node, pending] : run.comparison.pending.asKeyValueRange())
         pending.changesStoredPlan =
-            pending.catchesUp || pending.cloneOrigin || !hasStoredPlan(run, node);
+            pending.missed || pending.cloneOrigin || !hasStoredPlan(run, node);
     return (run.input.isPreview ? Result<>() : decideOnDatabases(run))
         .and_then([&run] {
             return schedule(run.input.plan, run.state,

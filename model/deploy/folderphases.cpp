@@ -63,7 +63,7 @@ QString describeFolderChanges(const PendingChanges &pending, const NodeState &st
         phrases.append(Text::tr("gets another start command"));
     if (pending.cloneOrigin)
         phrases.append(Text::tr("gets its own ID"));
-    if (phrases.isEmpty() && pending.catchesUp)
+    if (phrases.isEmpty() && pending.missed)
         phrases.append(Text::tr("needs no change, and records that it is up to date"));
     return phrases.join(u"; "_s);
 }
@@ -137,7 +137,7 @@ Result<> scheduleFolderChanges(DeploymentRun &run)
     for (const QString &node : run.nodeIds()) {
         const NodeState &state = *run.state.find(node);
         PendingChanges &pending = run.comparison.pending[node];
-        pending.changesStoredPlan = pending.catchesUp || pending.cloneOrigin;
+        pending.changesStoredPlan = pending.missed || pending.cloneOrigin;
         if (state.needsProductUnpacked && !QFileInfo(run.input.source).isFile())
             run.fail(node,
                      {Text::tr("%1 does not contain the product").arg(folderOfNode(run, node)),

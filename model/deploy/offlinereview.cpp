@@ -38,7 +38,8 @@ Result<OfflineReview> reviewOffline(const DeploymentInput &input, QList<Baseline
     markBaselines(known, state);
     markBaselines(baselines, state);
     return compareWithPlan(input, baselines, known, state, progress)
-        .map([&](const Comparison &comparison) {
+        .map([&](Comparison comparison) {
+            markMissedDeployments(comparison, agreement);
             addComparison(result.review, input, state, comparison);
             result.missingPasswords = passwordRequestFor(input, comparison);
             return result;

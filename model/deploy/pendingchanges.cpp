@@ -60,7 +60,8 @@ QStringList findUnconfirmedPaths(const NodeState &node, const ClusterState &stat
         };
         const bool isShared = hasWitness && (path.endsWith(".jar"_L1) || path.endsWith(".jks"_L1));
         return !node.fileHashes.contains(path) ||
-               (node.fileHashes[path] == deployedHashes[path] && (!isShared || std::ranges::any_of(state.nodes, confirms)));
+               (node.fileHashes[path] == deployedHashes[path] &&
+                (!isShared || std::ranges::any_of(state.nodes, confirms)));
     });
     return paths;
 }
@@ -103,6 +104,16 @@ void markBaselines(QList<Baseline> &baselines, const ClusterState &state)
             node != nullptr && !node->history.backups.isEmpty() && !node->history.isDeployed();
         if (node != nullptr)
             baseline.unconfirmedPaths = findUnconfirmedPaths(*node, state);
+    }
+}
+
+void markMissedDeployments(Comparison &comparison, const NodeAgreement &agreement)
+{
+    for (const auto &[node, pending] : comparison.pending.asKeyValueRange()) {
+        // A saved snapshot does not show what its node has now.
+        if (agreement.missedDeployments.contains(node) && !pending.changes.isNew &&
+            pending.baseline != BaselineKind::Snapshot)
+            pending.missed = agreement.missedDeployments[node];
     }
 }
 

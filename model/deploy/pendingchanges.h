@@ -29,8 +29,8 @@ struct PendingChanges {
     bool changesStoredPlan = false;
     std::optional<FolderMove> move = {}; ///< Set if the node moves to another installation folder.
     BaselineKind baseline = BaselineKind::Pack;
-    /// True if the node has missed a deployment. It then records this one even without a change.
-    bool catchesUp = false;
+    /// Set if the node has missed a deployment. It then records this one even without a change.
+    std::optional<MissedDeployment> missed = {};
     std::optional<CloneOrigin> cloneOrigin = {}; ///< Set if the node gets IDs of its own.
 
     bool hasEffect(EditEffect effect) const;
@@ -69,6 +69,9 @@ void addRequestedPasswords(DeploymentInput &input, const PasswordRequest &reques
 
 /// Sets Baseline::belongsToOtherCluster and Baseline::unconfirmedPaths from the records in `state`.
 void markBaselines(QList<Baseline> &baselines, const ClusterState &state);
+
+/// Sets PendingChanges::missed for the configured nodes that `agreement` names.
+void markMissedDeployments(Comparison &comparison, const NodeAgreement &agreement);
 
 /// Compares the node of each of `baselines` with the plan. `state` must have these nodes, and
 /// `known` is described at ChangeCalculator. The result is a preview, in which a node can have

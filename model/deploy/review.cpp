@@ -231,6 +231,9 @@ NodeReview reviewOfNode(const PendingChanges &pending, const NodeState &state)
                     .notes = changes.notes,
                     .refusalReason = changes.refusalReason};
     node.editedPaths.removeDuplicates();
+    node.isOutOfStep = pending.missed || pending.cloneOrigin;
+    if (pending.missed)
+        node.notes.append(pending.missed->text());
     if (pending.changesIndexId())
         node.notes.append(Text::tr("It has the index node ID of %1, and gets its own")
                               .arg(pending.cloneOrigin->node));
@@ -327,18 +330,15 @@ void addRestoredNode(Review &review, const DeploymentRun &run, const NodeStep &s
         addSettings(review, *current, *previous);
 }
 
-/// Says which nodes have missed a deployment, and which passwords they get because of that.
-void addMissedDeployments(Review &review, const DeploymentRun &run)
+/// Names the passwords that nodes get because they have missed a deployment.
+void addMissedPasswords(Review &review, const DeploymentRun &run)
 {
     for (const Baseline &baseline : run.baselines) {
-        const QString &node = baseline.node.id;
-        if (!run.comparison.pending.value(node).catchesUp)
+        if (baseline.missedPasswords.isEmpty())
             continue;
-        QStringList &notes = review.filesByNode[node].notes;
-        notes.append(run.agreement.missedDeployments[node].text());
-        if (!baseline.missedPasswords.isEmpty())
-            notes.append(Text::tr("It gets these passwords, which the other nodes have: %1")
-                             .arg(baseline.missedPasswords.keys().join(u", "_s)));
+        review.filesByNode[baseline.node.id].notes.append(
+            Text::tr("It gets these passwords, which the other nodes have: %1")
+                .arg(baseline.missedPasswords.keys().join(u", "_s)));
         review.restsOnOneNode |= restsOnOneHost(run, baseline.missedPasswords);
     }
 }
@@ -402,7 +402,7 @@ Review reviewOfRun(const DeploymentRun &run)
                   .eventLossWarning = eventLossWarning(run)};
     if (!run.isUndo() && !run.isControllingServers()) {
         addComparison(review, run.input, run.state, run.comparison);
-        addMissedDeployments(review, run);
+        addMissedPasswords(review, run);
         const auto copiesPeer = [](const NodeReview &node) { return !node.peerId.isEmpty(); };
         if (run.input.isPreview && !run.isFilesOnly() &&
             std::ranges::any_of(review.filesByNode, copiesPeer))

@@ -38,6 +38,9 @@ struct NodeReview {
     QStringList notes = {};                     ///< Translated remarks on the node.
     QString refusalReason = {}; ///< The reason why the node cannot take its changes, if any.
     bool hasStoredPlan = false;
+    /// True if the node needs a deployment even if no file differs: it has missed one, or has the
+    /// IDs of another node.
+    bool isOutOfStep = false;
     QList<EditEffect> effects = {}; ///< The effect of each of `files` on a running server.
 
     bool changesStartCommand() const { return startCommand && startCommand->isCertain(); }
@@ -79,7 +82,8 @@ struct Review {
     QStringList unmanagedServers = {};
     QList<Risk> risks = {}; ///< The dangers that each need their own confirmation.
 
-    /// Returns true if a setting, a file, a start command, a folder or the set of nodes changes.
+    /// Returns true if a setting, a file, a start command, a folder or the set of nodes changes,
+    /// or if a node is out of step.
     bool hasChanges() const;
     int changedFileCount() const;
     int movingNodeCount() const;

@@ -158,11 +158,11 @@ QString questionOfDeployment(const Review &review)
 
 bool Review::hasChanges() const
 {
-    const auto startsOtherwise = [](const NodeReview &node) {
-        return node.move || node.changesStartCommand();
+    const auto changesOtherwise = [](const NodeReview &node) {
+        return node.move || node.changesStartCommand() || node.isOutOfStep;
     };
     return !settings.isEmpty() || changedFileCount() > 0 || removedNodeCount > 0 ||
-           std::ranges::any_of(filesByNode, startsOtherwise);
+           std::ranges::any_of(filesByNode, changesOtherwise);
 }
 
 int Review::changedFileCount() const
