@@ -219,12 +219,17 @@ check_reverse_lookup() { # ADDRESS NAMES
     warned "%1 has the name %2 on this host, but %3 in the plan: correct its reverse lookup in DNS or /etc/hosts" "$1" "${reverse_names% }" "$2"
 }
 
+# Succeeds if a deployment corrects NAME, because only the node's own block of the hosts file has it, as after a change of address.
+is_name_corrected() { # NAME
+    [ -n "$manages_hosts" ] && [ -n "$(address_in_lines "$1" <"$hosts_file")" ] && [ -z "$(print_hosts_file '' | address_in_lines "$1")" ]
+}
+
 check_names() {
     correct_count=0 unresolved_count=0 first_unresolved='' first_address=''
     while read -r expected names; do
         for name in $names; do
             found=$(resolve "$name")
-            if [ "$found" = "$expected" ] || { [ -z "$found" ] && [ -n "$manages_hosts" ]; }; then
+            if [ "$found" = "$expected" ] || { [ -z "$found" ] && [ -n "$manages_hosts" ]; } || is_name_corrected "$name"; then
                 correct_count=$((correct_count + 1))
             elif [ -z "$found" ]; then
                 unresolved_count=$((unresolved_count + 1)) first_unresolved=${first_unresolved:-$name}
