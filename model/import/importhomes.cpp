@@ -265,9 +265,11 @@ Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
         reportDifferingSettings(state);
         dropClusterIssuesIfStandalone(state);
         if (hasStoredPlan) {
-            // The stored plan has the values that were masked in the files.
+            // The stored plan has the values that were masked in the files, and a node of it that
+            // was not read is no new one.
             state.issues.removeIf([](const Issue &issue) {
-                return !secretPlaceholdersIn(issue.message.toUtf8()).isEmpty();
+                return issue.id == "node.like.missing"_L1 ||
+                       !secretPlaceholdersIn(issue.message.toUtf8()).isEmpty();
             });
         } else {
             for (const ImportedInstallation &home : std::as_const(state.homes))

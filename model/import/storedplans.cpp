@@ -4,6 +4,7 @@
 #include "node/nodeagreement.h"
 #include "node/nodefiles.h"
 #include "pack/snapshot.h"
+#include "plan/planvalues.h"
 #include "plan/sshvalues.h"
 #include "plan/storedplan.h"
 #include "rules/validate.h"
@@ -144,6 +145,19 @@ void reportUnconfirmedPlan(ImportState &state, const Homes &witnesses)
         if (std::ranges::count(witnesses, node.id, &ImportedInstallation::id) == 0)
             names.append(KnownNode{node.id, node.ip, node.home}.displayName());
     }
+    QString detail = Text::tr("The plan is the newest one that the other nodes have stored.");
+    QStringList values;
+    for (const PlanValue &value :
+         witnesses.size() == 1 ? allPlanValues(state.plan) : QList<PlanValue>()) {
+        if ((value.key.startsWith("hosts/"_L1) || value.key == "cluster/javaHome"_L1) &&
+            !value.value.toString().isEmpty())
+            values.append(value.key + u'=' + value.value.toString());
+    }
+    if (!values.isEmpty())
+        detail +=
+            u' ' +
+            Text::tr("No file confirms these values, which a deployment applies to every host: %1")
+                .arg(values.join(u", "_s));
     if (!names.isEmpty())
         state.issues.append(
             {.id = u"import.unconfirmed"_s,
@@ -151,7 +165,7 @@ void reportUnconfirmedPlan(ImportState &state, const Homes &witnesses)
              .where = u"nodes"_s,
              .message =
                  Text::tr("These nodes could not confirm the plan: %1").arg(names.join(u", "_s)),
-             .detail = Text::tr("The plan is the newest one that the other nodes have stored."),
+             .detail = detail,
              .fix = {
                  Text::tr("Check their addresses, and run `das-setup diff` when they respond")}});
 }
