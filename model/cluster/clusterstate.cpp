@@ -183,6 +183,31 @@ NodeAgreement findAgreement(const ClusterPlan &plan, const ClusterState &state, 
     return compareNodeHistories(plan, histories, place);
 }
 
+Result<> checkPlanIsConfirmed(const ClusterPlan &plan, const ClusterState &state)
+{
+    const auto isUnknown = [&state](const NodePlan &node) {
+        const auto listsHost = [&node](const NodeState &other) {
+            return std::ranges::count(other.history.nodes, node.ip, &KnownNode::address) > 0;
+        };
+        const NodeState *own = state.find(node.id);
+        return (own == nullptr || !own->isInstalled) &&
+               std::ranges::none_of(state.nodes, listsHost);
+    };
+    const auto unknown = std::ranges::find_if(plan.nodes, isUnknown);
+    for (const NodeState &node : unknown == plan.nodes.end() ? QList<NodeState>() : state.nodes) {
+        const ClusterPlan stored = node.history.storedPlan().value_or(ClusterPlan());
+        for (const NodePlan &deployed : stored.nodes) {
+            if (std::ranges::count(plan.nodes, deployed.ip, &NodePlan::ip) == 0)
+                return fail(Text::tr("Nothing was changed, because the nodes may belong to another "
+                                     "cluster: theirs has %1, but not %2. Use the plan that was "
+                                     "deployed, or import it from the nodes")
+                                .arg(oneLine(KnownNode{deployed.id, deployed.ip, {}}.displayName()),
+                                     unknown->id));
+        }
+    }
+    return {};
+}
+
 void separateOtherClusters(ClusterState &state, const NodeAgreement &agreement)
 {
     for (NodeState &node : state.nodes) {

@@ -158,6 +158,11 @@ QSet<QString> nodesInClusterWith(const QString &memberId, const ClusterPlan &pla
 NodeAgreement findAgreement(const ClusterPlan &plan, const ClusterState &state,
                             NodePlace place = NodePlace::Hosts);
 
+/// Fails if `plan` lacks a node of the deployed cluster, and has one that no node knows and that
+/// `state` does not show as installed. That one may be what is left of the cluster which the plan
+/// means, while the others have joined another one.
+Result<> checkPlanIsConfirmed(const ClusterPlan &plan, const ClusterState &state);
+
 /// Marks the backups in `state` that another cluster has made, and discards the rest of the history
 /// of the nodes that belong to another cluster now.
 void separateOtherClusters(ClusterState &state, const NodeAgreement &agreement);

@@ -63,11 +63,15 @@ Result<NodeKeystore> readKeystoreFromNodes(const DeploymentInput &input, const N
     const NodeAgreement agreement = findAgreement(input.plan, state);
     if (!agreement.rivalClusters.isEmpty())
         return fail(agreement.rivalsText() + u". "_s + NodeAgreement::rivalsRemedy());
-    state.nodes.removeIf([&agreement](const NodeState &node) {
+    // Several nodes never follow the word of a single one.
+    const bool isReferenceTrusted =
+        agreement.referenceNodes.size() > 1 || agreement.missedDeployments.size() == 1;
+    state.nodes.removeIf([&](const NodeState &node) {
         return agreement.foreignNodes.contains(node.node) ||
-               agreement.missedDeployments.contains(node.node);
+               (isReferenceTrusted && agreement.missedDeployments.contains(node.node));
     });
-    return findNodeWithKey(state.nodes)
+    return checkPlanIsConfirmed(input.plan, state)
+        .and_then([&state] { return findNodeWithKey(state.nodes); })
         .and_then([&nodeClient](const QString &node) -> Result<NodeKeystore> {
             const NodeOutput result = nodeClient.run({{node, {u"keystore"_s}}}).first();
             if (result.failure)

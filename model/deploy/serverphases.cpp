@@ -31,24 +31,6 @@ bool lacksClusterSettings(const DeploymentRun &run, const QString &node)
            std::ranges::any_of(run.state.nodes, isDeployed);
 }
 
-/// Fails if the plan lacks a node of the cluster, and has one that no node knows and that could not
-/// be asked. That one may be what is left of the cluster which the plan means.
-Result<> checkPlanIsConfirmed(const DeploymentRun &run)
-{
-    const QStringList missing = deployedNodesMissingFromPlan(run.input.plan, run.state);
-    for (const QString &id : missing.isEmpty() ? QStringList() : run.skippedNodes) {
-        const auto listsHost = [host = run.nodeClient.node(id).ip](const NodeState &node) {
-            return std::ranges::count(node.history.nodes, host, &KnownNode::address) > 0;
-        };
-        if (std::ranges::none_of(run.state.nodes, listsHost))
-            return fail(Text::tr("Nothing was changed, because the nodes may belong to another "
-                                 "cluster: theirs has %1, but not %2. Use the plan that was "
-                                 "deployed, or import it from the nodes")
-                            .arg(missing.join(u", "_s), id));
-    }
-    return {};
-}
-
 } // namespace
 
 Result<> inspectServers(DeploymentRun &run)
@@ -85,7 +67,7 @@ Result<> inspectServers(DeploymentRun &run)
             run.progressForNode(node).fail(
                 {Text::tr("It belongs to another cluster"), Text::tr("Remove it from the plan")});
     }
-    return checkPlanIsConfirmed(run);
+    return checkPlanIsConfirmed(run.input.plan, run.state);
 }
 
 Result<> scheduleServers(DeploymentRun &run)

@@ -243,7 +243,8 @@ QString NodeAgreement::rivalsText() const
 
 QString NodeAgreement::rivalsRemedy()
 {
-    return Text::tr("Remove the nodes of the other cluster from the plan");
+    return Text::tr("Remove the nodes of the other cluster from the plan. To set one up anew "
+                    "instead, stop its server and move its installation folder away");
 }
 
 NodeAgreement compareNodeHistories(const ClusterPlan &plan, const Histories &histories,
