@@ -126,9 +126,7 @@ FormerNodeIdentity examineFormerNode(const KnownNode &known, const ClusterPlan &
     }
     if (former == nullptr || former->failure)
         return {former == nullptr ? NotContacted : Unreachable};
-    const bool hasOtherId = !installationId.isEmpty() && !former->installationId.isEmpty() &&
-                            former->installationId != installationId;
-    return {!hasOtherId && former->history.wasDeployedAt(known.address, known.home) &&
+    return {former->history.wasDeployedAt(known.address, known.home) &&
                     isMemberOfCluster(*former, plan, state)
                 ? Member
                 : Stranger};

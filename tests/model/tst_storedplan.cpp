@@ -158,8 +158,8 @@ private slots:
         planned.history.nodes.last().installationId = former.installationId = u"two"_s;
         QCOMPARE(examineSecondNode(planned, former), Member);
         QCOMPARE(examineSecondNode(planned, dead), Unreachable);
-        former.installationId = u"three"_s;
-        QCOMPARE(examineSecondNode(planned, former), Stranger);
+        former.installationId = u"from a snapshot before the node was built anew"_s;
+        QCOMPARE(examineSecondNode(planned, former), Member);
 
         planned.installationId = former.installationId = u"two"_s;
         QCOMPARE(examineSecondNode(planned, former), PlannedNode);
