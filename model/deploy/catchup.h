@@ -2,22 +2,21 @@
 
 /// \file
 /// Brings a node up to date that has missed a deployment. The plan has its settings, but neither
-/// its passwords nor its key, so those are compared with the reference nodes of NodeAgreement.
+/// its passwords nor its key, so those are compared with the other nodes.
 
 #include "deploy/deploymentrun.h"
 
 namespace das {
 
-/// Returns the value of Baseline::missedPasswords for `node`, which `run` must have compared with
-/// the plan. A password that only masked files have is a dummy value.
+/// Compares the passwords of the cluster's nodes, including the former ones that `run` has reached.
+/// The run must have compared the nodes with the plan. Returns true if it has set
+/// Baseline::missedPasswords for a node, so that this comparison must be repeated.
 ///
-/// A value is empty if the user must enter it: the reference nodes disagree about it, or it rests
-/// on the word of one host against several nodes.
-Secrets findMissedPasswords(const DeploymentRun &run, const QString &node);
-
-/// Returns true if `passwords`, a result of findMissedPasswords(), has a value that only one host
-/// reports, and that this computer does not have either.
-bool restsOnOneHost(const DeploymentRun &run, const Secrets &passwords);
+/// A node gets a password if the records show that another node has a newer one. The user must
+/// enter it if those nodes disagree, or if it rests on the word of one host against several nodes.
+/// A difference that the records do not explain is only noted. Except in a preview, a node sends
+/// its files with their secrets if this computer lacks a password.
+bool findMissedPasswords(DeploymentRun &run);
 
 /// Returns the translated reason why `node` would keep another keystore than a reference node, or
 /// an empty string if it would not.

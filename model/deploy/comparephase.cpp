@@ -91,56 +91,10 @@ Result<> compareNodes(DeploymentRun &run, const QStringList &nodes, Comparison &
         .map([&comparison](const Comparison &result) { comparison = result; });
 }
 
-/// Replaces the dummy values in `passwords` with those of a reference node, which sends its files
-/// with their secrets for that.
-Result<> fetchMissedPasswords(DeploymentRun &run, Secrets &passwords)
-{
-    const auto isDummy = [](const QString &value) {
-        return value.startsWith(kPasswordPlaceholderPrefix);
-    };
-    for (const QString &node : std::as_const(run.agreement.referenceNodes)) {
-        if (std::ranges::none_of(passwords, isDummy))
-            break;
-        const Baseline &reference = baselineOf(run, node);
-        if (Result<> read = readFilesOfNodes(
-                run, reference.sentFilesWithSecrets ? QStringList() : QStringList(node), true);
-            !read || !run.canContinue())
-            return read;
-        const Result<NodeFiles> files = NodeFiles::read(reference.sentFilesWithSecrets);
-        const Secrets real =
-            files ? installedPasswords(run.input, reference.node, *files) : Secrets();
-        for (const auto &[name, value] : passwords.asKeyValueRange())
-            value = isDummy(value) ? real.value(name, value) : value;
-    }
-    std::ranges::replace_if(passwords, isDummy, QString());
-    return {};
-}
-
-/// Gives the nodes that have missed a deployment the passwords that they lack, and compares the
-/// nodes again if there are any.
+/// Gives the nodes the passwords that they have missed, and compares them again if there are any.
 Result<> addMissedPasswords(DeploymentRun &run)
 {
-    bool hasMissedPasswords = false;
-    for (const auto &[node, missed] :
-         std::as_const(run.agreement.missedDeployments).asKeyValueRange()) {
-        Secrets passwords = findMissedPasswords(run, node);
-        if (Result<> fetched = run.input.isPreview || run.isFilesOnly()
-                                   ? Result<>()
-                                   : fetchMissedPasswords(run, passwords);
-            !fetched)
-            return fetched;
-        const QStringList namesToEnter = passwords.keys(QString());
-        for (const QString &name : namesToEnter)
-            run.input.secrets.remove(name); // No reference node has the remembered value.
-        if (!namesToEnter.isEmpty())
-            run.progressForNode(node).warnings.append(
-                Text::tr("%1. The other nodes do not confirm these passwords, so they must be "
-                         "entered: %2")
-                    .arg(missed.text(), namesToEnter.join(u", "_s)));
-        hasMissedPasswords = hasMissedPasswords || !passwords.isEmpty();
-        baselineOf(run, node).missedPasswords = passwords;
-    }
-    if (!hasMissedPasswords || !run.canContinue())
+    if (!findMissedPasswords(run) || !run.canContinue())
         return {};
     run.showActivity({}, {});
     return compareNodes(run, run.nodeIds(), run.comparison);

@@ -1,7 +1,6 @@
 #include "deploy/review.h"
 
 #include "change/clusterkey.h"
-#include "deploy/catchup.h"
 #include "deploy/deploymentrun.h"
 #include "plan/databases.h"
 #include "profile/poolsettings.h"
@@ -339,8 +338,22 @@ void addMissedPasswords(Review &review, const DeploymentRun &run)
         review.filesByNode[baseline.node.id].notes.append(
             Text::tr("It gets these passwords, which the other nodes have: %1")
                 .arg(baseline.missedPasswords.keys().join(u", "_s)));
-        review.restsOnOneNode |= restsOnOneHost(run, baseline.missedPasswords);
     }
+}
+
+void addComparisonOfRun(Review &review, const DeploymentRun &run)
+{
+    addComparison(review, run.input, run.state, run.comparison);
+    addMissedPasswords(review, run);
+    review.restsOnOneNode |= run.restsOnOneNode;
+    const auto copiesPeer = [](const NodeReview &node) { return !node.peerId.isEmpty(); };
+    if (run.input.isPreview && !run.isFilesOnly() &&
+        std::ranges::any_of(review.filesByNode, copiesPeer))
+        review.notes.append(Text::tr("Only the deployment reads all files that a new node copies, "
+                                     "so its review can name further ones."));
+    if (review.lastDeployment && !review.isFilesOnly && !run.schedule.batches.isEmpty() &&
+        std::ranges::none_of(run.state.nodes, &NodeState::isRunning))
+        review.notes.append(Text::tr("No server is running. The deployment starts them."));
 }
 
 } // namespace
@@ -400,18 +413,8 @@ Review reviewOfRun(const DeploymentRun &run)
                   .stopsAllServers = run.schedule.stopsAllServers,
                   .startsReceiver = !startingReceivers(run).isEmpty(),
                   .eventLossWarning = eventLossWarning(run)};
-    if (!run.isUndo() && !run.isControllingServers()) {
-        addComparison(review, run.input, run.state, run.comparison);
-        addMissedPasswords(review, run);
-        const auto copiesPeer = [](const NodeReview &node) { return !node.peerId.isEmpty(); };
-        if (run.input.isPreview && !run.isFilesOnly() &&
-            std::ranges::any_of(review.filesByNode, copiesPeer))
-            review.notes.append(Text::tr("Only the deployment reads all files that a new node "
-                                         "copies, so its review can name further ones."));
-        if (review.lastDeployment && !review.isFilesOnly && !run.schedule.batches.isEmpty() &&
-            std::ranges::none_of(run.state.nodes, &NodeState::isRunning))
-            review.notes.append(Text::tr("No server is running. The deployment starts them."));
-    }
+    if (!run.isUndo() && !run.isControllingServers())
+        addComparisonOfRun(review, run);
     const QList<PastDeployment> history =
         run.isUndo() ? historyOfPlanNodes(run.state, run.input.plan) : QList<PastDeployment>();
     for (const StepBatch &batch : run.schedule.batches) {

@@ -50,6 +50,26 @@ void checkHostFoldersDiffer(DeploymentRun &run)
     }
 }
 
+/// Compares the records again, with those of the former nodes that are still members. The node that
+/// is about to be removed can be the only one that has the last deployment.
+void addFormerMembersToAgreement(DeploymentRun &run)
+{
+    QMap<QString, NodeHistory> histories;
+    for (const KnownNode &node : std::as_const(run.formerNodes)) {
+        if (examineFormerNode(node, run.input.plan, run.state).kind ==
+            FormerNodeIdentity::Kind::Member)
+            histories[node.displayName()] = run.state.find(node.displayName())->history;
+    }
+    if (histories.isEmpty())
+        return;
+    for (const QString &node :
+         run.agreement.referenceNodes + run.agreement.missedDeployments.keys())
+        histories[node] = run.state.find(node)->history;
+    const NodeAgreement agreement = compareNodeHistories(run.input.plan, histories);
+    run.agreement.referenceNodes = agreement.referenceNodes;
+    run.agreement.missedDeployments = agreement.missedDeployments;
+}
+
 /// Marks `node` as failed if its server could not start after the deployment, because the product
 /// zip or the JDBC driver is missing.
 void checkPrerequisites(DeploymentRun &run, const NodePlan &node,
@@ -226,6 +246,7 @@ Result<> inspectFormerNodes(DeploymentRun &run)
     }
     for (const NodeState &state : run.nodeClient.inspect(names))
         run.state.update(state);
+    addFormerMembersToAgreement(run);
     return {};
 }
 

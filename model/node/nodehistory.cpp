@@ -229,6 +229,8 @@ Backup parseBackup(const QString &name, const QStringList &list, const QStringLi
     backup.author = recordValue(fields, "by"_L1);
     backup.clusterId = recordValue(fields, "cluster"_L1);
     backup.nodeId = recordValue(fields, "node"_L1);
+    backup.changedPasswordNames =
+        recordValue(fields, "passwords"_L1).split(u' ', Qt::SkipEmptyParts);
     if (const QString restart = recordValue(fields, "restart"_L1); restart == "no"_L1)
         backup.restartNeed = RestartNeed::None;
     else if (restart == "all"_L1)

@@ -96,6 +96,9 @@ struct Backup {
     /// The node that has written the backup. It is unknown for a folder of version 2.0.
     std::optional<NodeIdentity> identity = {};
     std::optional<Roles> roles = {}; ///< The roles that the node was deployed with, if recorded.
+    /// The names of the passwords that it has changed, as in SettingEffects. Only deployments of
+    /// version 3.1 and later record them.
+    QStringList changedPasswordNames = {};
 
     bool isRestored() const { return name.endsWith(".restored"_L1); }
     const BackupFileRecord *findFile(const QString &path) const;

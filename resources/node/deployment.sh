@@ -49,6 +49,7 @@ read_deployment_value() { # OPTION VALUE
     --seen-backup) seen_backup=$2 ;;
     --deployment) deployment=$2 ;;
     --cluster) cluster_id=$2 ;;
+    --new-passwords) new_passwords=$2 ;;
     --only) only_folder=$2 ;;
     --to) undo_target=$2 ;;
     --index-id) index_id=$2 ;;
