@@ -34,7 +34,7 @@ java8() (
 
 # Runs the real-server scenarios that the step "cluster" does not cover.
 more_clusters() {
-    for scenario in seven pair seven-one-folder keys update imported-pair first-hour sandbox administrator states-pair states-seven; do
+    for scenario in seven pair seven-one-folder keys update rebuilt imported-pair first-hour sandbox administrator states-pair states-seven; do
         sh packaging/testcluster.sh "$scenario"
     done
 }
@@ -75,6 +75,13 @@ hosts() {
     [ "$(id -u)" -eq 0 ] || as_root=sudo
     # The 900-second timeout is only a guard against a hanging test.
     $as_root timeout 900 python3 -B tests/hosts/run.py build/release/app/das-setup --ansible "$venv/bin"
+}
+
+# Tests simulated hosts that were restored, cloned, renumbered or switched off.
+years() {
+    as_root=
+    [ "$(id -u)" -eq 0 ] || as_root=sudo
+    $as_root timeout 1800 python3 -B tests/hosts/run.py build/release/app/das-setup --years
 }
 
 # Checks that a second build gives identical packages.

@@ -11,6 +11,7 @@ import pathlib
 import re
 import select
 import shutil
+import signal
 import socket
 import subprocess
 import sys
@@ -54,6 +55,12 @@ def run(*words, **options):
     return subprocess.run([str(word) for word in words], check=True, stdout=subprocess.PIPE, text=True, **options).stdout
 
 
+def expect(condition, expectation, result):
+    """Ends the scenario with the output of das-setup unless the condition holds."""
+    if not condition:
+        sys.exit(f'{result.stdout}\nFAILED: expected that {expectation}. The exit code was {result.returncode}.')
+
+
 def enter_namespaces():
     """Runs the script again with its own network, mounts and processes, which all end with it. Returns an empty folder there."""
     if 'DAS_LAB_FOLDER' in os.environ:
@@ -82,7 +89,8 @@ class Host:
         self.installation = self.root / 'opt/das'
         self._create_folders()
         self._create_etc(lab, sudoers)
-        self._boot(lab, lab.program_folder(has_python))
+        self._lab, self._programs = lab, lab.program_folder(has_python)
+        self.switch_on()
         lab.hosts.append(self)
 
     def _create_folders(self):
@@ -101,23 +109,45 @@ class Host:
         run('cp', '-a', lab.work / 'etc', etc)
         run('ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', etc / 'hostkey')
         (etc / 'hosts').write_text(f'127.0.0.1 localhost {self.name}\n')
-        (etc / 'sshd.conf').write_text(f'ListenAddress {self.address}\n{SSHD_SETTINGS}')
         (etc / 'sudoers').write_text(f'root ALL=(ALL) ALL\n{sudoers}\n')
         (etc / 'sudoers').chmod(0o440)
 
-    def _boot(self, lab, programs):
-        """Starts sshd in the namespaces of the host, and waits until it listens. The folder `programs` becomes /usr/bin."""
-        run('ip', 'addr', 'add', f'{self.address}/32', 'dev', 'lo')
+    def switch_on(self, *further_addresses):
+        """Starts sshd in new namespaces of the host, and waits until it listens."""
+        addresses = (self.address, *further_addresses)
+        for address in addresses:
+            run('ip', 'addr', 'replace', f'{address}/32', 'dev', 'lo')
+        (self.root / 'etc/sshd.conf').write_text(''.join(f'ListenAddress {address}\n' for address in addresses) + SSHD_SETTINGS)
         log_path = self.root / 'sshd.log'
         with open(log_path, 'w') as log:
             self._process = subprocess.Popen(
                 ['unshare', '--mount', '--pid', '--uts', '--fork', '--kill-child', 'sh', '-c', BOOT_SCRIPT],
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log,
-                env=dict(PATH='/usr/bin:/usr/sbin', WORK=lab.work, NAME=self.name, PROGRAMS=programs.name))
+                env=dict(PATH='/usr/bin:/usr/sbin', WORK=self._lab.work, NAME=self.name, PROGRAMS=self._programs.name))
         while 'listening' not in log_path.read_text():
             if self._process.poll() is not None:
                 raise RuntimeError(f'The host {self.name} failed to start: {log_path.read_text()}')
             time.sleep(0.05)
+
+    def switch_off(self):
+        """Ends all processes of the host at once, as a power cut does."""
+        first_process = pathlib.Path('/proc/{0}/task/{0}/children'.format(self._process.pid)).read_text().split()[0]
+        os.kill(int(first_process), signal.SIGKILL)
+        self._process.wait()
+        (self._lab.work / 'members' / self.name).unlink(missing_ok=True)
+
+    def save(self):
+        """Returns a copy of the host's /opt, as the snapshot of a virtual machine."""
+        copy = pathlib.Path(tempfile.mkdtemp(dir=self._lab.work))
+        run('cp', '-a', self.root / 'opt', copy)
+        return copy
+
+    def restore(self, copy):
+        """Boots from a result of save(), which may be that of another host. The host keeps its address and its host key."""
+        self.switch_off()
+        shutil.rmtree(self.root / 'opt')
+        run('cp', '-a', copy / 'opt', self.root)
+        self.switch_on()
 
     def server_pid(self):
         """Returns the ID that the server's process has outside the host, or None if no server runs."""
@@ -203,8 +233,9 @@ class Lab:
         lines = (f'{host.address} {(host.root / "etc/hostkey.pub").read_text()}' for host in self.hosts)
         (self.work / 'me/.ssh/known_hosts').write_text(''.join(lines))
 
-    def write_plan(self, database_user):
-        """Writes a plan with one node on each host, and returns its path. Another `database_user` changes every node."""
+    def write_plan(self, database_user, hosts=None):
+        """Writes a plan with one node on each of `hosts`, by default all, and returns its path. Another `database_user` changes every node."""
+        hosts = hosts or self.hosts
         folder = self.work / 'plan'
         driver = folder / 'mysql-connector-java-5.1.49.jar'
         driver.write_text('driver')
@@ -212,19 +243,19 @@ class Lab:
         plan['nodes'] = [dict(id=host.name, ip=host.address, home='/opt/das', port=4000, portOffset=0, database=f'das{host.name}',
                               roles=['receiver', 'indexer', 'analyzer', 'dashboard'] if index < 2 else ['indexer'],
                               hostName=f'{host.name}.example', managementHostName=f'mgt.{host.name}.example')
-                         for index, host in enumerate(self.hosts)]
+                         for index, host in enumerate(hosts)]
         plan.update(pattern='custom', hosts=dict.fromkeys(plan['hosts'], SERVICES_ADDRESS),
                     spark=dict(masterCount=1, symbolicLink='/opt/link'))
         plan['cluster']['javaHome'] = '/opt/java'
         plan['connections']['main'].update(host=SERVICES_ADDRESS, user=database_user, driverJar=str(driver))
-        plan['deploymentSync'].update(url=f'http://{SERVICES_ADDRESS}/svn/das', autoCommitNode=self.hosts[0].name)
+        plan['deploymentSync'].update(url=f'http://{SERVICES_ADDRESS}/svn/das', autoCommitNode=hosts[0].name)
         (folder / 'lab.dasplan').write_text(json.dumps(plan, indent=1))
         return folder / 'lab.dasplan'
 
     def command_line(self, command, plan, *options):
         """Returns the words of a das-setup command that signs in as "admin", with the owner "wso2"."""
         words = [self.program, command, str(plan), *self.common_options]
-        return [*words, *options] if command == 'status' else [*words, '--no-databases', *options]
+        return [*words, '--no-databases', *options] if command in ('deploy', 'undo') else [*words, *options]
 
     def run_setup(self, command, plan, *options, typed_password=None):
         """Runs a command_line(), and returns a CompletedProcess with all output in `stdout`.
@@ -232,8 +263,9 @@ class Lab:
         With `typed_password`, the program runs in a terminal, and each password prompt gets that answer.
         """
         words = self.command_line(command, plan, *options)
-        if typed_password:
-            return self._run_in_terminal(words, typed_password)
+        return self._run_in_terminal(words, typed_password) if typed_password else self.run_words(words)
+
+    def run_words(self, words):
         return subprocess.run(words, env=self.environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                               stderr=subprocess.STDOUT, text=True, errors='replace')
 

@@ -10,12 +10,8 @@ import subprocess
 import sys
 
 import lab
-
-
-def expect(condition, expectation, result):
-    """Ends the scenario with the output of das-setup unless the condition holds."""
-    if not condition:
-        sys.exit(f'{result.stdout}\nFAILED: expected that {expectation}. The exit code was {result.returncode}.')
+import years
+from lab import expect
 
 
 def deploy(computer, host, database_user, password=None):
@@ -76,7 +72,8 @@ def playbook(computer):
         expect(not any(list((host.root / 'var/tmp').iterdir()) for host in hosts), 'no bundle stays on a host', result)
 
 
-SCENARIOS = {scenario.__name__: scenario for scenario in (sudo_without_password, sudo_with_terminal_and_password, playbook)}
+SHORT_SCENARIOS = (sudo_without_password, sudo_with_terminal_and_password, playbook)
+SCENARIOS = {scenario.__name__: scenario for scenario in SHORT_SCENARIOS + years.SCENARIOS}
 
 
 def main():
@@ -84,13 +81,15 @@ def main():
     parser.add_argument('program', metavar='DAS-SETUP')
     parser.add_argument('--ansible', metavar='DIR', help="the folder with ansible-playbook (default: the system's)")
     parser.add_argument('--scenario', choices=SCENARIOS, help='runs only this scenario')
+    parser.add_argument('--years', action='store_true', help='runs the longer scenarios of years.py instead')
     arguments = parser.parse_args()
     os.environ['DAS_ANSIBLE_PLAYBOOK'] = os.path.join(os.path.abspath(arguments.ansible or '/usr/bin'), 'ansible-playbook')
     if arguments.scenario:
         SCENARIOS[arguments.scenario](lab.Lab(lab.enter_namespaces(), arguments.program))
         print(f'passed: {arguments.scenario}')
         return 0
-    exit_codes = [subprocess.call([sys.executable, '-B', *sys.argv, '--scenario', name]) for name in SCENARIOS]
+    exit_codes = [subprocess.call([sys.executable, '-B', *sys.argv, '--scenario', scenario.__name__])
+                  for scenario in (years.SCENARIOS if arguments.years else SHORT_SCENARIOS)]
     return 1 if any(exit_codes) else 0
 
 

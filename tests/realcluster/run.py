@@ -18,6 +18,7 @@ from pack import PackBuilder
 from packages import Store
 from pair import DeployedPair, FirstHour, ImportedPair
 from readme import ReadmePair
+from rebuilt import RebuiltPair
 from sandbox import Sandbox
 from seven import SevenNodes, SevenNodesInOneFolder
 from statespair import PairStates
@@ -25,6 +26,7 @@ from statesseven import SevenStates
 from update import UpdatedPair
 
 SCENARIOS = {'seven': SevenNodes, 'seven-one-folder': SevenNodesInOneFolder, 'keys': SecuredPair, 'update': UpdatedPair,
+             'rebuilt': RebuiltPair,
              'administrator': AdministratorPassword, 'availability': Availability, 'states-pair': PairStates, 'states-seven': SevenStates,
              'readme': ReadmePair, 'pair': DeployedPair, 'imported-pair': ImportedPair, 'first-hour': FirstHour, 'sandbox': Sandbox}
 # The logs of MySQL and the publisher, of Hadoop, of the servers, and of Spark's executors.

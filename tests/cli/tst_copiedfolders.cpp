@@ -1,0 +1,256 @@
+#include "cli/cli.h"
+#include "support/localpair.h"
+#include "support/resultmacros.h"
+#include "support/scenario.h"
+#include "support/testmain.h"
+
+#include <QTest>
+
+namespace das::tst_copiedfolders {
+
+namespace {
+
+const QString kIndexIdFile = u"analytics/my-node-id.dat"_s;
+const QString kShardsFile = u"analytics/local-shard-allocation-config.conf"_s;
+
+} // namespace
+
+using test::CliRun;
+
+/// Tests folders that were cloned or restored, without SSH. tests/hosts/years.py has the same
+/// cases on hosts. Each test starts with the deployed folders of a pair.
+class TestCopiedFolders : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<test::LocalPair> m_pair;
+
+    CliRun runShell(const QString &script) const
+    {
+        QProcess process;
+        process.setWorkingDirectory(m_pair->path({}));
+        process.start(u"sh"_s, {u"-ec"_s, script});
+        process.waitForFinished(-1);
+        return {process.exitCode(), process.readAllStandardOutput(),
+                process.readAllStandardError()};
+    }
+
+    static void verify(const CliRun &run, int exitCode = ExitDone, const char *text = "")
+    {
+        QVERIFY2(run.exitCode == exitCode && (run.out + run.err).contains(text),
+                 (run.out + run.err).constData());
+    }
+
+    void deployAdminPassword(const char *password) const
+    {
+        qputenv("DAS_SETUP_ADMIN_PASSWORD", password);
+        verify(m_pair->run(u"deploy"_s, {u"--local"_s, u"--yes"_s}));
+        qunsetenv("DAS_SETUP_ADMIN_PASSWORD");
+    }
+
+    /// Leaves node1 as it was before the administrator's password became "second-secret".
+    void restoreFirstNode() const
+    {
+        verify(runShell(u"cp -a node1 saved"_s));
+        deployAdminPassword("second-secret");
+        verify(runShell(u"rm -r node1; mv saved node1"_s));
+    }
+
+    void addThirdNode() const
+    {
+        NodePlan node = m_pair->plan.nodes.last();
+        node.id = u"node3"_s;
+        node.ip = u"192.0.2.99"_s;
+        node.home = m_pair->path(node.id);
+        node.roles = Role::Indexer;
+        node.database = u"dasnode3"_s;
+        node.hostName = node.managementHostName = u"third.example.com"_s;
+        m_pair->plan.pattern = Pattern::Custom;
+        m_pair->plan.nodes.append(node);
+    }
+
+    QByteArray installationId(const QString &node) const
+    {
+        return readFile(m_pair->path(node + u"/das-setup-backup/installation-id"_s))
+            .value_or(QByteArray());
+    }
+
+private slots:
+    void init()
+    {
+        qputenv("DAS_SETUP_MYSQL_PASSWORD", "db-secret");
+        m_pair = std::make_unique<test::LocalPair>();
+        m_pair->plan.spark.symbolicLink = m_pair->path(u"link"_s);
+        m_pair->plan.security.hasCustomAdminPassword = true;
+        deployAdminPassword("first-secret");
+    }
+
+    void folder_of_an_earlier_version_gets_its_id_without_a_backup()
+    {
+        verify(runShell(u"rm node1/das-setup-backup/installation-id"_s));
+        const QByteArray otherId = installationId(u"node2"_s);
+        verify(m_pair->deploy());
+        QVERIFY(!installationId(u"node1"_s).isEmpty());
+        QCOMPARE(installationId(u"node2"_s), otherId);
+        QCOMPARE(QDir(m_pair->path(u"node1/das-setup-backup"_s)).entryList({u"*Z-*"_s}).size(), 1);
+    }
+
+    void clone_gets_its_own_ids_data()
+    {
+        QTest::addColumn<bool>("isFromBundle");
+        QTest::newRow("folder") << false;
+        QTest::newRow("bundle") << true;
+    }
+    void clone_gets_its_own_ids()
+    {
+        QFETCH(const bool, isFromBundle);
+        verify(runShell(u"cd node2/%1; echo abc >%2; echo 0,NORMAL >%3"_s.arg(
+            m_pair->configuration, kIndexIdFile, kShardsFile)));
+        verify(runShell(u"cp -a node2 node3"_s));
+        const QByteArray originalId = installationId(u"node2"_s);
+        addThirdNode();
+        const QString consent = u"--yes --accept other-node --accept data-left-behind"_s;
+        const auto deployClone = [&] {
+            if (!isFromBundle)
+                return verify(m_pair->run(u"deploy"_s, consent.split(u' ') << u"--local"_s));
+            verify(m_pair->run(u"bundle"_s, {u"--out"_s, m_pair->path(u"zips"_s)}));
+            verify(runShell(
+                u"unzip -qo zips/node3.zip -d bundle; sh bundle/das-setup/node.sh install --no-host-check %1 \"$PWD/node3\""_s
+                    .arg(consent)));
+        };
+        QVERIFY(!m_pair->run(u"diff"_s).err.contains("axis2.xml still contains the old address"));
+        DAS_RUN_STEP(deployClone());
+        QCOMPARE(m_pair->file(kIndexIdFile, u"node3"_s) + m_pair->file(kShardsFile, u"node3"_s),
+                 "");
+        const QByteArray cloneId = installationId(u"node3"_s);
+        QVERIFY(!cloneId.isEmpty() && cloneId != originalId);
+
+        verify(runShell(u"echo own >node3/%1/%2"_s.arg(m_pair->configuration, kIndexIdFile)));
+        DAS_RUN_STEP(deployClone());
+        QCOMPARE(m_pair->file(kIndexIdFile, u"node3"_s), "own\n");
+        QCOMPARE(installationId(u"node3"_s), cloneId);
+        QCOMPARE(m_pair->file(kIndexIdFile, u"node2"_s), "abc\n");
+        QCOMPARE(installationId(u"node2"_s), originalId);
+    }
+
+    void restored_folder_gets_the_newer_password_after_a_question()
+    {
+        DAS_RUN_STEP(restoreFirstNode());
+        qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
+        verify(m_pair->run(u"diff"_s, {u"--offline"_s}), ExitIssuesFound, "node1: It has missed");
+        verify(m_pair->deploy(), ExitUsage, "node1: It has missed the deployment of");
+        QVERIFY(m_pair->file(u"user-mgt.xml"_s).contains("first-secret"));
+        verify(m_pair->run(u"deploy"_s, {u"--local"_s, u"--yes"_s}));
+        QVERIFY(m_pair->file(u"user-mgt.xml"_s).contains("second-secret"));
+        QVERIFY(!m_pair->deploy().err.contains("missed"));
+    }
+
+    void restored_folder_with_a_later_deployment_does_not_pass_its_password_on()
+    {
+        DAS_RUN_STEP(restoreFirstNode());
+        m_pair->plan.eventStore.eventRetentionDays = 30;
+        verify(m_pair->run(u"deploy"_s, {u"--local"_s, u"--node"_s, u"node1"_s}));
+        verify(m_pair->run(u"deploy"_s, {u"--local"_s, u"--yes"_s}));
+        for (const QString &node : {u"node1"_s, u"node2"_s})
+            QVERIFY(m_pair->file(u"user-mgt.xml"_s, node).contains("second-secret"));
+    }
+
+    void colleague_finishes_an_interrupted_change_of_the_password()
+    {
+        DAS_RUN_STEP(restoreFirstNode());
+        verify(runShell(u"sed -i '$d' node2/das-setup-backup/history"_s)); // The line "finished".
+        verify(m_pair->run(u"deploy"_s, {u"--local"_s, u"--yes"_s}), ExitDone,
+               "node1: It gets these passwords");
+        QVERIFY(m_pair->file(u"user-mgt.xml"_s).contains("second-secret"));
+    }
+
+    void difference_that_no_record_explains_is_noted_and_not_copied_unasked()
+    {
+        verify(runShell(u"sed -i s/first-secret/edited-secret/ node1/%1/user-mgt.xml"_s.arg(
+            m_pair->configuration)));
+        verify(m_pair->deploy(), ExitDone, "different values for admin.password (node1 | node2)");
+        QVERIFY(m_pair->file(u"user-mgt.xml"_s).contains("edited-secret"));
+        addThirdNode();
+        m_pair->unpack(u"node3"_s);
+        verify(m_pair->deploy(), ExitUsage, "use --yes to confirm");
+    }
+
+    void folder_that_needed_no_change_has_missed_nothing()
+    {
+        m_pair->plan.nodes.last().hostName = u"another.example.com"_s;
+        verify(m_pair->deploy());
+        QVERIFY(!m_pair->deploy().err.contains("missed"));
+    }
+
+    void new_folder_gets_the_password_of_the_newest_node()
+    {
+        DAS_RUN_STEP(restoreFirstNode());
+        addThirdNode();
+        m_pair->unpack(u"node3"_s);
+        verify(m_pair->run(u"deploy"_s, {u"--local"_s, u"--node"_s, u"node3"_s}), ExitDone,
+               "the jars of node2");
+        QVERIFY(m_pair->file(u"user-mgt.xml"_s, u"node3"_s).contains("second-secret"));
+    }
+
+    void files_of_deployments_are_not_named_when_a_colleague_adds_a_node()
+    {
+        verify(m_pair->run(u"keys"_s));
+        m_pair->plan = planFromJson(readFile(m_pair->path(u"pair.dasplan"_s)).value(), {}).value();
+        m_pair->plan.connection().driverJar = m_pair->path(u"mysql-connector-java-5.1.49.jar"_s);
+        verify(runShell(u"echo driver >mysql-connector-java-5.1.49.jar"_s));
+        verify(m_pair->deploy());
+        verify(
+            runShell(u"rm *.jar *.jks; echo added >node1/repository/components/lib/added.jar"_s));
+        addThirdNode();
+        m_pair->unpack(u"node3"_s);
+        verify(m_pair->deploy(), ExitDone, "in this form: repository/components/lib/added.jar\n");
+    }
+
+    void restored_folder_that_has_missed_the_key_needs_the_keystore()
+    {
+        verify(runShell(u"cp -a node1 saved"_s));
+        verify(m_pair->run(u"keys"_s));
+        m_pair->plan = planFromJson(readFile(m_pair->path(u"pair.dasplan"_s)).value(), {}).value();
+        verify(m_pair->deploy());
+        verify(runShell(u"rm -r node1; mv saved node1"_s));
+
+        const QString keystore = std::exchange(m_pair->plan.security.keystore, {});
+        verify(m_pair->deploy(), ExitUsage, "node1 has missed a change of the key");
+        m_pair->plan.security.keystore = keystore;
+        verify(m_pair->deploy());
+        verify(runShell(
+            u"cmp node1/%1 node2/%1"_s.arg(u"repository/resources/security/wso2carbon.jks"_s)));
+    }
+
+    void import_of_one_folder_returns_the_whole_plan()
+    {
+        const ClusterPlan deployed = m_pair->plan;
+        verify(m_pair->import({u"node2"_s}), ExitDone, "could not confirm the plan: node1");
+        QCOMPARE(m_pair->plan.nodes, deployed.nodes);
+    }
+
+    void ssh_user_that_only_one_node_names_is_not_imported()
+    {
+        m_pair->plan.ssh.user = u"admin"_s;
+        deployAdminPassword("second-secret");
+        QVERIFY_OK(writeFile(m_pair->path(u"snapshot.sh"_s),
+                             test::runCliCommand({u"snapshot-script"_s}).out, kPublicFileMode));
+        const QString takeSnapshots =
+            u"for node in node1 node2; do sh snapshot.sh $node >$node.snapshot; done"_s;
+        const QStringList snapshots{u"node1.snapshot"_s, u"node2.snapshot"_s};
+        verify(runShell(takeSnapshots));
+        m_pair->import(snapshots);
+        QCOMPARE(m_pair->plan.ssh.user, u"admin"_s);
+
+        verify(runShell(
+            u"rm imported.dasplan; sed -i 's/\"admin\"/\"other\"/' node1/das-setup-backup/*/plan.dasplan; "_s +
+            takeSnapshots));
+        verify(m_pair->import(snapshots), ExitDone, "deployed as the SSH user other");
+        QCOMPARE(m_pair->plan.ssh.user, QString());
+    }
+};
+
+const test::Registration<TestCopiedFolders> registration;
+
+} // namespace das::tst_copiedfolders
+
+#include "tst_copiedfolders.moc"
