@@ -5574,10 +5574,6 @@
         <translation>%1 عقدة جديدة؛ اختر حزمة منتج</translation>
     </message>
     <message>
-        <source>The member %1 was not imported</source>
-        <translation>لم يُستورد العضو %1</translation>
-    </message>
-    <message>
         <source>Import again, and enter its address too</source>
         <translation>أعد الاستيراد، وأدخل عنوانه أيضًا</translation>
     </message>
@@ -6525,10 +6521,6 @@
     <message>
         <source>restarts, because its files have changed since it started</source>
         <translation>يعاد تشغيلها لأن ملفاتها تغيرت منذ بدء تشغيلها</translation>
-    </message>
-    <message>
-        <source>is no longer in the plan, but cannot be reached. If its server still runs, stop it there</source>
-        <translation>لم تعد في الخطة، لكن يتعذر الوصول إليها. إذا كان خادمها لا يزال يعمل، فأوقفه هناك</translation>
     </message>
     <message>
         <source>is not part of this cluster, and stays as it is</source>
@@ -7673,10 +7665,6 @@
         <translation>تنتمي نسخ من الفهرس إلى معرّف عقدة لا تحمله أي عقدة: %1</translation>
     </message>
     <message>
-        <source>Give this ID to the indexer that has replaced the former one</source>
-        <translation>عيّن هذا المعرّف للمفهرس الذي حل محل المفهرس السابق</translation>
-    </message>
-    <message>
         <source>&quot;%1&quot;, logged at %2</source>
         <translation>&quot;%1&quot;، سُجّل في %2</translation>
     </message>
@@ -8174,10 +8162,6 @@
     <message>
         <source>Updating the snapshots</source>
         <translation>تحديث اللقطات</translation>
-    </message>
-    <message>
-        <source>%1 cannot return with its old index node ID, which %2 uses now. Move its installation folder away, then deploy again</source>
-        <translation>لا يمكن أن تعود %1 بمعرّف عقدة الفهرس القديم، إذ تستخدمه %2 الآن. انقل مجلد تثبيتها إلى مكان آخر، ثم انشر مرة أخرى</translation>
     </message>
     <message>
         <source>%1: it hands its index shards to the other indexers and stops, and its original files are restored</source>
@@ -9859,10 +9843,6 @@
         <translation>هل تريد التراجع عن عملية النشر هذه؟</translation>
     </message>
     <message>
-        <source>A node of the plan belongs to another cluster, which would lose that node. To avoid this, remove the node from the plan. If you have only changed the cluster domain, deploy that change without adding or removing nodes.</source>
-        <translation>تنتمي إحدى عقد الخطة إلى عنقود آخر، وسيفقد ذلك العنقود هذه العقدة. لتجنب ذلك، أزل العقدة من الخطة. إذا كنت قد غيّرت نطاق العنقود فقط، فانشر هذا التغيير دون إضافة عقد أو إزالتها.</translation>
-    </message>
-    <message>
         <source>Take the node away from the other cluster?</source>
         <translation>هل تريد أخذ العقدة من العنقود الآخر؟</translation>
     </message>
@@ -11509,6 +11489,190 @@
     <message>
         <source>The imported files are not on this computer, so it starts from the product pack, and lacks what was changed in them by hand</source>
         <translation>الملفات المستوردة ليست على هذا الحاسوب، لذا تبدأ من حزمة المنتج وينقصها ما غُيّر فيها يدويًا</translation>
+    </message>
+    <message>
+        <source>Gives up the nodes that are no longer in the plan and cannot be reached. Otherwise, each deployment tries to remove them</source>
+        <translation>يتخلى عن العقد التي لم تعد في الخطة ويتعذر الوصول إليها. وإلا فستحاول كل عملية نشر إزالتها</translation>
+    </message>
+    <message>
+        <source>If a host is gone for good, use --give-up.</source>
+        <translation>إذا زال أحد المضيفين نهائيًا فاستخدم --give-up.</translation>
+    </message>
+    <message>
+        <source>%1 has left the plan, but was not removed from its host</source>
+        <translation>خرجت %1 من الخطة، لكنها لم تُزل من مضيفها</translation>
+    </message>
+    <message>
+        <source>Deploy the plan when that host responds. If it is gone for good, give the node up in that deployment</source>
+        <translation>انشر الخطة عندما يستجيب ذلك المضيف. وإذا زال نهائيًا فتخلَّ عن العقدة في عملية النشر تلك</translation>
+    </message>
+    <message>
+        <source>Its settings and its passwords may be out of date.</source>
+        <translation>قد تكون إعداداتها وكلمات مرورها قديمة.</translation>
+    </message>
+    <message>
+        <source>Searches miss events, because %1 of %2 index shards belong to former indexers that have used the same event store</source>
+        <translation>تفوت عمليات البحث أحداثٌ، لأن %1 من %2 من أجزاء الفهرس تعود إلى مفهرسات سابقة استخدمت مخزن الأحداث نفسه</translation>
+    </message>
+    <message>
+        <source>Deploy the plan over SSH once more. That restarts one indexer, which takes these shards over</source>
+        <translation>انشر الخطة عبر SSH مرة أخرى. يعيد ذلك تشغيل مفهرس واحد يتولى هذه الأجزاء</translation>
+    </message>
+    <message>
+        <source>Add an indexer to the plan, and deploy it over SSH. It takes these copies over</source>
+        <translation>أضف مفهرسًا إلى الخطة وانشره عبر SSH، فيتولى هذه النسخ</translation>
+    </message>
+    <message>
+        <source>restarts, and takes over the index shards of former indexers</source>
+        <translation>يُعاد تشغيلها وتتولى أجزاء فهرس المفهرسات السابقة</translation>
+    </message>
+    <message>
+        <source>It was not removed, because a node of the plan uses the same folder</source>
+        <translation>لم تُزل لأن عقدة في الخطة تستخدم المجلد نفسه</translation>
+    </message>
+    <message>
+        <source>Stop its server and unmount the folder on its host, then deploy again</source>
+        <translation>أوقف خادمها وألغِ تركيب المجلد على مضيفها، ثم انشر مجددًا</translation>
+    </message>
+    <message>
+        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Fetch it with `das-setup keys --from-nodes`, then deploy again</source>
+        <translation>فات %1 تغييرٌ في المفتاح أو الشهادة، وتحتاج إلى مخزن المفاتيح. اجلبه بالأمر `das-setup keys --from-nodes` ثم انشر مجددًا</translation>
+    </message>
+    <message>
+        <source>gets its own ID</source>
+        <translation>تحصل على معرّف خاص بها</translation>
+    </message>
+    <message>
+        <source>needs no change, and records that it is up to date</source>
+        <translation>لا تحتاج إلى تغيير، وتسجل أنها محدَّثة</translation>
+    </message>
+    <message>
+        <source>It has the index node ID of %1, and gets its own</source>
+        <translation>لديها معرّف عقدة الفهرس الخاص بـ %1، وستحصل على معرّف خاص بها</translation>
+    </message>
+    <message>
+        <source>It gets these passwords, which the other nodes have: %1</source>
+        <translation>تحصل على كلمات المرور هذه الموجودة لدى العقد الأخرى: %1</translation>
+    </message>
+    <message>
+        <source>It also gets these files of %1, which no deployment is known to have written in this form: %2</source>
+        <translation>تحصل أيضًا على هذه الملفات من %1، ولا يُعرف أن أي عملية نشر كتبتها بهذه الصورة: %2</translation>
+    </message>
+    <message>
+        <source>Only the deployment reads all files that a new node copies, so its review can name further ones.</source>
+        <translation>عملية النشر وحدها تقرأ كل الملفات التي تنسخها العقدة الجديدة، لذا قد تذكر مراجعتها ملفات أخرى.</translation>
+    </message>
+    <message>
+        <source>Its address and its path lead to the installation folder of %1</source>
+        <translation>يؤدي عنوانها ومسارها إلى مجلد تثبيت %1</translation>
+    </message>
+    <message>
+        <source>Correct them, or remove one of the two nodes from the plan</source>
+        <translation>صححهما، أو أزل إحدى العقدتين من الخطة</translation>
+    </message>
+    <message>
+        <source>Only one node confirms what is copied from it. Copy it anyway?</source>
+        <translation>عقدة واحدة فقط تؤكد ما يُنسخ منها. أتريد نسخه مع ذلك؟</translation>
+    </message>
+    <message>
+        <source>Copy what only one node confirms.</source>
+        <translation>انسخ ما تؤكده عقدة واحدة فقط.</translation>
+    </message>
+    <message>
+        <source>A node of the plan belongs to another cluster, which would lose that node. To avoid this, remove the node from the plan. If you have only changed the name or the domain of the cluster, deploy that change without adding or removing nodes.</source>
+        <translation>تنتمي إحدى عقد الخطة إلى عنقود آخر سيفقد تلك العقدة. لتجنب ذلك، أزل العقدة من الخطة. وإذا غيّرت اسم العنقود أو نطاقه فقط، فانشر ذلك التغيير دون إضافة عقد أو إزالتها.</translation>
+    </message>
+    <message>
+        <source>restarts, because it gets its own index node ID</source>
+        <translation>يُعاد تشغيلها لأنها تحصل على معرّف عقدة فهرس خاص بها</translation>
+    </message>
+    <message>
+        <source>is the same installation as %1, and is not removed</source>
+        <translation>هي التثبيت نفسه الخاص بـ %1، ولن تُزال</translation>
+    </message>
+    <message>
+        <source>stays as it is, because %1 is skipped</source>
+        <translation>تبقى كما هي لأنه جرى تخطي %1</translation>
+    </message>
+    <message>
+        <source>cannot be reached, and is given up. If its host returns, stop its server and delete its folder, which has the passwords</source>
+        <translation>يتعذر الوصول إليها، وجرى التخلي عنها. إذا عاد مضيفها فأوقف خادمها واحذف مجلدها الذي يحوي كلمات المرور</translation>
+    </message>
+    <message>
+        <source>is no longer in the plan, but cannot be reached. It stays on record, and a deployment removes it once it responds</source>
+        <translation>لم تعد في الخطة، لكن يتعذر الوصول إليها. تبقى مسجلة، وستزيلها عملية نشر متى استجابت</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because the nodes may belong to another cluster: theirs has %1, but not %2. Use the plan that was deployed, or import it from the nodes</source>
+        <translation>لم يتغير شيء لأن العقد قد تنتمي إلى عنقود آخر: عنقودها يضم %1 ولا يضم %2. استخدم الخطة التي نُشرت، أو استوردها من العقد</translation>
+    </message>
+    <message>
+        <source>The files of the member %1 were not read</source>
+        <translation>لم تُقرأ ملفات العضو %1</translation>
+    </message>
+    <message>
+        <source>Check the imported values, then deploy the plan</source>
+        <translation>تحقق من القيم المستوردة، ثم انشر الخطة</translation>
+    </message>
+    <message>
+        <source>According to %1, the cluster was deployed as the SSH user %2</source>
+        <translation>وفقًا لـ %1، نُشر العنقود بمستخدم SSH ‏%2</translation>
+    </message>
+    <message>
+        <source>It is not in the plan, because no other node confirms it.</source>
+        <translation>ليس في الخطة لأنه لا تؤكده أي عقدة أخرى.</translation>
+    </message>
+    <message>
+        <source>If that is your user, enter it as ssh/user</source>
+        <translation>إذا كان ذلك مستخدمك فأدخله في ssh/user</translation>
+    </message>
+    <message>
+        <source>These nodes could not confirm the plan: %1</source>
+        <translation>تعذر على هذه العقد تأكيد الخطة: %1</translation>
+    </message>
+    <message>
+        <source>The plan is the newest one that the other nodes have stored.</source>
+        <translation>الخطة هي أحدث ما خزّنته العقد الأخرى.</translation>
+    </message>
+    <message>
+        <source>Check their addresses, and run `das-setup diff` when they respond</source>
+        <translation>تحقق من عناوينها، وشغّل `das-setup diff` عندما تستجيب</translation>
+    </message>
+    <message>
+        <source>The nodes have not all stored the same plan</source>
+        <translation>لم تخزّن كل العقد الخطة نفسها</translation>
+    </message>
+    <message>
+        <source>It has missed the undo of the deployment of %1, according to %2</source>
+        <translation>وفقًا لـ %2، فاتها التراجع عن النشر المؤرخ في %1</translation>
+    </message>
+    <message>
+        <source>It has missed the deployment of %1, according to %2</source>
+        <translation>وفقًا لـ %2، فاتها النشر المؤرخ في %1</translation>
+    </message>
+    <message>
+        <source>The nodes belong to different clusters (%1), and their stored plans do not show which one is meant</source>
+        <translation>تنتمي العقد إلى عناقيد مختلفة (%1)، ولا تبيّن خططها المخزنة أيها المقصود</translation>
+    </message>
+    <message>
+        <source>%1 has missed the undo of a change of the key or the certificate. Run the undo again first</source>
+        <translation>فات %1 التراجعُ عن تغيير في المفتاح أو الشهادة. نفّذ التراجع مجددًا أولًا</translation>
+    </message>
+    <message>
+        <source>The nodes have different values for %1 (%2), and keep them. To give all the same one, deploy with that password.</source>
+        <translation>للعقد قيم مختلفة لـ %1 (%2)، وستحتفظ بها. لتوحيدها، انشر مع كلمة المرور تلك.</translation>
+    </message>
+    <message>
+        <source>Another node reports newer passwords, but too few confirm them, so they must be entered: %1</source>
+        <translation>تبلّغ عقدة أخرى عن كلمات مرور أحدث، لكن ما يؤكدها من العقد قليل، لذا يجب إدخالها: %1</translation>
+    </message>
+    <message>
+        <source>No file confirms these values, which a deployment applies to every host: %1</source>
+        <translation>لا يؤكد أي ملف هذه القيم التي يطبقها النشر على كل مضيف: %1</translation>
+    </message>
+    <message>
+        <source>Remove the nodes of the other cluster from the plan. To set one up anew instead, stop its server and move its installation folder away</source>
+        <translation>أزل عقد العنقود الآخر من الخطة. ولإعداد إحداها من جديد، أوقف خادمها وانقل مجلد تثبيتها إلى مكان آخر</translation>
     </message>
 </context>
 <context>
@@ -15288,6 +15452,14 @@ before: %2</source>
     <message>
         <source>change of the event ports</source>
         <translation>تغيير منافذ الأحداث</translation>
+    </message>
+    <message>
+        <source>Give up the removed nodes that cannot be reached</source>
+        <translation>التخلي عن العقد المُزالة التي يتعذر الوصول إليها</translation>
+    </message>
+    <message>
+        <source>Select this if their hosts are gone for good. Otherwise, each deployment tries to remove them.</source>
+        <translation>حدد هذا إذا زال مضيفوها نهائيًا. وإلا فستحاول كل عملية نشر إزالتها.</translation>
     </message>
 </context>
 <context>

@@ -5550,10 +5550,6 @@
         <translation>%1 ist ein neuer Knoten; wählen Sie ein Produktpaket</translation>
     </message>
     <message>
-        <source>The member %1 was not imported</source>
-        <translation>Das Mitglied %1 wurde nicht importiert</translation>
-    </message>
-    <message>
         <source>Import again, and enter its address too</source>
         <translation>Importieren Sie erneut und geben Sie auch seine Adresse ein</translation>
     </message>
@@ -6485,10 +6481,6 @@
     <message>
         <source>restarts, because its files have changed since it started</source>
         <translation>startet neu, da sich seine Dateien seit dem Start geändert haben</translation>
-    </message>
-    <message>
-        <source>is no longer in the plan, but cannot be reached. If its server still runs, stop it there</source>
-        <translation>ist nicht mehr im Plan enthalten, aber nicht erreichbar. Falls sein Server noch läuft, stoppen Sie ihn dort</translation>
     </message>
     <message>
         <source>is not part of this cluster, and stays as it is</source>
@@ -7609,10 +7601,6 @@
         <translation>Kopien des Index gehören zu einer Knoten-ID, die kein Knoten hat: %1</translation>
     </message>
     <message>
-        <source>Give this ID to the indexer that has replaced the former one</source>
-        <translation>Geben Sie diese ID dem Indexer, der den früheren ersetzt hat</translation>
-    </message>
-    <message>
         <source>&quot;%1&quot;, logged at %2</source>
         <translation>„%1“, protokolliert um %2</translation>
     </message>
@@ -8102,10 +8090,6 @@
     <message>
         <source>Updating the snapshots</source>
         <translation>Snapshots werden aktualisiert</translation>
-    </message>
-    <message>
-        <source>%1 cannot return with its old index node ID, which %2 uses now. Move its installation folder away, then deploy again</source>
-        <translation>%1 kann nicht mit seiner alten Indexknoten-ID zurückkehren, die jetzt %2 verwendet. Verschieben Sie seinen Installationsordner an einen anderen Ort und stellen Sie dann erneut bereit</translation>
     </message>
     <message>
         <source>%1: it hands its index shards to the other indexers and stops, and its original files are restored</source>
@@ -9731,10 +9715,6 @@
         <translation>Diese Bereitstellung rückgängig machen?</translation>
     </message>
     <message>
-        <source>A node of the plan belongs to another cluster, which would lose that node. To avoid this, remove the node from the plan. If you have only changed the cluster domain, deploy that change without adding or removing nodes.</source>
-        <translation>Ein Knoten des Plans gehört zu einem anderen Cluster, der diesen Knoten verlieren würde. Um das zu vermeiden, entfernen Sie den Knoten aus dem Plan. Wenn Sie nur die Cluster-Domäne geändert haben, stellen Sie diese Änderung bereit, ohne Knoten hinzuzufügen oder zu entfernen.</translation>
-    </message>
-    <message>
         <source>Take the node away from the other cluster?</source>
         <translation>Den Knoten dem anderen Cluster entziehen?</translation>
     </message>
@@ -11357,6 +11337,190 @@
     <message>
         <source>The imported files are not on this computer, so it starts from the product pack, and lacks what was changed in them by hand</source>
         <translation>Die importierten Dateien sind nicht auf diesem Computer. Daher geht er vom Produktpaket aus, und ihm fehlt, was darin von Hand geändert wurde</translation>
+    </message>
+    <message>
+        <source>Gives up the nodes that are no longer in the plan and cannot be reached. Otherwise, each deployment tries to remove them</source>
+        <translation>Gibt die Knoten auf, die nicht mehr im Plan stehen und nicht erreichbar sind. Andernfalls versucht jede Bereitstellung, sie zu entfernen</translation>
+    </message>
+    <message>
+        <source>If a host is gone for good, use --give-up.</source>
+        <translation>Wenn ein Host endgültig weg ist, verwenden Sie --give-up.</translation>
+    </message>
+    <message>
+        <source>%1 has left the plan, but was not removed from its host</source>
+        <translation>%1 steht nicht mehr im Plan, wurde aber nicht von seinem Host entfernt</translation>
+    </message>
+    <message>
+        <source>Deploy the plan when that host responds. If it is gone for good, give the node up in that deployment</source>
+        <translation>Stellen Sie den Plan bereit, sobald dieser Host antwortet. Ist er endgültig weg, geben Sie den Knoten bei dieser Bereitstellung auf</translation>
+    </message>
+    <message>
+        <source>Its settings and its passwords may be out of date.</source>
+        <translation>Seine Einstellungen und Passwörter können veraltet sein.</translation>
+    </message>
+    <message>
+        <source>Searches miss events, because %1 of %2 index shards belong to former indexers that have used the same event store</source>
+        <translation>Suchen übersehen Ereignisse, weil %1 von %2 Index-Shards früheren Indexern gehören, die denselben Ereignisspeicher verwendet haben</translation>
+    </message>
+    <message>
+        <source>Deploy the plan over SSH once more. That restarts one indexer, which takes these shards over</source>
+        <translation>Stellen Sie den Plan noch einmal über SSH bereit. Dabei startet ein Indexer neu und übernimmt diese Shards</translation>
+    </message>
+    <message>
+        <source>Add an indexer to the plan, and deploy it over SSH. It takes these copies over</source>
+        <translation>Fügen Sie dem Plan einen Indexer hinzu und stellen Sie ihn über SSH bereit. Er übernimmt diese Kopien</translation>
+    </message>
+    <message>
+        <source>restarts, and takes over the index shards of former indexers</source>
+        <translation>startet neu und übernimmt die Index-Shards früherer Indexer</translation>
+    </message>
+    <message>
+        <source>It was not removed, because a node of the plan uses the same folder</source>
+        <translation>Er wurde nicht entfernt, weil ein Knoten des Plans denselben Ordner verwendet</translation>
+    </message>
+    <message>
+        <source>Stop its server and unmount the folder on its host, then deploy again</source>
+        <translation>Stoppen Sie seinen Server und hängen Sie den Ordner auf seinem Host aus; stellen Sie dann erneut bereit</translation>
+    </message>
+    <message>
+        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Fetch it with `das-setup keys --from-nodes`, then deploy again</source>
+        <translation>%1 hat eine Änderung des Schlüssels oder des Zertifikats verpasst und braucht den Keystore. Holen Sie ihn mit `das-setup keys --from-nodes` und stellen Sie dann erneut bereit</translation>
+    </message>
+    <message>
+        <source>gets its own ID</source>
+        <translation>erhält eine eigene ID</translation>
+    </message>
+    <message>
+        <source>needs no change, and records that it is up to date</source>
+        <translation>braucht keine Änderung und vermerkt, dass er aktuell ist</translation>
+    </message>
+    <message>
+        <source>It has the index node ID of %1, and gets its own</source>
+        <translation>Er hat die Indexknoten-ID von %1 und erhält eine eigene</translation>
+    </message>
+    <message>
+        <source>It gets these passwords, which the other nodes have: %1</source>
+        <translation>Er erhält diese Passwörter, die die anderen Knoten haben: %1</translation>
+    </message>
+    <message>
+        <source>It also gets these files of %1, which no deployment is known to have written in this form: %2</source>
+        <translation>Er erhält auch diese Dateien von %1, die in dieser Form keine bekannte Bereitstellung geschrieben hat: %2</translation>
+    </message>
+    <message>
+        <source>Only the deployment reads all files that a new node copies, so its review can name further ones.</source>
+        <translation>Erst die Bereitstellung liest alle Dateien, die ein neuer Knoten kopiert; ihre Überprüfung kann daher weitere nennen.</translation>
+    </message>
+    <message>
+        <source>Its address and its path lead to the installation folder of %1</source>
+        <translation>Seine Adresse und sein Pfad führen zum Installationsordner von %1</translation>
+    </message>
+    <message>
+        <source>Correct them, or remove one of the two nodes from the plan</source>
+        <translation>Korrigieren Sie sie, oder entfernen Sie einen der beiden Knoten aus dem Plan</translation>
+    </message>
+    <message>
+        <source>Only one node confirms what is copied from it. Copy it anyway?</source>
+        <translation>Nur ein Knoten bestätigt, was von ihm kopiert wird. Trotzdem kopieren?</translation>
+    </message>
+    <message>
+        <source>Copy what only one node confirms.</source>
+        <translation>Kopieren, was nur ein Knoten bestätigt.</translation>
+    </message>
+    <message>
+        <source>A node of the plan belongs to another cluster, which would lose that node. To avoid this, remove the node from the plan. If you have only changed the name or the domain of the cluster, deploy that change without adding or removing nodes.</source>
+        <translation>Ein Knoten des Plans gehört zu einem anderen Cluster, der diesen Knoten verlieren würde. Um das zu vermeiden, entfernen Sie den Knoten aus dem Plan. Wenn Sie nur den Namen oder die Domäne des Clusters geändert haben, stellen Sie diese Änderung bereit, ohne Knoten hinzuzufügen oder zu entfernen.</translation>
+    </message>
+    <message>
+        <source>restarts, because it gets its own index node ID</source>
+        <translation>startet neu, weil er eine eigene Indexknoten-ID erhält</translation>
+    </message>
+    <message>
+        <source>is the same installation as %1, and is not removed</source>
+        <translation>ist dieselbe Installation wie %1 und wird nicht entfernt</translation>
+    </message>
+    <message>
+        <source>stays as it is, because %1 is skipped</source>
+        <translation>bleibt, wie er ist, weil %1 übersprungen wird</translation>
+    </message>
+    <message>
+        <source>cannot be reached, and is given up. If its host returns, stop its server and delete its folder, which has the passwords</source>
+        <translation>ist nicht erreichbar und wird aufgegeben. Kehrt sein Host zurück, stoppen Sie seinen Server und löschen Sie seinen Ordner, der die Passwörter enthält</translation>
+    </message>
+    <message>
+        <source>is no longer in the plan, but cannot be reached. It stays on record, and a deployment removes it once it responds</source>
+        <translation>steht nicht mehr im Plan, ist aber nicht erreichbar. Er bleibt vermerkt, und eine Bereitstellung entfernt ihn, sobald er antwortet</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because the nodes may belong to another cluster: theirs has %1, but not %2. Use the plan that was deployed, or import it from the nodes</source>
+        <translation>Nichts wurde geändert, weil die Knoten zu einem anderen Cluster gehören können: Ihrer hat %1, aber nicht %2. Verwenden Sie den bereitgestellten Plan, oder importieren Sie ihn von den Knoten</translation>
+    </message>
+    <message>
+        <source>The files of the member %1 were not read</source>
+        <translation>Die Dateien des Mitglieds %1 wurden nicht gelesen</translation>
+    </message>
+    <message>
+        <source>Check the imported values, then deploy the plan</source>
+        <translation>Prüfen Sie die importierten Werte und stellen Sie dann den Plan bereit</translation>
+    </message>
+    <message>
+        <source>According to %1, the cluster was deployed as the SSH user %2</source>
+        <translation>Laut %1 wurde der Cluster als SSH-Benutzer %2 bereitgestellt</translation>
+    </message>
+    <message>
+        <source>It is not in the plan, because no other node confirms it.</source>
+        <translation>Er steht nicht im Plan, weil kein anderer Knoten ihn bestätigt.</translation>
+    </message>
+    <message>
+        <source>If that is your user, enter it as ssh/user</source>
+        <translation>Wenn das Ihr Benutzer ist, tragen Sie ihn als ssh/user ein</translation>
+    </message>
+    <message>
+        <source>These nodes could not confirm the plan: %1</source>
+        <translation>Diese Knoten konnten den Plan nicht bestätigen: %1</translation>
+    </message>
+    <message>
+        <source>The plan is the newest one that the other nodes have stored.</source>
+        <translation>Der Plan ist der neueste, den die anderen Knoten gespeichert haben.</translation>
+    </message>
+    <message>
+        <source>Check their addresses, and run `das-setup diff` when they respond</source>
+        <translation>Prüfen Sie ihre Adressen und führen Sie `das-setup diff` aus, sobald sie antworten</translation>
+    </message>
+    <message>
+        <source>The nodes have not all stored the same plan</source>
+        <translation>Nicht alle Knoten haben denselben Plan gespeichert</translation>
+    </message>
+    <message>
+        <source>It has missed the undo of the deployment of %1, according to %2</source>
+        <translation>Laut %2 hat er das Rückgängigmachen der Bereitstellung vom %1 verpasst</translation>
+    </message>
+    <message>
+        <source>It has missed the deployment of %1, according to %2</source>
+        <translation>Laut %2 hat er die Bereitstellung vom %1 verpasst</translation>
+    </message>
+    <message>
+        <source>The nodes belong to different clusters (%1), and their stored plans do not show which one is meant</source>
+        <translation>Die Knoten gehören zu verschiedenen Clustern (%1), und ihre gespeicherten Pläne zeigen nicht, welcher gemeint ist</translation>
+    </message>
+    <message>
+        <source>%1 has missed the undo of a change of the key or the certificate. Run the undo again first</source>
+        <translation>%1 hat das Rückgängigmachen einer Änderung des Schlüssels oder des Zertifikats verpasst. Machen Sie sie zuerst erneut rückgängig</translation>
+    </message>
+    <message>
+        <source>The nodes have different values for %1 (%2), and keep them. To give all the same one, deploy with that password.</source>
+        <translation>Die Knoten haben verschiedene Werte für %1 (%2) und behalten sie. Damit alle denselben erhalten, stellen Sie mit diesem Passwort bereit.</translation>
+    </message>
+    <message>
+        <source>Another node reports newer passwords, but too few confirm them, so they must be entered: %1</source>
+        <translation>Ein anderer Knoten meldet neuere Passwörter, aber zu wenige bestätigen sie; daher müssen sie eingegeben werden: %1</translation>
+    </message>
+    <message>
+        <source>No file confirms these values, which a deployment applies to every host: %1</source>
+        <translation>Keine Datei bestätigt diese Werte, die eine Bereitstellung auf jeden Host anwendet: %1</translation>
+    </message>
+    <message>
+        <source>Remove the nodes of the other cluster from the plan. To set one up anew instead, stop its server and move its installation folder away</source>
+        <translation>Entfernen Sie die Knoten des anderen Clusters aus dem Plan. Um einen stattdessen neu einzurichten, stoppen Sie seinen Server und verschieben Sie seinen Installationsordner</translation>
     </message>
 </context>
 <context>
@@ -14892,6 +15056,14 @@ vorher: %2</translation>
     <message>
         <source>change of the event ports</source>
         <translation>Änderung der Ereignis-Ports</translation>
+    </message>
+    <message>
+        <source>Give up the removed nodes that cannot be reached</source>
+        <translation>Entfernte Knoten aufgeben, die nicht erreichbar sind</translation>
+    </message>
+    <message>
+        <source>Select this if their hosts are gone for good. Otherwise, each deployment tries to remove them.</source>
+        <translation>Wählen Sie dies, wenn ihre Hosts endgültig weg sind. Andernfalls versucht jede Bereitstellung, sie zu entfernen.</translation>
     </message>
 </context>
 <context>

@@ -5550,10 +5550,6 @@
         <translation>%1 es un nodo nuevo; elija una distribución del producto</translation>
     </message>
     <message>
-        <source>The member %1 was not imported</source>
-        <translation>No se importó el miembro %1</translation>
-    </message>
-    <message>
         <source>Import again, and enter its address too</source>
         <translation>Vuelva a importar e introduzca también su dirección</translation>
     </message>
@@ -6485,10 +6481,6 @@
     <message>
         <source>restarts, because its files have changed since it started</source>
         <translation>se reinicia porque sus archivos cambiaron desde que se inició</translation>
-    </message>
-    <message>
-        <source>is no longer in the plan, but cannot be reached. If its server still runs, stop it there</source>
-        <translation>ya no está en el plan, pero no es accesible. Si su servidor sigue en ejecución, deténgalo allí</translation>
     </message>
     <message>
         <source>is not part of this cluster, and stays as it is</source>
@@ -7609,10 +7601,6 @@
         <translation>Hay copias del índice que pertenecen a un ID de nodo que ningún nodo tiene: %1</translation>
     </message>
     <message>
-        <source>Give this ID to the indexer that has replaced the former one</source>
-        <translation>Asigne este ID al indexador que reemplazó al anterior</translation>
-    </message>
-    <message>
         <source>&quot;%1&quot;, logged at %2</source>
         <translation>&quot;%1&quot;, registrado el %2</translation>
     </message>
@@ -8102,10 +8090,6 @@
     <message>
         <source>Updating the snapshots</source>
         <translation>Actualizando las instantáneas</translation>
-    </message>
-    <message>
-        <source>%1 cannot return with its old index node ID, which %2 uses now. Move its installation folder away, then deploy again</source>
-        <translation>%1 no puede volver con su antiguo ID de nodo del índice, que ahora usa %2. Mueva su carpeta de instalación a otro lugar y vuelva a desplegar</translation>
     </message>
     <message>
         <source>%1: it hands its index shards to the other indexers and stops, and its original files are restored</source>
@@ -9731,10 +9715,6 @@
         <translation>¿Deshacer este despliegue?</translation>
     </message>
     <message>
-        <source>A node of the plan belongs to another cluster, which would lose that node. To avoid this, remove the node from the plan. If you have only changed the cluster domain, deploy that change without adding or removing nodes.</source>
-        <translation>Un nodo del plan pertenece a otro clúster, que perdería ese nodo. Para evitarlo, quite el nodo del plan. Si solo cambió el dominio del clúster, despliegue ese cambio sin agregar ni quitar nodos.</translation>
-    </message>
-    <message>
         <source>Take the node away from the other cluster?</source>
         <translation>¿Quitarle el nodo al otro clúster?</translation>
     </message>
@@ -11357,6 +11337,190 @@
     <message>
         <source>The imported files are not on this computer, so it starts from the product pack, and lacks what was changed in them by hand</source>
         <translation>Los archivos importados no están en este equipo, por lo que parte del paquete del producto y le falta lo que se cambió a mano en ellos</translation>
+    </message>
+    <message>
+        <source>Gives up the nodes that are no longer in the plan and cannot be reached. Otherwise, each deployment tries to remove them</source>
+        <translation>Abandona los nodos que ya no están en el plan y no son accesibles. Si no, cada despliegue intenta quitarlos</translation>
+    </message>
+    <message>
+        <source>If a host is gone for good, use --give-up.</source>
+        <translation>Si un host ha desaparecido definitivamente, use --give-up.</translation>
+    </message>
+    <message>
+        <source>%1 has left the plan, but was not removed from its host</source>
+        <translation>%1 ya no está en el plan, pero no se quitó de su host</translation>
+    </message>
+    <message>
+        <source>Deploy the plan when that host responds. If it is gone for good, give the node up in that deployment</source>
+        <translation>Despliegue el plan cuando ese host responda. Si ha desaparecido definitivamente, abandone el nodo en ese despliegue</translation>
+    </message>
+    <message>
+        <source>Its settings and its passwords may be out of date.</source>
+        <translation>Sus ajustes y contraseñas pueden estar desactualizados.</translation>
+    </message>
+    <message>
+        <source>Searches miss events, because %1 of %2 index shards belong to former indexers that have used the same event store</source>
+        <translation>Las búsquedas omiten eventos porque %1 de %2 fragmentos del índice pertenecen a indexadores anteriores que usaron el mismo almacén de eventos</translation>
+    </message>
+    <message>
+        <source>Deploy the plan over SSH once more. That restarts one indexer, which takes these shards over</source>
+        <translation>Despliegue el plan por SSH una vez más. Así se reinicia un indexador, que asume estos fragmentos</translation>
+    </message>
+    <message>
+        <source>Add an indexer to the plan, and deploy it over SSH. It takes these copies over</source>
+        <translation>Añada un indexador al plan y despliéguelo por SSH. Asumirá estas copias</translation>
+    </message>
+    <message>
+        <source>restarts, and takes over the index shards of former indexers</source>
+        <translation>se reinicia y asume los fragmentos del índice de indexadores anteriores</translation>
+    </message>
+    <message>
+        <source>It was not removed, because a node of the plan uses the same folder</source>
+        <translation>No se quitó porque un nodo del plan usa la misma carpeta</translation>
+    </message>
+    <message>
+        <source>Stop its server and unmount the folder on its host, then deploy again</source>
+        <translation>Detenga su servidor y desmonte la carpeta en su host; después vuelva a desplegar</translation>
+    </message>
+    <message>
+        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Fetch it with `das-setup keys --from-nodes`, then deploy again</source>
+        <translation>%1 no recibió un cambio de la clave o del certificado y necesita el almacén de claves. Obténgalo con `das-setup keys --from-nodes` y vuelva a desplegar</translation>
+    </message>
+    <message>
+        <source>gets its own ID</source>
+        <translation>recibe su propio ID</translation>
+    </message>
+    <message>
+        <source>needs no change, and records that it is up to date</source>
+        <translation>no necesita cambios y registra que está al día</translation>
+    </message>
+    <message>
+        <source>It has the index node ID of %1, and gets its own</source>
+        <translation>Tiene el ID de nodo de índice de %1 y recibe uno propio</translation>
+    </message>
+    <message>
+        <source>It gets these passwords, which the other nodes have: %1</source>
+        <translation>Recibe estas contraseñas, que tienen los demás nodos: %1</translation>
+    </message>
+    <message>
+        <source>It also gets these files of %1, which no deployment is known to have written in this form: %2</source>
+        <translation>También recibe estos archivos de %1, que ningún despliegue conocido escribió de esta forma: %2</translation>
+    </message>
+    <message>
+        <source>Only the deployment reads all files that a new node copies, so its review can name further ones.</source>
+        <translation>Solo el despliegue lee todos los archivos que copia un nodo nuevo, por lo que su revisión puede nombrar otros.</translation>
+    </message>
+    <message>
+        <source>Its address and its path lead to the installation folder of %1</source>
+        <translation>Su dirección y su ruta llevan a la carpeta de instalación de %1</translation>
+    </message>
+    <message>
+        <source>Correct them, or remove one of the two nodes from the plan</source>
+        <translation>Corríjalas o quite uno de los dos nodos del plan</translation>
+    </message>
+    <message>
+        <source>Only one node confirms what is copied from it. Copy it anyway?</source>
+        <translation>Solo un nodo confirma lo que se copia de él. ¿Copiarlo de todos modos?</translation>
+    </message>
+    <message>
+        <source>Copy what only one node confirms.</source>
+        <translation>Copiar lo que solo un nodo confirma.</translation>
+    </message>
+    <message>
+        <source>A node of the plan belongs to another cluster, which would lose that node. To avoid this, remove the node from the plan. If you have only changed the name or the domain of the cluster, deploy that change without adding or removing nodes.</source>
+        <translation>Un nodo del plan pertenece a otro clúster, que perdería ese nodo. Para evitarlo, quite el nodo del plan. Si solo ha cambiado el nombre o el dominio del clúster, despliegue ese cambio sin añadir ni quitar nodos.</translation>
+    </message>
+    <message>
+        <source>restarts, because it gets its own index node ID</source>
+        <translation>se reinicia porque recibe su propio ID de nodo de índice</translation>
+    </message>
+    <message>
+        <source>is the same installation as %1, and is not removed</source>
+        <translation>es la misma instalación que %1 y no se quita</translation>
+    </message>
+    <message>
+        <source>stays as it is, because %1 is skipped</source>
+        <translation>queda como está porque se omite %1</translation>
+    </message>
+    <message>
+        <source>cannot be reached, and is given up. If its host returns, stop its server and delete its folder, which has the passwords</source>
+        <translation>no es accesible y se abandona. Si su host vuelve, detenga su servidor y elimine su carpeta, que contiene las contraseñas</translation>
+    </message>
+    <message>
+        <source>is no longer in the plan, but cannot be reached. It stays on record, and a deployment removes it once it responds</source>
+        <translation>ya no está en el plan, pero no es accesible. Sigue registrado, y un despliegue lo quitará cuando responda</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because the nodes may belong to another cluster: theirs has %1, but not %2. Use the plan that was deployed, or import it from the nodes</source>
+        <translation>No se cambió nada porque los nodos pueden pertenecer a otro clúster: el suyo tiene %1, pero no %2. Use el plan que se desplegó o impórtelo de los nodos</translation>
+    </message>
+    <message>
+        <source>The files of the member %1 were not read</source>
+        <translation>No se leyeron los archivos del miembro %1</translation>
+    </message>
+    <message>
+        <source>Check the imported values, then deploy the plan</source>
+        <translation>Compruebe los valores importados y despliegue el plan</translation>
+    </message>
+    <message>
+        <source>According to %1, the cluster was deployed as the SSH user %2</source>
+        <translation>Según %1, el clúster se desplegó con el usuario SSH %2</translation>
+    </message>
+    <message>
+        <source>It is not in the plan, because no other node confirms it.</source>
+        <translation>No está en el plan porque ningún otro nodo lo confirma.</translation>
+    </message>
+    <message>
+        <source>If that is your user, enter it as ssh/user</source>
+        <translation>Si es su usuario, introdúzcalo como ssh/user</translation>
+    </message>
+    <message>
+        <source>These nodes could not confirm the plan: %1</source>
+        <translation>Estos nodos no pudieron confirmar el plan: %1</translation>
+    </message>
+    <message>
+        <source>The plan is the newest one that the other nodes have stored.</source>
+        <translation>El plan es el más reciente que han guardado los demás nodos.</translation>
+    </message>
+    <message>
+        <source>Check their addresses, and run `das-setup diff` when they respond</source>
+        <translation>Compruebe sus direcciones y ejecute `das-setup diff` cuando respondan</translation>
+    </message>
+    <message>
+        <source>The nodes have not all stored the same plan</source>
+        <translation>No todos los nodos han guardado el mismo plan</translation>
+    </message>
+    <message>
+        <source>It has missed the undo of the deployment of %1, according to %2</source>
+        <translation>Según %2, no recibió la reversión del despliegue del %1</translation>
+    </message>
+    <message>
+        <source>It has missed the deployment of %1, according to %2</source>
+        <translation>Según %2, no recibió el despliegue del %1</translation>
+    </message>
+    <message>
+        <source>The nodes belong to different clusters (%1), and their stored plans do not show which one is meant</source>
+        <translation>Los nodos pertenecen a clústeres distintos (%1), y sus planes guardados no indican a cuál se refiere</translation>
+    </message>
+    <message>
+        <source>%1 has missed the undo of a change of the key or the certificate. Run the undo again first</source>
+        <translation>%1 no recibió la reversión de un cambio de la clave o del certificado. Vuelva a deshacerlo primero</translation>
+    </message>
+    <message>
+        <source>The nodes have different values for %1 (%2), and keep them. To give all the same one, deploy with that password.</source>
+        <translation>Los nodos tienen valores distintos para %1 (%2) y los conservan. Para darles el mismo a todos, despliegue con esa contraseña.</translation>
+    </message>
+    <message>
+        <source>Another node reports newer passwords, but too few confirm them, so they must be entered: %1</source>
+        <translation>Otro nodo informa de contraseñas más recientes, pero muy pocos las confirman, por lo que deben introducirse: %1</translation>
+    </message>
+    <message>
+        <source>No file confirms these values, which a deployment applies to every host: %1</source>
+        <translation>Ningún archivo confirma estos valores, que un despliegue aplica a todos los hosts: %1</translation>
+    </message>
+    <message>
+        <source>Remove the nodes of the other cluster from the plan. To set one up anew instead, stop its server and move its installation folder away</source>
+        <translation>Quite del plan los nodos del otro clúster. Para configurar uno de nuevo, detenga su servidor y mueva su carpeta de instalación a otro lugar</translation>
     </message>
 </context>
 <context>
@@ -14892,6 +15056,14 @@ antes: %2</translation>
     <message>
         <source>change of the event ports</source>
         <translation>cambio de los puertos de eventos</translation>
+    </message>
+    <message>
+        <source>Give up the removed nodes that cannot be reached</source>
+        <translation>Abandonar los nodos quitados que no son accesibles</translation>
+    </message>
+    <message>
+        <source>Select this if their hosts are gone for good. Otherwise, each deployment tries to remove them.</source>
+        <translation>Seleccione esto si sus hosts han desaparecido definitivamente. Si no, cada despliegue intenta quitarlos.</translation>
     </message>
 </context>
 <context>

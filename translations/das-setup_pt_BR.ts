@@ -5550,10 +5550,6 @@
         <translation>%1 é um novo nó; escolha um pacote do produto</translation>
     </message>
     <message>
-        <source>The member %1 was not imported</source>
-        <translation>O membro %1 não foi importado</translation>
-    </message>
-    <message>
         <source>Import again, and enter its address too</source>
         <translation>Importe novamente e informe também o endereço dele</translation>
     </message>
@@ -6485,10 +6481,6 @@
     <message>
         <source>restarts, because its files have changed since it started</source>
         <translation>reinicia, porque seus arquivos mudaram desde que foi iniciado</translation>
-    </message>
-    <message>
-        <source>is no longer in the plan, but cannot be reached. If its server still runs, stop it there</source>
-        <translation>não está mais no plano, mas está inacessível. Se o servidor dele ainda estiver em execução, pare-o no próprio host</translation>
     </message>
     <message>
         <source>is not part of this cluster, and stays as it is</source>
@@ -7609,10 +7601,6 @@
         <translation>Há cópias do índice que pertencem a um ID de nó que nenhum nó tem: %1</translation>
     </message>
     <message>
-        <source>Give this ID to the indexer that has replaced the former one</source>
-        <translation>Atribua este ID ao indexador que substituiu o anterior</translation>
-    </message>
-    <message>
         <source>&quot;%1&quot;, logged at %2</source>
         <translation>&quot;%1&quot;, registrado em %2</translation>
     </message>
@@ -8102,10 +8090,6 @@
     <message>
         <source>Updating the snapshots</source>
         <translation>Atualizando os snapshots</translation>
-    </message>
-    <message>
-        <source>%1 cannot return with its old index node ID, which %2 uses now. Move its installation folder away, then deploy again</source>
-        <translation>%1 não pode voltar com seu antigo ID de nó do índice, que agora é usado por %2. Mova a pasta de instalação dele para outro local e implante novamente</translation>
     </message>
     <message>
         <source>%1: it hands its index shards to the other indexers and stops, and its original files are restored</source>
@@ -9731,10 +9715,6 @@
         <translation>Desfazer esta implantação?</translation>
     </message>
     <message>
-        <source>A node of the plan belongs to another cluster, which would lose that node. To avoid this, remove the node from the plan. If you have only changed the cluster domain, deploy that change without adding or removing nodes.</source>
-        <translation>Um nó do plano pertence a outro cluster, que perderia esse nó. Para evitar isso, remova o nó do plano. Se você alterou apenas o domínio do cluster, implante essa alteração sem adicionar nem remover nós.</translation>
-    </message>
-    <message>
         <source>Take the node away from the other cluster?</source>
         <translation>Retirar o nó do outro cluster?</translation>
     </message>
@@ -11357,6 +11337,190 @@
     <message>
         <source>The imported files are not on this computer, so it starts from the product pack, and lacks what was changed in them by hand</source>
         <translation>Os arquivos importados não estão neste computador, por isso ele parte do pacote do produto e não tem o que foi alterado manualmente neles</translation>
+    </message>
+    <message>
+        <source>Gives up the nodes that are no longer in the plan and cannot be reached. Otherwise, each deployment tries to remove them</source>
+        <translation>Abandona os nós que não estão mais no plano e estão inacessíveis. Caso contrário, cada implantação tenta removê-los</translation>
+    </message>
+    <message>
+        <source>If a host is gone for good, use --give-up.</source>
+        <translation>Se um host não existe mais, use --give-up.</translation>
+    </message>
+    <message>
+        <source>%1 has left the plan, but was not removed from its host</source>
+        <translation>%1 saiu do plano, mas não foi removido de seu host</translation>
+    </message>
+    <message>
+        <source>Deploy the plan when that host responds. If it is gone for good, give the node up in that deployment</source>
+        <translation>Implante o plano quando esse host responder. Se ele não existe mais, abandone o nó nessa implantação</translation>
+    </message>
+    <message>
+        <source>Its settings and its passwords may be out of date.</source>
+        <translation>Suas configurações e senhas podem estar desatualizadas.</translation>
+    </message>
+    <message>
+        <source>Searches miss events, because %1 of %2 index shards belong to former indexers that have used the same event store</source>
+        <translation>As pesquisas omitem eventos porque %1 de %2 shards do índice pertencem a indexadores anteriores que usaram o mesmo armazenamento de eventos</translation>
+    </message>
+    <message>
+        <source>Deploy the plan over SSH once more. That restarts one indexer, which takes these shards over</source>
+        <translation>Implante o plano por SSH mais uma vez. Isso reinicia um indexador, que assume esses shards</translation>
+    </message>
+    <message>
+        <source>Add an indexer to the plan, and deploy it over SSH. It takes these copies over</source>
+        <translation>Adicione um indexador ao plano e implante-o por SSH. Ele assume essas cópias</translation>
+    </message>
+    <message>
+        <source>restarts, and takes over the index shards of former indexers</source>
+        <translation>reinicia e assume os shards do índice de indexadores anteriores</translation>
+    </message>
+    <message>
+        <source>It was not removed, because a node of the plan uses the same folder</source>
+        <translation>Ele não foi removido porque um nó do plano usa a mesma pasta</translation>
+    </message>
+    <message>
+        <source>Stop its server and unmount the folder on its host, then deploy again</source>
+        <translation>Pare seu servidor e desmonte a pasta em seu host; depois implante novamente</translation>
+    </message>
+    <message>
+        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Fetch it with `das-setup keys --from-nodes`, then deploy again</source>
+        <translation>%1 perdeu uma alteração da chave ou do certificado e precisa do keystore. Obtenha-o com `das-setup keys --from-nodes` e implante novamente</translation>
+    </message>
+    <message>
+        <source>gets its own ID</source>
+        <translation>recebe seu próprio ID</translation>
+    </message>
+    <message>
+        <source>needs no change, and records that it is up to date</source>
+        <translation>não precisa de alterações e registra que está atualizado</translation>
+    </message>
+    <message>
+        <source>It has the index node ID of %1, and gets its own</source>
+        <translation>Ele tem o ID de nó de índice de %1 e recebe um próprio</translation>
+    </message>
+    <message>
+        <source>It gets these passwords, which the other nodes have: %1</source>
+        <translation>Ele recebe estas senhas, que os outros nós têm: %1</translation>
+    </message>
+    <message>
+        <source>It also gets these files of %1, which no deployment is known to have written in this form: %2</source>
+        <translation>Ele também recebe estes arquivos de %1, que nenhuma implantação conhecida gravou nesta forma: %2</translation>
+    </message>
+    <message>
+        <source>Only the deployment reads all files that a new node copies, so its review can name further ones.</source>
+        <translation>Somente a implantação lê todos os arquivos que um novo nó copia, portanto sua revisão pode citar outros.</translation>
+    </message>
+    <message>
+        <source>Its address and its path lead to the installation folder of %1</source>
+        <translation>Seu endereço e seu caminho levam à pasta de instalação de %1</translation>
+    </message>
+    <message>
+        <source>Correct them, or remove one of the two nodes from the plan</source>
+        <translation>Corrija-os ou remova um dos dois nós do plano</translation>
+    </message>
+    <message>
+        <source>Only one node confirms what is copied from it. Copy it anyway?</source>
+        <translation>Somente um nó confirma o que é copiado dele. Copiar mesmo assim?</translation>
+    </message>
+    <message>
+        <source>Copy what only one node confirms.</source>
+        <translation>Copiar o que somente um nó confirma.</translation>
+    </message>
+    <message>
+        <source>A node of the plan belongs to another cluster, which would lose that node. To avoid this, remove the node from the plan. If you have only changed the name or the domain of the cluster, deploy that change without adding or removing nodes.</source>
+        <translation>Um nó do plano pertence a outro cluster, que perderia esse nó. Para evitar isso, remova o nó do plano. Se você alterou apenas o nome ou o domínio do cluster, implante essa alteração sem adicionar nem remover nós.</translation>
+    </message>
+    <message>
+        <source>restarts, because it gets its own index node ID</source>
+        <translation>reinicia porque recebe seu próprio ID de nó de índice</translation>
+    </message>
+    <message>
+        <source>is the same installation as %1, and is not removed</source>
+        <translation>é a mesma instalação que %1 e não é removido</translation>
+    </message>
+    <message>
+        <source>stays as it is, because %1 is skipped</source>
+        <translation>fica como está porque %1 é ignorado</translation>
+    </message>
+    <message>
+        <source>cannot be reached, and is given up. If its host returns, stop its server and delete its folder, which has the passwords</source>
+        <translation>está inacessível e é abandonado. Se seu host voltar, pare seu servidor e exclua sua pasta, que contém as senhas</translation>
+    </message>
+    <message>
+        <source>is no longer in the plan, but cannot be reached. It stays on record, and a deployment removes it once it responds</source>
+        <translation>não está mais no plano, mas está inacessível. Ele continua registrado, e uma implantação o remove quando ele responder</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because the nodes may belong to another cluster: theirs has %1, but not %2. Use the plan that was deployed, or import it from the nodes</source>
+        <translation>Nada foi alterado porque os nós podem pertencer a outro cluster: o deles tem %1, mas não %2. Use o plano que foi implantado ou importe-o dos nós</translation>
+    </message>
+    <message>
+        <source>The files of the member %1 were not read</source>
+        <translation>Os arquivos do membro %1 não foram lidos</translation>
+    </message>
+    <message>
+        <source>Check the imported values, then deploy the plan</source>
+        <translation>Verifique os valores importados e implante o plano</translation>
+    </message>
+    <message>
+        <source>According to %1, the cluster was deployed as the SSH user %2</source>
+        <translation>Segundo %1, o cluster foi implantado com o usuário SSH %2</translation>
+    </message>
+    <message>
+        <source>It is not in the plan, because no other node confirms it.</source>
+        <translation>Ele não está no plano porque nenhum outro nó o confirma.</translation>
+    </message>
+    <message>
+        <source>If that is your user, enter it as ssh/user</source>
+        <translation>Se esse for o seu usuário, informe-o como ssh/user</translation>
+    </message>
+    <message>
+        <source>These nodes could not confirm the plan: %1</source>
+        <translation>Estes nós não puderam confirmar o plano: %1</translation>
+    </message>
+    <message>
+        <source>The plan is the newest one that the other nodes have stored.</source>
+        <translation>O plano é o mais recente que os outros nós armazenaram.</translation>
+    </message>
+    <message>
+        <source>Check their addresses, and run `das-setup diff` when they respond</source>
+        <translation>Verifique seus endereços e execute `das-setup diff` quando eles responderem</translation>
+    </message>
+    <message>
+        <source>The nodes have not all stored the same plan</source>
+        <translation>Nem todos os nós armazenaram o mesmo plano</translation>
+    </message>
+    <message>
+        <source>It has missed the undo of the deployment of %1, according to %2</source>
+        <translation>Segundo %2, ele perdeu a reversão da implantação de %1</translation>
+    </message>
+    <message>
+        <source>It has missed the deployment of %1, according to %2</source>
+        <translation>Segundo %2, ele perdeu a implantação de %1</translation>
+    </message>
+    <message>
+        <source>The nodes belong to different clusters (%1), and their stored plans do not show which one is meant</source>
+        <translation>Os nós pertencem a clusters diferentes (%1), e seus planos armazenados não mostram qual deles é o pretendido</translation>
+    </message>
+    <message>
+        <source>%1 has missed the undo of a change of the key or the certificate. Run the undo again first</source>
+        <translation>%1 perdeu a reversão de uma alteração da chave ou do certificado. Desfaça-a novamente primeiro</translation>
+    </message>
+    <message>
+        <source>The nodes have different values for %1 (%2), and keep them. To give all the same one, deploy with that password.</source>
+        <translation>Os nós têm valores diferentes para %1 (%2) e os mantêm. Para dar o mesmo a todos, implante com essa senha.</translation>
+    </message>
+    <message>
+        <source>Another node reports newer passwords, but too few confirm them, so they must be entered: %1</source>
+        <translation>Outro nó informa senhas mais recentes, mas poucos as confirmam, portanto elas devem ser informadas: %1</translation>
+    </message>
+    <message>
+        <source>No file confirms these values, which a deployment applies to every host: %1</source>
+        <translation>Nenhum arquivo confirma estes valores, que uma implantação aplica a todos os hosts: %1</translation>
+    </message>
+    <message>
+        <source>Remove the nodes of the other cluster from the plan. To set one up anew instead, stop its server and move its installation folder away</source>
+        <translation>Remova do plano os nós do outro cluster. Para configurar um deles de novo, pare seu servidor e mova sua pasta de instalação para outro lugar</translation>
     </message>
 </context>
 <context>
@@ -14892,6 +15056,14 @@ antes: %2</translation>
     <message>
         <source>change of the event ports</source>
         <translation>alteração das portas de eventos</translation>
+    </message>
+    <message>
+        <source>Give up the removed nodes that cannot be reached</source>
+        <translation>Abandonar os nós removidos que estão inacessíveis</translation>
+    </message>
+    <message>
+        <source>Select this if their hosts are gone for good. Otherwise, each deployment tries to remove them.</source>
+        <translation>Selecione isto se os hosts deles não existem mais. Caso contrário, cada implantação tenta removê-los.</translation>
     </message>
 </context>
 <context>

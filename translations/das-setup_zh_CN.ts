@@ -5544,10 +5544,6 @@
         <translation>%1 是新节点；请选择产品包</translation>
     </message>
     <message>
-        <source>The member %1 was not imported</source>
-        <translation>未导入成员 %1</translation>
-    </message>
-    <message>
         <source>Import again, and enter its address too</source>
         <translation>请重新导入，并同时输入其地址</translation>
     </message>
@@ -6475,10 +6471,6 @@
     <message>
         <source>restarts, because its files have changed since it started</source>
         <translation>将重启，因为其文件在启动后已更改</translation>
-    </message>
-    <message>
-        <source>is no longer in the plan, but cannot be reached. If its server still runs, stop it there</source>
-        <translation>已不在方案中，但无法访问。如果其服务器仍在运行，请到该主机上停止</translation>
     </message>
     <message>
         <source>is not part of this cluster, and stays as it is</source>
@@ -7593,10 +7585,6 @@
         <translation>索引副本所属的节点 ID 不属于任何节点：%1</translation>
     </message>
     <message>
-        <source>Give this ID to the indexer that has replaced the former one</source>
-        <translation>请将此 ID 分配给取代原索引器的那个索引器</translation>
-    </message>
-    <message>
         <source>&quot;%1&quot;, logged at %2</source>
         <translation>“%1”，记录于 %2</translation>
     </message>
@@ -8084,10 +8072,6 @@
     <message>
         <source>Updating the snapshots</source>
         <translation>正在更新快照</translation>
-    </message>
-    <message>
-        <source>%1 cannot return with its old index node ID, which %2 uses now. Move its installation folder away, then deploy again</source>
-        <translation>%1 不能以原索引节点 ID 重新加入，该 ID 现由 %2 使用。请移走其安装目录，然后重新部署</translation>
     </message>
     <message>
         <source>%1: it hands its index shards to the other indexers and stops, and its original files are restored</source>
@@ -9697,10 +9681,6 @@
     <message>
         <source>Undo this deployment?</source>
         <translation>要撤销此次部署吗？</translation>
-    </message>
-    <message>
-        <source>A node of the plan belongs to another cluster, which would lose that node. To avoid this, remove the node from the plan. If you have only changed the cluster domain, deploy that change without adding or removing nodes.</source>
-        <translation>方案中的某个节点属于另一个集群，那个集群将失去该节点。要避免这种情况，请从方案中移除该节点。如果您只是更改了集群域，请在不添加或移除节点的情况下部署该更改。</translation>
     </message>
     <message>
         <source>Take the node away from the other cluster?</source>
@@ -11319,6 +11299,190 @@
     <message>
         <source>The imported files are not on this computer, so it starts from the product pack, and lacks what was changed in them by hand</source>
         <translation>导入的文件不在本机上，因此它以产品包为起点，缺少在这些文件中手动更改的内容</translation>
+    </message>
+    <message>
+        <source>Gives up the nodes that are no longer in the plan and cannot be reached. Otherwise, each deployment tries to remove them</source>
+        <translation>放弃已不在方案中且无法访问的节点。否则每次部署都会尝试移除它们</translation>
+    </message>
+    <message>
+        <source>If a host is gone for good, use --give-up.</source>
+        <translation>如果主机已永久不存在，请使用 --give-up。</translation>
+    </message>
+    <message>
+        <source>%1 has left the plan, but was not removed from its host</source>
+        <translation>%1 已不在方案中，但尚未从其主机上移除</translation>
+    </message>
+    <message>
+        <source>Deploy the plan when that host responds. If it is gone for good, give the node up in that deployment</source>
+        <translation>请在该主机响应后部署方案。如果它已永久不存在，请在部署时放弃该节点</translation>
+    </message>
+    <message>
+        <source>Its settings and its passwords may be out of date.</source>
+        <translation>其设置和密码可能已过时。</translation>
+    </message>
+    <message>
+        <source>Searches miss events, because %1 of %2 index shards belong to former indexers that have used the same event store</source>
+        <translation>搜索会遗漏事件，因为 %2 个索引分片中有 %1 个属于曾使用同一事件存储的旧索引器</translation>
+    </message>
+    <message>
+        <source>Deploy the plan over SSH once more. That restarts one indexer, which takes these shards over</source>
+        <translation>请再通过 SSH 部署一次方案。这会重启一个索引器，由它接管这些分片</translation>
+    </message>
+    <message>
+        <source>Add an indexer to the plan, and deploy it over SSH. It takes these copies over</source>
+        <translation>请向方案添加一个索引器并通过 SSH 部署，它会接管这些副本</translation>
+    </message>
+    <message>
+        <source>restarts, and takes over the index shards of former indexers</source>
+        <translation>重启，并接管旧索引器的索引分片</translation>
+    </message>
+    <message>
+        <source>It was not removed, because a node of the plan uses the same folder</source>
+        <translation>未移除，因为方案中的某个节点使用同一文件夹</translation>
+    </message>
+    <message>
+        <source>Stop its server and unmount the folder on its host, then deploy again</source>
+        <translation>请停止其服务器并在其主机上卸载该文件夹，然后重新部署</translation>
+    </message>
+    <message>
+        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Fetch it with `das-setup keys --from-nodes`, then deploy again</source>
+        <translation>%1 错过了密钥或证书的更改，需要密钥库。请用 `das-setup keys --from-nodes` 获取，然后重新部署</translation>
+    </message>
+    <message>
+        <source>gets its own ID</source>
+        <translation>获得自己的 ID</translation>
+    </message>
+    <message>
+        <source>needs no change, and records that it is up to date</source>
+        <translation>无需更改，并记录其已是最新</translation>
+    </message>
+    <message>
+        <source>It has the index node ID of %1, and gets its own</source>
+        <translation>它具有 %1 的索引节点 ID，将获得自己的 ID</translation>
+    </message>
+    <message>
+        <source>It gets these passwords, which the other nodes have: %1</source>
+        <translation>它将获得其他节点已有的以下密码：%1</translation>
+    </message>
+    <message>
+        <source>It also gets these files of %1, which no deployment is known to have written in this form: %2</source>
+        <translation>它还将获得 %1 的以下文件，没有已知的部署以此形式写入过它们：%2</translation>
+    </message>
+    <message>
+        <source>Only the deployment reads all files that a new node copies, so its review can name further ones.</source>
+        <translation>只有部署才会读取新节点复制的所有文件，因此其审阅可能列出更多文件。</translation>
+    </message>
+    <message>
+        <source>Its address and its path lead to the installation folder of %1</source>
+        <translation>其地址和路径指向 %1 的安装文件夹</translation>
+    </message>
+    <message>
+        <source>Correct them, or remove one of the two nodes from the plan</source>
+        <translation>请更正它们，或从方案中移除这两个节点之一</translation>
+    </message>
+    <message>
+        <source>Only one node confirms what is copied from it. Copy it anyway?</source>
+        <translation>所复制的内容只有其来源节点能够确认。仍要复制吗？</translation>
+    </message>
+    <message>
+        <source>Copy what only one node confirms.</source>
+        <translation>复制仅由一个节点确认的内容。</translation>
+    </message>
+    <message>
+        <source>A node of the plan belongs to another cluster, which would lose that node. To avoid this, remove the node from the plan. If you have only changed the name or the domain of the cluster, deploy that change without adding or removing nodes.</source>
+        <translation>方案中的某个节点属于另一个集群，该集群将失去此节点。为避免这种情况，请从方案中移除该节点。如果只更改了集群的名称或域，请在不添加或移除节点的情况下部署该更改。</translation>
+    </message>
+    <message>
+        <source>restarts, because it gets its own index node ID</source>
+        <translation>重启，因为它将获得自己的索引节点 ID</translation>
+    </message>
+    <message>
+        <source>is the same installation as %1, and is not removed</source>
+        <translation>与 %1 是同一安装，不会被移除</translation>
+    </message>
+    <message>
+        <source>stays as it is, because %1 is skipped</source>
+        <translation>保持不变，因为 %1 被跳过</translation>
+    </message>
+    <message>
+        <source>cannot be reached, and is given up. If its host returns, stop its server and delete its folder, which has the passwords</source>
+        <translation>无法访问，已被放弃。如果其主机恢复，请停止其服务器并删除其含有密码的文件夹</translation>
+    </message>
+    <message>
+        <source>is no longer in the plan, but cannot be reached. It stays on record, and a deployment removes it once it responds</source>
+        <translation>已不在方案中，但无法访问。它会保留在记录中，待其响应后由部署移除</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because the nodes may belong to another cluster: theirs has %1, but not %2. Use the plan that was deployed, or import it from the nodes</source>
+        <translation>未做任何更改，因为这些节点可能属于另一个集群：该集群有 %1，但没有 %2。请使用已部署的方案，或从节点导入</translation>
+    </message>
+    <message>
+        <source>The files of the member %1 were not read</source>
+        <translation>未读取成员 %1 的文件</translation>
+    </message>
+    <message>
+        <source>Check the imported values, then deploy the plan</source>
+        <translation>请检查导入的值，然后部署方案</translation>
+    </message>
+    <message>
+        <source>According to %1, the cluster was deployed as the SSH user %2</source>
+        <translation>据 %1 记录，集群是以 SSH 用户 %2 部署的</translation>
+    </message>
+    <message>
+        <source>It is not in the plan, because no other node confirms it.</source>
+        <translation>它未写入方案，因为没有其他节点确认它。</translation>
+    </message>
+    <message>
+        <source>If that is your user, enter it as ssh/user</source>
+        <translation>如果这是您的用户，请将其填入 ssh/user</translation>
+    </message>
+    <message>
+        <source>These nodes could not confirm the plan: %1</source>
+        <translation>以下节点未能确认方案：%1</translation>
+    </message>
+    <message>
+        <source>The plan is the newest one that the other nodes have stored.</source>
+        <translation>该方案是其他节点所存储的最新方案。</translation>
+    </message>
+    <message>
+        <source>Check their addresses, and run `das-setup diff` when they respond</source>
+        <translation>请检查它们的地址，并在其响应后运行 `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>The nodes have not all stored the same plan</source>
+        <translation>并非所有节点都存储了相同的方案</translation>
+    </message>
+    <message>
+        <source>It has missed the undo of the deployment of %1, according to %2</source>
+        <translation>据 %2 记录，它错过了对 %1 那次部署的撤销</translation>
+    </message>
+    <message>
+        <source>It has missed the deployment of %1, according to %2</source>
+        <translation>据 %2 记录，它错过了 %1 的部署</translation>
+    </message>
+    <message>
+        <source>The nodes belong to different clusters (%1), and their stored plans do not show which one is meant</source>
+        <translation>这些节点属于不同的集群（%1），且其存储的方案无法表明指的是哪一个</translation>
+    </message>
+    <message>
+        <source>%1 has missed the undo of a change of the key or the certificate. Run the undo again first</source>
+        <translation>%1 错过了对密钥或证书更改的撤销。请先再次撤销</translation>
+    </message>
+    <message>
+        <source>The nodes have different values for %1 (%2), and keep them. To give all the same one, deploy with that password.</source>
+        <translation>各节点的 %1 取值不同（%2），并将保持不变。要使其一致，请使用该密码进行部署。</translation>
+    </message>
+    <message>
+        <source>Another node reports newer passwords, but too few confirm them, so they must be entered: %1</source>
+        <translation>另一个节点报告了更新的密码，但确认的节点太少，因此必须输入：%1</translation>
+    </message>
+    <message>
+        <source>No file confirms these values, which a deployment applies to every host: %1</source>
+        <translation>没有文件能确认以下值，而部署会将它们应用到每台主机：%1</translation>
+    </message>
+    <message>
+        <source>Remove the nodes of the other cluster from the plan. To set one up anew instead, stop its server and move its installation folder away</source>
+        <translation>请从方案中移除另一个集群的节点。如需重新设置某个节点，请停止其服务器并移走其安装文件夹</translation>
     </message>
 </context>
 <context>
@@ -14793,6 +14957,14 @@ before: %2</source>
     <message>
         <source>change of the event ports</source>
         <translation>更改事件端口</translation>
+    </message>
+    <message>
+        <source>Give up the removed nodes that cannot be reached</source>
+        <translation>放弃无法访问的已移除节点</translation>
+    </message>
+    <message>
+        <source>Select this if their hosts are gone for good. Otherwise, each deployment tries to remove them.</source>
+        <translation>如果它们的主机已永久不存在，请选中此项。否则每次部署都会尝试移除它们。</translation>
     </message>
 </context>
 <context>
