@@ -38,7 +38,7 @@ Result<ChangeSet> changesWithPasswords(NodeChangeCalculator &calculator,
 }
 
 /// Returns the result of `compute` for an input in which the `missed` passwords count as new ones.
-/// They are not new for the cluster, so the changes do not report them as such.
+/// The other nodes already have these passwords, so the result announces no change of a password.
 Result<ChangeSet>
 withMissedPasswords(const DeploymentInput &input, const Secrets &missed,
                     const std::function<Result<ChangeSet>(const DeploymentInput &)> &compute)
@@ -341,9 +341,9 @@ Result<ChangeSet> ChangeCalculator::changesFromPeer(const NodePlan &node, const 
         });
 }
 
-/// Returns the paths of those `files` of a new node that have more than the plan would write into
-/// its `original` ones for any of `nodes`. Unlike the records of a peer, that cannot be forged. If
-/// the plan cannot be applied to the original files, each difference from them counts.
+/// Returns the paths of a new node's `files` that contain a line which the plan does not explain.
+/// A line is explained if the `original` file has it, or if the plan writes it for one of `nodes`.
+/// This check does not depend on the peer's backups, which the servers' user can forge.
 QStringList ChangeCalculator::findUnplannedFiles(const QList<NodePlan> &nodes,
                                                  const NodeFiles &original, const PackSource &files,
                                                  bool keepsKey)

@@ -112,8 +112,9 @@ QString PasswordComparison::lastChangeOf(const QString &node, const QString &nam
     return id;
 }
 
-/// Returns the nodes whose password `name` is newer than that of `node`. These are the ones on
-/// which it was changed last, or else the reference nodes if `node` has missed a deployment.
+/// Returns the nodes from which `node` should take the password `name`. These are the nodes on
+/// which a later deployment has changed that password. If no backup records such a change, and
+/// `node` has missed a deployment, they are the reference nodes of NodeAgreement.
 QStringList PasswordComparison::sourcesFor(const QString &node, const QString &name) const
 {
     QMap<QString, QStringList> nodesByLastChange;

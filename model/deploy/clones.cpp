@@ -29,7 +29,8 @@ bool isCopyOf(const NodePlan &first, const NodePlan &second, const ClusterState 
         return wasOnce(one, second);
     if (one.history.isDeployed() || first.wasImported())
         return false;
-    // Of two new nodes whose servers are stopped, either can keep the ID.
+    // If neither node was deployed or imported, a running server keeps the shared ID. If both
+    // servers are stopped, the node whose name sorts first keeps it.
     return other.history.isDeployed() || second.wasImported() ||
            (!one.isRunning() && (other.isRunning() || second.id < first.id));
 }
