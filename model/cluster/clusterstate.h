@@ -66,8 +66,8 @@ struct NodeState {
     QString currentHome = {};
     /// The random ID that DAS Setup has given the installation, if any. A copy has the same one.
     QString installationId = {};
-    /// A value that is equal for two nodes if their addresses and paths lead to the same folder of
-    /// the same running host. It is empty if it is unknown, as after NodeClient::observe().
+    /// The host's boot ID with the device and inode of the installation folder. Two nodes with the
+    /// same value are one folder. NodeClient::observe() leaves the value empty.
     QString folderId = {};
     bool isInstalled = false; ///< True if the product is unpacked in the installation folder.
     /// True if the product zip must still be unpacked into the installation folder that the plan

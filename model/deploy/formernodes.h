@@ -26,12 +26,12 @@ QString formerNodesText(const QStringList &nodes);
 /// Tells what a deployment has found out about a node that the plan lacks.
 struct FormerNodeIdentity {
     enum class Kind : quint8 {
-        Member,       ///< It belongs to the cluster, and must be removed.
-        PlannedNode,  ///< It is a node of the plan, under another address or path.
-        SkippedNode,  ///< It may be a node of the plan that the run has not inspected.
-        Stranger,     ///< Its address and path do not lead to that node of this cluster.
-        Unreachable,  ///< Its host does not respond.
-        NotContacted, ///< Only one host lists it.
+        Member,       ///< The former node belongs to the cluster, and must be removed.
+        PlannedNode,  ///< The former node is a node of the plan, under another address or path.
+        SkippedNode,  ///< The former node may be a node of the plan that the run has skipped.
+        Stranger,     ///< The recorded address and path do not lead to a node of this cluster.
+        Unreachable,  ///< The former node's host does not respond.
+        NotContacted, ///< The former node was not asked, because only one host lists it.
     };
 
     Kind kind = Kind::NotContacted;
