@@ -16,6 +16,8 @@ namespace {
 /// sudo password travel only through shell variables and pipes, so they appear neither in the
 /// process list nor in sudo's log.
 ///
+/// Without sudo, the script runs in a subshell, which saves starting and feeding another shell.
+///
 /// The standard input of sudo consists of the password, a marker line and the script. If sudo needs
 /// no password, the password line stays unread. The shell therefore skips everything up to the
 /// marker.
@@ -35,9 +37,13 @@ das_feed() {
     printf '%s%s\n%s' "$1" "$das_marker" "$das_text"
     [ "$das_script_reader" = cat ] || cat
 }
-das_as_user() {
-    das_feed '' | sh -c "$das_inner" node.sh "$@"
-}
+das_as_user() (
+    das_script=$das_text
+    unset das_text das_password
+    echo "$das_marker-begin"
+    echo "$das_marker-begin" >&2
+    eval "$das_script"
+)
 das_test_sudo() {
     if ! command -v sudo >/dev/null; then
         echo 'sudo: not found'

@@ -27,7 +27,7 @@ struct HostCommand {
 
     QString host; ///< An address, a host name or an alias of the SSH configuration.
     /// The text of the script. It never appears on a command line or in a file on the host. The
-    /// script finds its own text in the shell variable `das_script`, and $0 is "node.sh".
+    /// script finds its own text in the shell variable `das_script`.
     QByteArray script;
     QStringList arguments = {};
     Privilege privilege = Privilege::SshUser;

@@ -156,10 +156,10 @@ private slots:
     void script_gets_its_arguments_and_returns_only_its_own_output()
     {
         SshTransport session(sshAccess(), hostKeyPromptHandlers(true));
-        const QByteArray script = "printf '%s|' \"$0\" \"$@\" \"$das_script\"; echo oops >&2";
+        const QByteArray script = "printf '%s|' \"$@\" \"$das_script\"; echo oops >&2";
         const HostResult result = session.run({remoteCommand(script, {u"a 'b"_s, {}})}, {}).first();
         QVERIFY2(result, qPrintable(result ? QString() : result.error().text()));
-        QCOMPARE(result->output, "node.sh|a 'b||" + script + '|');
+        QCOMPARE(result->output, "a 'b||" + script + '|');
         QCOMPARE(result->errors, u"oops\n"_s);
     }
 
