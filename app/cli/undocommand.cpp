@@ -20,7 +20,9 @@ QString backupStateName(const Backup &backup)
 {
     if (backup.isRestored())
         return u"restored"_s;
-    return backup.isInterrupted ? u"interrupted"_s : u"applied"_s;
+    if (backup.isInterrupted)
+        return u"interrupted"_s;
+    return backup.isMerged() ? u"merged"_s : u"applied"_s;
 }
 
 void printBackupList(const QStringList &homes, CommandContext &context)
@@ -107,6 +109,7 @@ QJsonObject deploymentToJson(const PastDeployment &deployment)
     return {{u"time"_s, deployment.time.toString(Qt::ISODate)},
             {u"user"_s, deployment.author},
             {u"nodes"_s, QJsonArray::fromStringList(deployment.backups.keys())},
+            {u"merged"_s, deployment.isMerged},
             {u"settings"_s, settings}};
 }
 

@@ -105,9 +105,10 @@ QString PasswordComparison::lastChangeOf(const QString &node, const QString &nam
                                      : QString(kDatabasePasswordName);
     QString id;
     for (const Backup &backup : m_run.state.find(node)->history.backups) {
-        if (backup.changedPasswordNames.contains(recordedName) && !backup.belongsToOtherCluster &&
-            !m_undoneDeployments.contains(backup.deployment))
-            id = backup.deployment;
+        if (const QString change = backup.passwordChanges.value(recordedName);
+            !change.isEmpty() && !backup.belongsToOtherCluster &&
+            !m_undoneDeployments.contains(change))
+            id = change;
     }
     return id;
 }

@@ -52,6 +52,7 @@ QList<Phase> undoPhases()
     return {{kInspecting, inspectNodes},
             {kInspecting, requireIntactHistory},
             {kComparing, scheduleUndoOfLastDeployment},
+            {kComparing, requireUnmergedBackups},
             {kCheckingHosts, checkHosts},
             {kComparing, readFilesToRestore},
             {kCheckingHosts, checkFirewalls},
@@ -77,9 +78,10 @@ QList<Phase> folderDeploymentPhases()
 QList<Phase> folderUndoPhases()
 {
     return {{kInspecting, inspectFolders},    {kInspecting, requireIntactHistory},
-            {kComparing, scheduleFolderUndo}, {kComparing, checkHosts},
-            {kComparing, readFilesToRestore}, {kReviewing, reviewChanges},
-            {kConfiguring, changeNodes},      {kRecording, finishUndo}};
+            {kComparing, scheduleFolderUndo}, {kComparing, requireUnmergedBackups},
+            {kComparing, checkHosts},         {kComparing, readFilesToRestore},
+            {kReviewing, reviewChanges},      {kConfiguring, changeNodes},
+            {kRecording, finishUndo}};
 }
 
 QList<Phase> serverPhases()

@@ -39,6 +39,7 @@ void addBackupTo(PastDeployment &deployment, const QString &node, const Backup &
     }
     deployment.isFromBundle = backup.deployment.isEmpty() && !backup.startCommand.isEmpty();
     deployment.backups[node] = backup.name;
+    deployment.isMerged |= backup.isMerged();
     deployment.hasChangedFiles |= !backup.files.isEmpty();
     if (!deployment.plan)
         deployment.plan = readStoredPlan(backup.plan);
@@ -59,6 +60,9 @@ QString PastDeployment::timeAndAuthor() const
 
 QStringList PastDeployment::describeChanges() const
 {
+    if (isMerged)
+        return {
+            Text::tr("This deployment and the earlier ones were merged, and cannot be undone.")};
     QStringList lines;
     for (const SettingChange &setting : settings)
         lines.append(setting.text());
@@ -79,6 +83,8 @@ QList<PastDeployment> deploymentHistory(const ClusterState &state)
     }
     QList<PastDeployment> history;
     for (PastDeployment deployment : std::as_const(deployments)) {
+        if (deployment.isMerged) // Another node may still have the backups of earlier ones.
+            history.clear();
         const std::optional<ClusterPlan> previous =
             history.isEmpty() ? std::nullopt : history.last().plan;
         if (previous && deployment.plan)

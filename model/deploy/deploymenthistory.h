@@ -16,6 +16,7 @@ struct PastDeployment {
     bool isFromBundle = false; ///< True if an administrator has installed bundles by hand.
     /// The name of its newest backup on each node that it has changed, by node ID.
     QMap<QString, QString> backups = {};
+    bool isMerged = false; ///< True if it also stands for all earlier ones, and cannot be undone.
     std::optional<ClusterPlan> plan = {}; ///< The stored plan. Version 2.0 stored none.
     /// The settings that it has changed. The list is empty unless it and the deployment before it
     /// have both stored their plan.

@@ -10,12 +10,13 @@ namespace das {
 
 namespace {
 
-/// Returns true if the node has stored a plan with every deployment, and none contains `known`.
+/// Returns true if the node still has the plan of every deployment, and none contains `known`.
 bool doStoredPlansLack(const NodeHistory &history, const KnownNode &known)
 {
     const auto lacksNode = [&known](const Backup &backup) {
         const std::optional<ClusterPlan> plan = readStoredPlan(backup.plan);
-        return plan && std::ranges::count(plan->nodes, known.address, &NodePlan::ip) == 0;
+        return plan && !backup.isMerged() &&
+               std::ranges::count(plan->nodes, known.address, &NodePlan::ip) == 0;
     };
     return !history.backups.isEmpty() && std::ranges::all_of(history.backups, lacksNode);
 }

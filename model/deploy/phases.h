@@ -19,6 +19,8 @@ Result<> inspectFormerNodes(DeploymentRun &run);
 /// Marks each node as failed whose history cannot be read.
 Result<> requireIntactHistory(DeploymentRun &run);
 Result<> scheduleUndoOfLastDeployment(DeploymentRun &run);
+/// Fails if the scheduled undo would restore a merged backup.
+Result<> requireUnmergedBackups(DeploymentRun &run);
 /// Reads the files that an undo changes, so that its review can show their diffs.
 Result<> readFilesToRestore(DeploymentRun &run);
 /// Reads the state of the nodes, and derives the cluster's history from it.

@@ -274,6 +274,22 @@ Result<> scheduleUndoOfLastDeployment(DeploymentRun &run)
     return {};
 }
 
+Result<> requireUnmergedBackups(DeploymentRun &run)
+{
+    for (const StepBatch &batch : std::as_const(run.schedule.batches)) {
+        for (const auto &[node, action] : batch) {
+            const QList<Backup> &backups = run.state.find(node)->history.backups;
+            if (backupNameToRestoreTo(action) == "-"_L1 &&
+                std::ranges::any_of(backups, &Backup::isMerged))
+                return fail(Text::tr("Nothing was undone, because only the last five deployments "
+                                     "can be undone, and %1 has merged the earlier ones. Deploy an "
+                                     "earlier plan instead")
+                                .arg(node));
+        }
+    }
+    return {};
+}
+
 Result<> readFilesToRestore(DeploymentRun &run)
 {
     for (const StepBatch &batch : std::as_const(run.schedule.batches)) {

@@ -67,6 +67,8 @@ Result<QList<Backup>> readBackups(const PackSource &files)
         const Result<Backup> backup = readBackup(files, name);
         if (!backup)
             return tl::unexpected(backup.error());
+        if (backup->isMerged()) // An interrupted merge can leave older backups behind.
+            backups.clear();
         backups.append(*backup);
     }
     return backups;

@@ -3,6 +3,7 @@
 #include "plan/clusterplan.h"
 
 #include <QHash>
+#include <QMap>
 #include <QStringList>
 
 namespace das {
@@ -67,6 +68,10 @@ struct BackupFileRecord {
     bool operator==(const BackupFileRecord &) const = default;
 };
 
+/// The number of deployments that can always be undone. resources/node/merge.sh merges the backups
+/// of the earlier ones.
+inline constexpr int kUndoableDeploymentCount = 5;
+
 /// Describes a deployment on one node, and the backup of the files that it has replaced.
 /// resources/node/backups.sh documents the layout of a backup. In a snapshot, all hashes are "x".
 struct Backup {
@@ -96,11 +101,14 @@ struct Backup {
     /// The node that has written the backup. It is unknown for a folder of version 2.0.
     std::optional<NodeIdentity> identity = {};
     std::optional<Roles> roles = {}; ///< The roles that the node was deployed with, if recorded.
-    /// The names of the passwords that it has changed, as in SettingEffects. Only deployments of
-    /// version 3.1 and later record them.
-    QStringList changedPasswordNames = {};
+    /// The ID of the deployment that has changed a password, by the password's name as in
+    /// SettingEffects. Only deployments of version 3.1 and later record that.
+    QMap<QString, QString> passwordChanges = {};
 
     bool isRestored() const { return name.endsWith(".restored"_L1); }
+    /// Returns true if this backup stands for all earlier deployments too. It has the original
+    /// files and the record of the last of them, and is restored only when the node is removed.
+    bool isMerged() const { return name.contains(".merged"_L1); }
     const BackupFileRecord *findFile(const QString &path) const;
 
     bool needsRestart() const { return restartNeed != RestartNeed::None; }
@@ -131,7 +139,7 @@ struct OperationRecord {
 };
 
 /// The history of earlier deployments, as stored on one node. The file format is documented in
-/// resources/node/history.sh.
+/// resources/node/deployment.sh.
 struct NodeHistory {
     QList<Backup> backups = {};  ///< The backups that have not been restored, oldest first.
     QList<KnownNode> nodes = {}; ///< The nodes that may be part of the cluster.
@@ -170,6 +178,8 @@ struct NodeHistory {
     bool isDeployed() const { return !backups.isEmpty() && !backups.last().belongsToOtherCluster; }
     /// Returns true if the node was once deployed for this cluster with that address and folder.
     bool wasDeployedAt(const QString &address, const QString &home) const;
+    /// Returns true if a deployment in effect has moved the node to another installation folder.
+    bool hasEverMoved() const;
     /// Returns the ID of the node's cluster, or an empty string if the node has none yet.
     QString clusterId() const;
     /// Returns the cluster domain with which the node was deployed last, or an empty string.

@@ -395,6 +395,22 @@ private slots:
         QCOMPARE(fixture.driver.step(), u"cluster"_s);
     }
 
+    void merged_deployments_are_listed_but_cannot_be_undone()
+    {
+        WizardWithFakeNodes fixture;
+        fixture.enterPasswords();
+        fixture.page()->validatePage();
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), kDeployedHeadline,
+                                  test::kBackgroundWorkTimeoutMs);
+        for (const NodePlan &node : fixture.driver.session().plan().nodes)
+            fixture.nodes.appendStatusOutput(node.ip, "backup=20260101T120000Z-101.merged");
+        QVERIFY(fixture.driver.wizard().goToStep(u"history"_s));
+        fixture.waitForHeadline(u"No deployment to undo"_s);
+        QVERIFY(fixture.driver.find(u"pastDeployment"_s)->isVisible());
+        QVERIFY(!fixture.driver.find(u"undoDeploymentButton"_s)->isEnabled());
+        fixture.driver.saveScreenshot(u"history-merged"_s);
+    }
+
     void backups_of_an_unknown_plan_are_read_only_on_request()
     {
         WizardWithFakeNodes fixture(false);

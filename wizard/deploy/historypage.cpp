@@ -16,12 +16,19 @@
 #include <QPushButton>
 #include <QTabBar>
 
+#include <algorithm>
+
 namespace das {
 
 namespace {
 
 constexpr int kHostsTab = 0;
 constexpr int kFoldersTab = 1;
+
+int undoableCount(const DeploymentResult &result)
+{
+    return int(std::ranges::count(result.history, false, &PastDeployment::isMerged));
+}
 
 QWidget *newDeploymentCard(const PastDeployment &deployment)
 {
@@ -83,7 +90,8 @@ bool HistoryPage::blocksNavigation() const
 
 QString HistoryPage::helpText() const
 {
-    return tr("Each node keeps a backup of every deployment. An undo shows what it will do, and "
+    return tr("Each node keeps the backups of its last five deployments. An undo shows what it "
+              "will do, and "
               "asks first. Repeat it to undo earlier deployments.");
 }
 
@@ -112,10 +120,12 @@ void HistoryPage::showChosenPlace()
             {}, {u"todo"_s, tr("The nodes were not asked yet"), supported.error().text()});
     if (DeploymentState::of(session()).isKnownAsDeployed())
         return readHistory();
-    showHistory({}, {u"todo"_s, tr("The nodes were not asked yet"),
-                     tr("Each node keeps a backup of every deployment. Reading the list connects "
-                        "over SSH and changes nothing."),
-                     tr("S&ign in to the nodes")});
+    showHistory(
+        {},
+        {u"todo"_s, tr("The nodes were not asked yet"),
+         tr("Each node keeps the backups of its last five deployments. Reading the list connects "
+            "over SSH and changes nothing."),
+         tr("S&ign in to the nodes")});
 }
 
 void HistoryPage::hideEvent(QHideEvent *event)
@@ -162,7 +172,7 @@ void HistoryPage::readHistory(const std::optional<DeployMessage> &resultOfUndo)
         message.fixButtonText = tr("Re&fresh");
         showHistory(result.history, message);
         m_undoButton->setEnabled(result.outcome.isComplete() &&
-                                 (!result.history.isEmpty() || result.hasInterruptedUndo));
+                                 (undoableCount(result) > 0 || result.hasInterruptedUndo));
         m_restoreEditedCheckBox->setVisible(isLocal && m_undoButton->isEnabled());
     };
     m_tasks.cancelAll();
@@ -184,9 +194,9 @@ DeployMessage HistoryPage::messageForHistory(const DeploymentResult &result) con
     if (result.hasInterruptedUndo)
         return {u"warning"_s, tr("The last undo is not finished"), result.warning};
     return {{},
-            result.history.isEmpty()
+            undoableCount(result) == 0
                 ? tr("No deployment to undo")
-                : tr("%n deployments can be undone", nullptr, int(result.history.size())),
+                : tr("%n deployments can be undone", nullptr, undoableCount(result)),
             createRequest(DeploymentKind::History).isLocal
                 ? tr("The list was read from the installation folders on this computer.")
                 : tr("The list was read from the nodes.")};
