@@ -142,7 +142,6 @@ set(sources
     bundle/runbook.cpp
     bundle/runbooksteps.cpp
     bundle/samplepackzip.cpp
-    bundle/shelllibrary.cpp
     bundle/snapshotscript.cpp
     bundle/stagedfolder.cpp
     bundle/vaultsteps.cpp

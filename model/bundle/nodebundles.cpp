@@ -165,10 +165,11 @@ QList<BundleFile> NodeBundles::filesForNode(const NodePlan &node, const ChangeSe
          nodeReadme(m_profile, m_plan, node, changes, m_hostsFileLines, topFolder).toUtf8()},
         {u"das-setup/manifest.json"_s, manifestJson(m_profile, node, changes)},
         {u"das-setup/hosts"_s, m_hostsFileLines},
-        {kNodeScriptPath,
-         m_scripts.bundleScript(node, topFolder ? withoutFileChanges(changes) : changes),
-         kScriptMode},
     };
+    const QMap<QString, QByteArray> script =
+        m_scripts.bundleFiles(node, topFolder ? withoutFileChanges(changes) : changes);
+    for (const auto &[name, bytes] : script.asKeyValueRange())
+        files.append({u"das-setup/"_s + name, bytes, name == "node.sh"_L1 ? kScriptMode : 0644});
     return files;
 }
 

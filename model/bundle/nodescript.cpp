@@ -1,7 +1,6 @@
 #include "bundle/nodescript.h"
 
 #include "bundle/nodebundles.h"
-#include "bundle/shelllibrary.h"
 #include "bundle/snapshotscript.h"
 #include "change/adminpassword.h"
 #include "change/clusterkey.h"
@@ -10,6 +9,7 @@
 #include "node/previoushome.h"
 #include "pack/applications.h"
 #include "pack/jars.h"
+#include "pack/packarchive.h"
 #include "plan/databases.h"
 #include "plan/planjson.h"
 #include "plan/sparklinks.h"
@@ -35,32 +35,84 @@ namespace das {
 
 namespace {
 
-// The first lines of every generated script. They turn off ShellCheck's warnings about dollar signs
-// in single quotes and about variables that a subshell changes, which are both intended.
+// The first lines of the scripts other than node.sh. They turn off ShellCheck's warnings about
+// dollar signs in single quotes and about variables that a subshell changes, which are intended.
 const QString kScriptHeader =
     u"#!/bin/sh\n# shellcheck disable=SC2016,SC2030,SC2031\nset -u\nLC_ALL=C\nexport LC_ALL\n"_s;
 
-/// The names of the shell files in resources/node/ that every variant of node.sh includes.
-const QString kCommonShellFileNames =
-    u"output owner common server links hosts backups history pack move databases check undo units service job events portguard subversion status"_s;
+/// The files of node.sh in the order in which they are read. portguard.sh needs the files up to
+/// itself in one piece, and main.sh runs the command.
+const QStringList kAllParts =
+    u"output owner common home server log network events portguard predecessor backups identity "
+    "originals java links hosts units service subversion firstsync databases transaction pack move "
+    "change install bundle keep passwords secrets keystore fill undo job start partners restart "
+    "removal status check networkcheck deployment inspect inspecthost observe standby stream main"_s
+        .split(u' ');
 
-/// The names of the further shell files for the steps of DAS Setup that install no files.
-const QString kControlShellFileNames = u"deployment inspect keystore observe standby stream"_s;
+// These groups of files need each other, or are needed together.
+const QString kBaseParts = u" output owner common home server predecessor backups identity main"_s;
+const QString kHostParts = u" log network events portguard java links hosts units service"_s;
+const QString kInstallParts = u" change install transaction links subversion"_s;
+const QString kFillParts = u" secrets keystore fill"_s;
+const QString kUndoParts = u" undo transaction links"_s;
+const QString kMoveParts = kHostParts + u" move originals transaction"_s;
+const QString kStartParts = kHostParts + u" job start subversion firstsync"_s;
+const QString kCheckParts = kHostParts + u" check networkcheck subversion"_s;
+const QString kInspectParts = u" inspect status originals databases"_s;
+
+const QString kStoredPlanName = u"stored-plan.json"_s;
 
 /// Before its first start, a node waits until a node that is earlier in the start order responds.
 /// This is the maximum number of earlier nodes that it tries to contact.
 constexpr qsizetype kMaxEarlierNodesToWaitFor = 3;
 
-/// Returns the concatenated contents of shell files in resources/node/. `names` is a
-/// space-separated list of their file names without ".sh".
-QString concatenateShellFiles(const QString &names)
+/// Returns the contents of resources/node/`name`.sh.
+QByteArray shellFile(const QString &name)
 {
-    initNodeResources();
-    QString text;
-    for (const QString &name : names.split(u' '))
-        text += u'\n' +
-                QString::fromUtf8(readFile(u":/das/node/%1.sh"_s.arg(name)).value_or(QByteArray()));
+    static const QHash<QString, QByteArray> files = [] {
+        initNodeResources();
+        QHash<QString, QByteArray> contents;
+        for (const QFileInfo &file : QDir(u":/das/node"_s).entryInfoList())
+            contents.insert(file.baseName(), readFile(file.filePath()).value_or(QByteArray()));
+        return contents;
+    }();
+    return files.value(name);
+}
+
+QByteArray concatenateShellFiles(const QStringList &names)
+{
+    QByteArray text;
+    for (const QString &name : names)
+        text += shellFile(name);
     return text;
+}
+
+/// Returns the files that DAS Setup sends for `task`, apart from those that every command needs.
+QString partsForTask(const ScriptTask &task, const ChangeSet &changes)
+{
+    const QString &command = task.command;
+    const QString installation = kInstallParts + (changes.startsFromSnapshot ? kFillParts : u""_s);
+    const QString host = task.isFilesOnly ? QString() : kHostParts;
+    const QString folder = (task.folder.mayMove ? kMoveParts : QString()) +
+                           (task.folder.mayLackProduct ? u" pack"_s : QString());
+    if (command == "lock"_L1 || command == "unlock"_L1 || command == "prune"_L1)
+        return {};
+    if (command == "install"_L1)
+        return installation + host + folder;
+    if (command == "undo"_L1)
+        return kUndoParts + host + folder;
+    if (command == "check"_L1)
+        return kCheckParts + folder;
+    if (command == "start"_L1)
+        return kStartParts + u" partners"_s;
+    if (command == "stop"_L1 || command == "restart"_L1)
+        return kStartParts + u" partners restart removal pack"_s + kUndoParts + folder +
+               (task.installsFiles ? installation : QString());
+    if (command == "stream"_L1)
+        return u" stream"_s;
+    if (command == "inspect"_L1 && task.isFilesOnly)
+        return kInspectParts;
+    return kInspectParts + kHostParts + u" subversion inspecthost observe keystore standby"_s;
 }
 
 QString shellAssignment(QLatin1StringView variable, const QString &value)
@@ -78,8 +130,7 @@ QString shellFlagAssignment(QLatin1StringView variable, bool isSet)
 QString generateShellForEachFunction(QLatin1StringView name, QLatin1StringView arguments,
                                      const QStringList &lines)
 {
-    QString table = u"\n"
-                    "# Calls COMMAND once for each line below, with the arguments %2.\n"
+    QString table = u"# Calls COMMAND once for each line below, with the arguments %2.\n"
                     "%1() { # COMMAND\n"
                     "    :\n"_s.arg(name, arguments);
     for (const QString &line : lines)
@@ -142,7 +193,7 @@ QString fileHashTableText(const QList<FileChange> &files)
 
 /// Returns checksums that ignore passwords, one row for each file in which a password changes. A
 /// row has the path, the line numbers of the passwords, and the SHA-256 hash of the file with those
-/// passwords removed. install.sh computes the same hash on the node.
+/// passwords removed. bundle.sh computes the same hash on the node.
 QStringList fileHashesIgnoringPasswords(const QList<FileChange> &files)
 {
     static const QRegularExpression password(u"\\A([ \\t]*<[A-Za-z]*assword>)[^<]*<"_s);
@@ -188,16 +239,6 @@ QString serverPathVariables(const ProductProfile &profile)
     return shellAssignment("analytics_folder"_L1, profile.analyticsFolder()) +
            shellAssignment("configuration"_L1, profile.configuration) +
            shellAssignment("log"_L1, logFile(profile));
-}
-
-QString productShellVariables(const ProductProfile &profile)
-{
-    return shellAssignment("product"_L1, profile.title) +
-           shellAssignment("version_line"_L1, profile.versionLine) +
-           shellAssignment("launcher"_L1, profile.launcher) + serverPathVariables(profile) +
-           shellAssignment("java_versions"_L1,
-                           profile.traits.needsJava8 ? u"1.8"_s : u"1.7 1.8"_s) +
-           shellAssignment("index_id_files"_L1, profile.traits.indexNodeIdPaths.join(u'\n'));
 }
 
 /// Returns the shell variables that tell node.sh which files and folders to carry over from the old
@@ -251,25 +292,13 @@ QString subversionShellVariables(const DeploymentSyncPlan &sync)
     static const QRegularExpression trailingSlashes(u"/+\\z"_s);
     static const QHash<QString, int> defaultPorts{
         {u"http"_s, 80}, {u"https"_s, 443}, {u"svn"_s, 3690}};
-    const bool synchronizes = sync.kind == DeploymentSyncKind::Svn;
-    const QString url = synchronizes ? sync.url.trimmed().remove(trailingSlashes) : QString();
+    const QString url = sync.url.trimmed().remove(trailingSlashes);
     QUrl canonicalUrl(url); // The command "svn info" prints a URL in this form.
     if (canonicalUrl.port() == defaultPorts.value(canonicalUrl.scheme()))
         canonicalUrl.setPort(-1);
-    return shellFlagAssignment("synchronizes"_L1, synchronizes) +
-           shellAssignment("svn_url"_L1, url) +
+    return shellAssignment("svn_url"_L1, url) +
            shellAssignment("canonical_svn_url"_L1, canonicalUrl.toString(QUrl::FullyEncoded)) +
            shellFlagAssignment("appends_tenant"_L1, sync.appendTenantId);
-}
-
-QString clusterShellVariables(const ClusterPlan &plan)
-{
-    return shellAssignment("domain"_L1, plan.cluster.domain) +
-           shellAssignment("plan_timeout"_L1, QString::number(plan.ssh.timeoutSeconds)) +
-           shellAssignment("hosts_lines"_L1, QString::fromUtf8(hostsFileLines(plan)).trimmed()) +
-           shellFlagAssignment("plan_closes_event_ports"_L1, plan.cluster.closesEventPorts) +
-           subversionShellVariables(plan.deploymentSync) +
-           shellFlagAssignment("mounts_registry"_L1, plan.databases.registry.isPlanned());
 }
 
 /// Returns the variable that lists the nodes of the plan, in the form of the history.
@@ -302,8 +331,8 @@ QString keptNameOf(const FileEditRules &file, const EditOp &edit)
     return path->attribute.isEmpty() ? path->steps.last().name : path->attribute;
 }
 
-/// Returns keep.sh with its table, or an empty string if the node keeps no secret.
-QString keptValuesShellPart(const ProductProfile &profile, const ChangeSet &changes, bool usesVault)
+/// Returns the table of keep.sh, which is empty if the node keeps no secret.
+QString keptValuesTable(const ProductProfile &profile, const ChangeSet &changes, bool usesVault)
 {
     QMap<QString, QStringList> namesBySecretAndPath;
     for (const FileEditRules &file : profile.files) {
@@ -322,10 +351,7 @@ QString keptValuesShellPart(const ProductProfile &profile, const ChangeSet &chan
         names.removeDuplicates();
         rows.append(secretAndPath + u' ' + names.join(u'|'));
     }
-    if (rows.isEmpty())
-        return {};
-    return u'\n' + shellAssignment("kept_values"_L1, rows.join(u'\n')) +
-           shellFlagAssignment("uses_vault"_L1, usesVault) + concatenateShellFiles(u"keep"_s);
+    return rows.join(u'\n');
 }
 
 QString inspectionShellVariables(const ProductProfile &profile, const ClusterPlan &plan)
@@ -344,101 +370,97 @@ NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan,
       m_passwords(passwords),
       m_ports(plan, &profile),
       m_serviceEndpoints(externalServiceEndpoints(profile, plan)),
-      m_clusterShellVariables(productShellVariables(profile) +
-                              folderMoveShellVariables(profile, plan) +
-                              clusterShellVariables(plan) + nodeListShellVariable(plan)),
-      m_storedPlan(QString::fromUtf8(planToJson(planToStore(plan))))
+      m_nodeList(nodeListShellVariable(plan)),
+      m_hostsLines(QString::fromUtf8(hostsFileLines(plan)).trimmed()),
+      m_storedPlan(planToJson(planToStore(plan)))
 {
     for (const QList<NodePlan> &group : startOrder(plan))
         m_firstNodesInStartOrder += group;
     m_firstNodesInStartOrder = m_firstNodesInStartOrder.mid(0, kMaxEarlierNodesToWaitFor + 1);
 }
 
-QByteArray NodeScripts::bundleScript(const NodePlan &node, const ChangeSet &changes) const
+QMap<QString, QByteArray> NodeScripts::bundleFiles(const NodePlan &node,
+                                                   const ChangeSet &changes) const
 {
-    return script(node, changes,
-                  keptValuesShellPart(m_profile, changes, m_plan.cluster.usesSecureVault) +
-                      installationParts(changes));
-}
-
-QByteArray NodeScripts::installationScript(const NodePlan &node, const ChangeSet &changes) const
-{
-    return script(node, changes,
-                  installationParts(changes) + concatenateShellFiles(u"deployment"_s));
-}
-
-QByteArray NodeScripts::controlScript(const NodePlan &node, const ChangeSet &changes) const
-{
-    return script(node, changes,
-                  controlVariables() + concatenateShellFiles(kControlShellFileNames));
-}
-
-QByteArray NodeScripts::commandScript(const NodePlan &node, const ChangeSet &changes,
-                                      const QString &command) const
-{
-    static const ShellLibrary library(
-        concatenateShellFiles(kCommonShellFileNames + u' ' + kControlShellFileNames + u" main"_s));
-    return (preamble(node, changes) + controlVariables() + library.scriptFor(u"run_"_s + command))
-        .toUtf8();
-}
-
-/// Returns a variant of node.sh: the preamble, the common parts, `ownParts`, and the code that runs
-/// the command.
-QByteArray NodeScripts::script(const NodePlan &node, const ChangeSet &changes,
-                               const QString &ownParts) const
-{
-    static const QString commonCode = concatenateShellFiles(kCommonShellFileNames);
-    static const QString mainCode = concatenateShellFiles(u"main"_s);
-    return (preamble(node, changes) + commonCode + ownParts + mainCode).toUtf8();
-}
-
-/// Returns the start of node.sh: the variables and functions that describe the node and its
-/// cluster.
-QString NodeScripts::preamble(const NodePlan &node, const ChangeSet &changes) const
-{
-    return kScriptHeader +
-           u"# Created by DAS Setup. To see the commands, run: sh node.sh --help\n"_s +
-           nodeShellVariables(node, changes) + m_clusterShellVariables +
-           symlinkListShellFunction(m_plan, node) + portListShellFunctions(node) +
-           portGuardShellFunction(node);
-}
-
-QString NodeScripts::controlVariables() const
-{
-    return u'\n' + inspectionShellVariables(m_profile, m_plan);
-}
-
-/// Returns the list of the files to install, and the code that installs them.
-QString NodeScripts::installationParts(const ChangeSet &changes) const
-{
-    const bool hasPlaceholders = m_passwords == BundlePasswords::Placeholders;
-    QString text =
-        u"\n# The files to install. Each line has a mode, the hashes before and after the installation, and a path.\n"_s +
-        shellAssignment("bundle_files"_L1, fileHashTableText(filesToInstall(changes))) +
-        u"# The plan, which is stored with the backup. It has no passwords.\n"_s +
-        shellAssignment("stored_plan"_L1, m_storedPlan) +
-        shellFlagAssignment("has_placeholders"_L1, hasPlaceholders) +
-        shellFlagAssignment("from_snapshot"_L1, changes.startsFromSnapshot) +
-        generateShellForEachFunction("each_with_passwords"_L1, "PATH LINES SHA256"_L1,
-                                     fileHashesIgnoringPasswords(changes.files)) +
-        concatenateShellFiles(u"install"_s);
-    if (hasPlaceholders)
-        text += concatenateShellFiles(u"passwords"_s);
+    QString names = kInstallParts + kUndoParts + kMoveParts + kStartParts + kCheckParts +
+                    u" bundle databases restart status"_s;
     if (changes.startsFromSnapshot)
-        text += shellAssignment("saved_files"_L1, changes.savedFilesToFillFrom.join(u'\n')) +
-                secretMaskingShellVariables() + concatenateShellFiles(u"secrets keystore fill"_s);
-    return text;
+        names += kFillParts;
+    if (!keptValuesTable(m_profile, changes, m_plan.cluster.usesSecureVault).isEmpty())
+        names += u" keep"_s;
+    if (m_passwords == BundlePasswords::Placeholders) // The playbook also unpacks the product.
+        names += u" passwords pack"_s;
+    const QStringList parts = partsOfNode(node, names);
+    QMap<QString, QByteArray> files{{u"node.sh"_s, entryPoint(node, changes, parts)},
+                                    {kStoredPlanName, m_storedPlan}};
+    for (const QString &part : parts)
+        files.insert(part + u".sh"_s, shellFile(part));
+    return files;
 }
 
-QString NodeScripts::nodeShellVariables(const NodePlan &node, const ChangeSet &changes) const
+QByteArray NodeScripts::taskScript(const NodePlan &node, const ChangeSet &changes,
+                                   const ScriptTask &task) const
 {
-    QStringList endpointsOfEarlierStartingNodes;
-    for (const NodePlan &other : m_firstNodesInStartOrder) {
-        if (other.id != node.id && node.id != m_firstNodesInStartOrder.first().id)
-            endpointsOfEarlierStartingNodes.append(other.ip + u' ' + QString::number(other.port) +
-                                                   u' ' + other.id);
+    const QStringList parts = partsOfNode(node, partsForTask(task, changes) + u" deployment"_s);
+    return entryPoint(node, changes, parts) + concatenateShellFiles(parts);
+}
+
+QByteArray NodeScripts::changeToSend(const NodePlan &node, const ChangeSet &changes) const
+{
+    QByteArray bytes;
+    const auto append = [&bytes](const QByteArray &content) {
+        bytes += QByteArray::number(content.size()) + '\n' + content;
+    };
+    append(m_storedPlan);
+    for (const FileChange &file : changes.files)
+        append(file.after);
+    // A file that need not change is sent without contents.
+    for (qsizetype i = filesToInstall(changes).size(); i > changes.files.size(); --i)
+        append({});
+    ChangeSet noChanges;
+    noChanges.areRolesSetInStartScript = changes.areRolesSetInStartScript;
+    QMap<QString, QByteArray> script = bundleFiles(node, noChanges);
+    script.remove(kStoredPlanName);
+    return bytes + tarArchiveOf(script);
+}
+
+/// Returns the files that every command needs, and those of `names` that concern `node`. `names`
+/// has a space before each name.
+QStringList NodeScripts::partsOfNode(const NodePlan &node, const QString &names) const
+{
+    QStringList wanted = (kBaseParts + names).split(u' ');
+    if (eventPorts(node).isEmpty())
+        wanted.removeIf([](const QString &name) {
+            return name == "events"_L1 || name == "portguard"_L1 || name == "standby"_L1;
+        });
+    if (m_plan.deploymentSync.kind != DeploymentSyncKind::Svn)
+        wanted.removeIf(
+            [](const QString &name) { return name == "subversion"_L1 || name == "firstsync"_L1; });
+    QStringList parts = kAllParts;
+    parts.removeIf([&wanted](const QString &name) { return !wanted.contains(name); });
+    return parts;
+}
+
+/// Returns the file node.sh, with the settings that `parts` need.
+QByteArray NodeScripts::entryPoint(const NodePlan &node, const ChangeSet &changes,
+                                   const QStringList &parts) const
+{
+    constexpr qsizetype kNamesPerLine = 10;
+    QStringList lines;
+    for (qsizetype i = 0; i < parts.size(); i += kNamesPerLine)
+        lines.append(parts.mid(i, kNamesPerLine).join(u".sh "_s) + u".sh"_s);
+    QString settings = shellAssignment("parts"_L1, lines.join(u'\n')) + nodeSettings(node, changes);
+    for (const QString &part : parts) {
+        if (const QString own = hostSettings(part, node) + changeSettings(part, node, changes);
+            !own.isEmpty())
+            settings += u"\n# The settings of %1.sh\n"_s.arg(part) + own;
     }
-    const QString &heapSize = node.heapSize.isEmpty() ? m_profile.traits.heapSize : node.heapSize;
+    return shellFile(u"node"_s).replace("# @SETTINGS@\n", settings.toUtf8());
+}
+
+/// Returns the settings that every command needs.
+QString NodeScripts::nodeSettings(const NodePlan &node, const ChangeSet &changes) const
+{
     // During a product update, node.sh searches for the node's old installation folder by its
     // cluster port. An empty cluster_port disables that search. Set the port only if the plan still
     // contains this node with the same address and folder.
@@ -447,25 +469,99 @@ QString NodeScripts::nodeShellVariables(const NodePlan &node, const ChangeSet &c
         planned != nullptr && planned->ip == node.ip && planned->home == node.home;
     return shellAssignment("node"_L1, node.id) + shellAssignment("address"_L1, node.ip) +
            shellAssignment("plan_home"_L1, node.home) +
-           shellAssignment("plan_java_home"_L1,
-                           node.javaHome.isEmpty() ? m_plan.cluster.javaHome : node.javaHome) +
            shellAssignment("cluster_port"_L1,
                            matchesNodeInPlan ? QString::number(node.port) : QString()) +
            shellAssignment("snapshot_home"_L1, readSnapshotOrigin(node.snapshot).home) +
+           shellAssignment("domain"_L1, m_plan.cluster.domain) +
            shellAssignment("identity"_L1,
                            u"%1\t%2\t%3"_s.arg(m_plan.cluster.domain, node.ip, node.home)) +
            shellAssignment("roles"_L1, roleNames(node.roles).join(u' ')) +
-           shellAssignment("service"_L1, serviceName(node)) +
            shellAssignment("start_command"_L1,
                            startCommandLine(m_profile, node, changes.areRolesSetInStartScript)) +
-           shellAssignment("roleless_command"_L1, startCommandLine(m_profile, NodePlan(), false)) +
-           eventPortVariables(node) +
-           shellAssignment(
-               "earlier_members"_L1,
-               endpointsOfEarlierStartingNodes.mid(0, kMaxEarlierNodesToWaitFor).join(u'\n')) +
-           shellAssignment("planned_databases"_L1, plannedDatabaseTable(m_plan, node)) +
-           shellFlagAssignment("runs_spark"_L1, runsSparkWorker(m_plan, node)) +
-           shellAssignment("heap"_L1, QString::number(heapSizeInMegabytes(heapSize)));
+           shellAssignment("plan_timeout"_L1, QString::number(m_plan.ssh.timeoutSeconds)) +
+           shellAssignment("version_line"_L1, m_profile.versionLine) +
+           shellAssignment("launcher"_L1, m_profile.launcher) + serverPathVariables(m_profile) +
+           shellAssignment("index_id_files"_L1, m_profile.traits.indexNodeIdPaths.join(u'\n')) +
+           m_nodeList + symlinkListShellFunction(m_plan, node);
+}
+
+/// Returns the settings of `part` that describe the host and the server of `node`.
+QString NodeScripts::hostSettings(const QString &part, const NodePlan &node) const
+{
+    if (part == "events"_L1)
+        return eventPortVariables(node) +
+               shellFlagAssignment("plan_closes_event_ports"_L1, m_plan.cluster.closesEventPorts);
+    if (part == "portguard"_L1)
+        return shellAssignment(
+            "port_guard_settings"_L1,
+            kScriptHeader +
+                u"# Written by DAS Setup. It closes the event ports while the server starts.\n"_s +
+                eventPortVariables(node) +
+                shellAssignment("timeout"_L1, QString::number(m_plan.ssh.timeoutSeconds)) +
+                serverPathVariables(m_profile));
+    if (part == "java"_L1)
+        return shellAssignment("plan_java_home"_L1,
+                               node.javaHome.isEmpty() ? m_plan.cluster.javaHome : node.javaHome) +
+               shellAssignment("java_versions"_L1,
+                               m_profile.traits.needsJava8 ? u"1.8"_s : u"1.7 1.8"_s);
+    if (part == "hosts"_L1)
+        return shellAssignment("hosts_lines"_L1, m_hostsLines);
+    if (part == "service"_L1)
+        return shellAssignment("service"_L1, serviceName(node)) +
+               shellAssignment("product"_L1, m_profile.title);
+    if (part == "subversion"_L1)
+        return subversionShellVariables(m_plan.deploymentSync);
+    if (part == "start"_L1)
+        return shellAssignment("earlier_members"_L1, earlierMembers(node).join(u'\n'));
+    if (part == "partners"_L1)
+        return shellAssignment("roleless_command"_L1,
+                               startCommandLine(m_profile, NodePlan(), false));
+    if (part == "check"_L1)
+        return shellAssignment("heap"_L1, QString::number(heapSizeInMegabytes(
+                                              node.heapSize.isEmpty() ? m_profile.traits.heapSize
+                                                                      : node.heapSize))) +
+               shellFlagAssignment("mounts_registry"_L1, m_plan.databases.registry.isPlanned());
+    if (part == "networkcheck"_L1)
+        return shellFlagAssignment("runs_spark"_L1, runsSparkWorker(m_plan, node)) +
+               portListShellFunctions(node);
+    return {};
+}
+
+/// Returns the settings of `part` that describe the files of `node` and their `changes`.
+QString NodeScripts::changeSettings(const QString &part, const NodePlan &node,
+                                    const ChangeSet &changes) const
+{
+    const bool usesVault = m_plan.cluster.usesSecureVault;
+    if (part == "databases"_L1)
+        return shellAssignment("planned_databases"_L1, plannedDatabaseTable(m_plan, node));
+    if (part == "move"_L1)
+        return folderMoveShellVariables(m_profile, m_plan);
+    if (part == "change"_L1)
+        return shellAssignment("changed_files"_L1, fileHashTableText(filesToInstall(changes)));
+    if (part == "bundle"_L1)
+        return generateShellForEachFunction("each_with_passwords"_L1, "PATH LINES SHA256"_L1,
+                                            fileHashesIgnoringPasswords(changes.files));
+    if (part == "keep"_L1)
+        return shellAssignment("kept_values"_L1, keptValuesTable(m_profile, changes, usesVault)) +
+               shellFlagAssignment("uses_vault"_L1, usesVault);
+    if (part == "secrets"_L1)
+        return secretMaskingShellVariables();
+    if (part == "fill"_L1)
+        return shellAssignment("saved_files"_L1, changes.savedFilesToFillFrom.join(u'\n'));
+    if (part == "inspect"_L1)
+        return inspectionShellVariables(m_profile, m_plan);
+    return {};
+}
+
+/// Returns "ADDRESS PORT ID" for the first nodes of the start order, unless `node` starts first.
+QStringList NodeScripts::earlierMembers(const NodePlan &node) const
+{
+    QStringList members;
+    for (const NodePlan &other : m_firstNodesInStartOrder) {
+        if (other.id != node.id && node.id != m_firstNodesInStartOrder.first().id)
+            members.append(other.ip + u' ' + QString::number(other.port) + u' ' + other.id);
+    }
+    return members.mid(0, kMaxEarlierNodesToWaitFor);
 }
 
 /// Returns the numbers of the ports on which `node` receives events.
@@ -492,22 +588,6 @@ QString NodeScripts::eventPortVariables(const NodePlan &node) const
            shellAssignment("other_receiver"_L1, otherReceiver);
 }
 
-/// Returns the shell function that prints the script with which a receiver's systemd unit closes
-/// the event ports. That script is the same for all variants of node.sh.
-QString NodeScripts::portGuardShellFunction(const NodePlan &node) const
-{
-    static const QString code =
-        ShellLibrary(concatenateShellFiles(u"output owner common server job events portguard"_s))
-            .scriptFor(u"run_port_guard"_s);
-    if (eventPorts(node).isEmpty())
-        return {};
-    return u"print_port_guard() {\n    cat <<'PORT_GUARD'\n"_s + kScriptHeader +
-           u"# Written by DAS Setup. It closes the event ports while the server starts.\n"_s +
-           eventPortVariables(node) +
-           shellAssignment("timeout"_L1, QString::number(m_plan.ssh.timeoutSeconds)) +
-           serverPathVariables(m_profile) + code + u"run_port_guard \"$@\"\nPORT_GUARD\n}\n"_s;
-}
-
 QString NodeScripts::portListShellFunctions(const NodePlan &node) const
 {
     QStringList listeningPortRows;
@@ -523,30 +603,13 @@ QString NodeScripts::portListShellFunctions(const NodePlan &node) const
                                         endpointsAsShellArguments(connections, false));
 }
 
-InputStream filesForNodeScript(const ChangeSet &changes)
-{
-    QByteArrayList parts;
-    for (const FileChange &file : changes.files)
-        parts += {QByteArray::number(file.after.size()) + '\n', file.after};
-    // A file that need not change is sent without contents.
-    parts.append(QByteArray("0\n").repeated(filesToInstall(changes).size() - changes.files.size()));
-    qint64 size = 0;
-    for (const QByteArray &part : std::as_const(parts))
-        size += part.size();
-    return {size, [parts](const InputStream::Receiver &receive) {
-                // all_of() stops sending as soon as the receiver wants no more.
-                std::ignore = std::ranges::all_of(parts, receive);
-                return Result<>();
-            }};
-}
-
 QByteArray snapshotScript(const QList<ProductProfile> &profiles, const QString &usualHome)
 {
-    const QString text = kScriptHeader + snapshotShellVariables(profiles, usualHome) +
-                         secretMaskingShellVariables() +
-                         concatenateShellFiles(u"output owner secrets keystore snapshot"_s) +
-                         u"\nrun_snapshot \"$@\"\n"_s;
-    return text.toUtf8();
+    const QString settings =
+        kScriptHeader + snapshotShellVariables(profiles, usualHome) + secretMaskingShellVariables();
+    return settings.toUtf8() +
+           concatenateShellFiles(u"output owner secrets keystore snapshot"_s.split(u' ')) +
+           "\nrun_snapshot \"$@\"\n";
 }
 
 } // namespace das

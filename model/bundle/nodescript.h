@@ -8,19 +8,30 @@
 #include "change/changeset.h"
 #include "plan/clusterplan.h"
 #include "profile/ports.h"
-#include "support/inputstream.h"
 
 #include <QByteArray>
 
 namespace das {
 
-/// The path of the script in a bundle, and of its copy in an installation folder.
-inline const QString kNodeScriptPath = u"das-setup/node.sh"_s;
-
 /// Selects whether the files that node.sh installs contain their passwords.
 enum class BundlePasswords : quint8 {
     Included,
     Placeholders, ///< The script reads the passwords from its standard input, and inserts them.
+};
+
+/// What can happen to a node's installation folder. An inspection can rule these cases out.
+struct FolderOutlook {
+    bool mayLackProduct = true;
+    bool mayMove = true; ///< True if the node may move to another folder, or back from it.
+    bool mayHaveOldBackups = true; ///< True if a deployment may leave backups to merge.
+};
+
+/// A command that DAS Setup runs on a node. It decides which files of node.sh are sent.
+struct ScriptTask {
+    QString command;            ///< The name of the command, such as "restart".
+    bool installsFiles = false; ///< True if the command gets a change, as `restart --install` does.
+    bool isFilesOnly = false;   ///< True if nothing outside the installation folder is touched.
+    FolderOutlook folder = {};
 };
 
 /// Generates node.sh for the nodes of one plan. What the nodes have in common is computed once. The
@@ -30,29 +41,30 @@ public:
     NodeScripts(const ProductProfile &profile, const ClusterPlan &plan,
                 BundlePasswords passwords = BundlePasswords::Included);
 
-    /// Returns the script for a bundle, which installs `changes` on `node`. An administrator should
-    /// be able to review it, so it has only the commands of the bundle's README and the playbook.
-    QByteArray bundleScript(const NodePlan &node, const ChangeSet &changes) const;
-    /// Returns the script with which a deployment installs `changes`. It is the bundle's script
-    /// with the lock and the history, and stays in the installation folder.
-    QByteArray installationScript(const NodePlan &node, const ChangeSet &changes) const;
-    /// Returns the script for all steps of DAS Setup that install no files. `changes` is used only
-    /// to determine the server's start command.
-    QByteArray controlScript(const NodePlan &node, const ChangeSet &changes) const;
-    /// Returns controlScript() with only the functions that `command`, such as "start", needs.
-    QByteArray commandScript(const NodePlan &node, const ChangeSet &changes,
-                             const QString &command) const;
+    /// Returns the files of the script that installs `changes` on `node` from a bundle, by their
+    /// names in its folder das-setup/. They are node.sh, the plan to store, and those files of
+    /// resources/node/ that the node needs for the commands of an administrator.
+    QMap<QString, QByteArray> bundleFiles(const NodePlan &node, const ChangeSet &changes) const;
+    /// Returns node.sh and the files that `task` needs as one text, for HostCommand::script. Unless
+    /// the task installs files, `changes` is used only to determine the server's start command.
+    QByteArray taskScript(const NodePlan &node, const ChangeSet &changes,
+                          const ScriptTask &task) const;
+    /// Returns `changes` in the form that the script reads from its standard input with the option
+    /// --files. It includes a copy of the script, which stays in the installation folder.
+    /// resources/node/change.sh describes the format.
+    QByteArray changeToSend(const NodePlan &node, const ChangeSet &changes) const;
 
 private:
-    QByteArray script(const NodePlan &node, const ChangeSet &changes,
-                      const QString &ownParts) const;
-    QString preamble(const NodePlan &node, const ChangeSet &changes) const;
-    QString controlVariables() const;
-    QString installationParts(const ChangeSet &changes) const;
-    QString nodeShellVariables(const NodePlan &node, const ChangeSet &changes) const;
+    QStringList partsOfNode(const NodePlan &node, const QString &names) const;
+    QByteArray entryPoint(const NodePlan &node, const ChangeSet &changes,
+                          const QStringList &parts) const;
+    QString nodeSettings(const NodePlan &node, const ChangeSet &changes) const;
+    QString hostSettings(const QString &part, const NodePlan &node) const;
+    QString changeSettings(const QString &part, const NodePlan &node,
+                           const ChangeSet &changes) const;
+    QStringList earlierMembers(const NodePlan &node) const;
     QStringList eventPorts(const NodePlan &node) const;
     QString eventPortVariables(const NodePlan &node) const;
-    QString portGuardShellFunction(const NodePlan &node) const;
     QString portListShellFunctions(const NodePlan &node) const;
 
     const ProductProfile &m_profile;
@@ -61,14 +73,10 @@ private:
     PortAllocator m_ports;
     QList<NetworkEndpoint> m_serviceEndpoints;
     QList<NodePlan> m_firstNodesInStartOrder; ///< The first few nodes in the start order.
-    QString m_clusterShellVariables;
-    QString m_storedPlan; ///< The JSON of planToStore().
+    QString m_nodeList;                       ///< The shell variable that lists the nodes.
+    QString m_hostsLines;
+    QByteArray m_storedPlan; ///< The JSON of planToStore().
 };
-
-/// Returns the files of `changes` in the form that node.sh reads from its standard input with the
-/// option --files. Each file is a line with its size, followed by its contents. They come in the
-/// order in which the script for the same `changes` lists them.
-InputStream filesForNodeScript(const ChangeSet &changes);
 
 /// Returns a script that finds servers of the given products and prints a copy of their
 /// configuration, which is called a snapshot. `usualHome` is the installation folder to try if no

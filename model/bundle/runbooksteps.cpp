@@ -212,7 +212,7 @@ QString homeFolderArgument(const NodePlan &node)
 
 QString systemdSetupCommands(const NodePlan &node)
 {
-    return u"sudo unzip -qoj %1 '*das-setup/node.sh' -d %2\nsudo sh %2/node.sh service%3"_s.arg(
+    return u"sudo unzip -qoj %1 '*das-setup/*.sh' -d %2\nsudo sh %2/node.sh service%3"_s.arg(
         shellQuoted(node.id + u".zip"_s), shellQuoted(u"/root/"_s + serviceName(node)),
         homeFolderArgument(node));
 }

@@ -157,7 +157,7 @@ Result<std::unique_ptr<PackSource>> openPackOfProduct(const ProductProfile &prof
 
 bool isMissingOrEmpty(const QString &folder)
 {
-    // These are the rules of is_home_empty in resources/node/common.sh.
+    // These are the rules of is_home_empty in resources/node/home.sh.
     static const QRegularExpression ignoredName(uR"(\A(das-setup-.*|lost\+found)\z)"_s);
     const QString backups = folder + u'/' + kBackupFolderName;
     const QFileInfo info(folder);

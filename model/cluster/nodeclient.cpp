@@ -181,11 +181,12 @@ QList<NodeState> NodeClient::inspect(const QStringList &nodes)
 QList<NodeState> NodeClient::queryNodeStates(const QStringList &nodes, const QStringList &options)
 {
     QList<NodeCommandLine> commands;
-    for (const QString &name : nodes)
-        commands.append(
-            {name, QStringList{u"inspect"_s} + options +
-                       QStringList{u"--working-copy"_s, m_workingCopyByNode[name].version} +
-                       m_serverLogByNode[name].argumentsForNextRead()});
+    for (const QString &name : nodes) {
+        commands.append({name, QStringList{u"inspect"_s} + options});
+        if (m_access.scope != HostScope::Files)
+            commands.last().arguments << u"--working-copy"_s << m_workingCopyByNode[name].version
+                                      << m_serverLogByNode[name].argumentsForNextRead();
+    }
     const QList<NodeOutput> commandOutputs = run(commands);
     QList<NodeState> nodeStates;
     for (qsizetype i = 0; i < nodes.size(); ++i)
@@ -204,6 +205,8 @@ NodeState NodeClient::waitUntilJoined(const QString &observerNode, const QString
 QList<NodeOutput> NodeClient::takeSnapshots(const QStringList &nodes, const QByteArray &salt,
                                             bool includeSecrets)
 {
+    if (nodes.isEmpty()) // Creating the script loads the profiles of all products.
+        return {};
     const QByteArray text = "digest_salt=" + salt + '\n' + snapshotScript({*m_input.profile});
     QList<HostCommand> commands;
     for (const QString &name : nodes) {
@@ -275,15 +278,18 @@ HostCommand NodeClient::nodeScriptCommand(const NodeCommandLine &command)
 {
     const QString &name = command.node;
     const QStringList arguments = command.arguments + commonArguments(name);
-    if (command.changes == nullptr) {
-        const QByteArray script = m_scripts.commandScript(
-            node(name), m_predictedStartScriptChangesByNode.value(name), arguments.first());
-        return hostCommand(name, script, arguments);
-    }
+    const ScriptTask task{.command = arguments.first(),
+                          .installsFiles = command.changes != nullptr,
+                          .isFilesOnly = m_access.scope == HostScope::Files,
+                          .folder = m_folderOutlookByNode.value(name)};
+    const ChangeSet changes =
+        task.installsFiles ? *command.changes : m_predictedStartScriptChangesByNode.value(name);
     HostCommand result =
-        hostCommand(name, m_scripts.installationScript(node(name), *command.changes), arguments);
-    result.input.append(filesForNodeScript(*command.changes));
-    result.arguments += {u"--files"_s, QString::number(result.input.first().size)};
+        hostCommand(name, m_scripts.taskScript(node(name), changes, task), arguments);
+    if (task.installsFiles && !arguments.contains("--check"_L1)) {
+        result.input.append(InputStream::fromBytes(m_scripts.changeToSend(node(name), changes)));
+        result.arguments += {u"--files"_s, QString::number(result.input.first().size)};
+    }
     if (command.pack) {
         result.input.append(*command.pack);
         result.arguments += {u"--pack"_s, u"-"_s};
@@ -325,6 +331,9 @@ NodeState NodeClient::parseStatusOutput(const QString &name, const NodeOutput &r
     if (!state.failure) {
         m_currentFolderByNode[name] =
             state.currentHome.isEmpty() ? installationFolder(name) : state.currentHome;
+        m_folderOutlookByNode[name] = {.mayLackProduct = state.needsProductUnpacked,
+                                       .mayMove = !state.currentHome.isEmpty() ||
+                                                  state.history.hasEverMoved()};
         m_serverLogByNode[name].read(lines);
         state.log = m_serverLogByNode[name].facts();
         m_workingCopyByNode[name].update(lines);

@@ -130,6 +130,7 @@ private:
     QHash<QString, QString> m_previousFolderByNode;
     /// The installation folder that the last inspection found, by node ID.
     QHash<QString, QString> m_currentFolderByNode;
+    QHash<QString, FolderOutlook> m_folderOutlookByNode;
     QHash<QString, ChangeSet> m_predictedStartScriptChangesByNode;
     QHash<QString, RemoteLog> m_serverLogByNode;
     QHash<QString, KnownWorkingCopy> m_workingCopyByNode;

@@ -310,11 +310,6 @@ void recordMessages(const QList<KeyValueLine> &lines, NodeProgress &progress)
     progress.warnings += valuesForKey(lines, "warning"_L1);
 }
 
-bool hasEverMoved(const NodeState &node)
-{
-    return !std::ranges::all_of(node.history.backups, &QString::isEmpty, &Backup::previousHome);
-}
-
 void recordStepFailure(DeploymentRun &run, const NodeStep &step, const NodeOutput &output)
 {
     run.fail(step.node, *output.failure);
@@ -345,7 +340,8 @@ void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput
     if (details.installsFiles && !valuesForKey(lines, "changed"_L1).isEmpty())
         progress.hasChangedFiles = true;
     recordMessages(lines, progress);
-    if (std::holds_alternative<RemoveNode>(step.action) && hasEverMoved(*run.state.find(step.node)))
+    if (std::holds_alternative<RemoveNode>(step.action) &&
+        run.state.find(step.node)->history.hasEverMoved())
         appendSentence(progress.message,
                        Text::tr("it has used several installation folders: delete them all, "
                                 "because they contain copies of the passwords and the key"));

@@ -19,6 +19,9 @@ namespace {
 constexpr time_t kTarEntryTime = 1'500'000'000;
 constexpr qsizetype kTarBlockBytes = qsizetype(60) * 1024;
 
+using TarWriter = std::unique_ptr<archive, int (*)(archive *)>;
+using TarEntry = std::unique_ptr<archive_entry, void (*)(archive_entry *)>;
+
 /// Converts the zip of a product pack to a tar archive, and passes the archive to a receiver.
 class TarConverter {
 public:
@@ -131,9 +134,8 @@ private:
     bool m_hasReceiver = true;
     QByteArray m_buffer = QByteArray(kTarBlockBytes, Qt::Uninitialized);
     ZipArchive m_zip;
-    std::unique_ptr<archive_entry, void (*)(archive_entry *)> m_entry{archive_entry_new(),
-                                                                      archive_entry_free};
-    std::unique_ptr<archive, int (*)(archive *)> m_tar{archive_write_new(), archive_write_free};
+    TarEntry m_entry{archive_entry_new(), archive_entry_free};
+    TarWriter m_tar{archive_write_new(), archive_write_free};
 };
 
 } // namespace
@@ -148,6 +150,30 @@ Result<InputStream> packAsTarArchive(const QString &zip)
         return true;
     };
     return TarConverter(zip, countBytes, false).run().map([&stream] { return stream; });
+}
+
+QByteArray tarArchiveOf(const QMap<QString, QByteArray> &files)
+{
+    QByteArray bytes;
+    const auto appendBlock = [](archive * /*tar*/, void *target, const void *block, size_t size) {
+        static_cast<QByteArray *>(target)->append(static_cast<const char *>(block),
+                                                  qsizetype(size));
+        return la_ssize_t(size);
+    };
+    const TarWriter tar(archive_write_new(), archive_write_free);
+    const TarEntry entry(archive_entry_new(), archive_entry_free);
+    archive_write_set_format_gnutar(tar.get());
+    archive_write_open(tar.get(), &bytes, nullptr, appendBlock, nullptr);
+    for (const auto &[name, content] : files.asKeyValueRange()) {
+        archive_entry_set_pathname(entry.get(), name.toUtf8().constData());
+        archive_entry_set_mode(entry.get(), AE_IFREG | S_IRUSR | S_IWUSR);
+        archive_entry_set_size(entry.get(), content.size());
+        archive_entry_set_mtime(entry.get(), kTarEntryTime, 0);
+        archive_write_header(tar.get(), entry.get());
+        archive_write_data(tar.get(), content.constData(), size_t(content.size()));
+    }
+    archive_write_close(tar.get());
+    return bytes;
 }
 
 } // namespace das

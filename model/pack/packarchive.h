@@ -2,6 +2,8 @@
 
 #include "support/inputstream.h"
 
+#include <QMap>
+
 namespace das {
 
 /// Returns the product pack `zip` as a tar archive without the zip's top folder, because hosts have
@@ -11,5 +13,9 @@ namespace das {
 /// that was cut off between two entries. Fails if the zip cannot be opened or is not a product
 /// pack. Damaged contents make the stream fail when it is sent.
 Result<InputStream> packAsTarArchive(const QString &zip);
+
+/// Returns a tar archive of `files`, which maps each name to its contents. Only their owner may
+/// read the files. The same input always gives the same bytes.
+QByteArray tarArchiveOf(const QMap<QString, QByteArray> &files);
 
 } // namespace das

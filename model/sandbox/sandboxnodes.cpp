@@ -8,6 +8,8 @@
 
 #include <unistd.h>
 
+#include <QDir>
+
 namespace das {
 
 namespace {
@@ -53,10 +55,14 @@ Result<> SandboxNodes::startWatchdog(const DeploymentInput &input, const QString
     const NodeScripts scripts(*input.profile, input.plan);
     QStringList arguments{u"-c"_s, kWatchdogScript, u"das-setup-sandbox"_s};
     for (const NodePlan &node : input.plan.nodes) {
-        if (const Result<> written =
-                writeFile(nodeScriptPath(node), scripts.controlScript(node, {}), kPrivateFileMode);
-            !written)
-            return written;
+        const QDir folder = QFileInfo(nodeScriptPath(node)).dir();
+        folder.mkpath(u"."_s);
+        const QMap<QString, QByteArray> files = scripts.bundleFiles(node, {});
+        for (const auto &[name, bytes] : files.asKeyValueRange()) {
+            if (Result<> written = writeFile(folder.filePath(name), bytes, kPrivateFileMode);
+                !written)
+                return written;
+        }
         arguments += {nodeScriptPath(node), node.home};
     }
     m_watchdog.setProcessChannelMode(QProcess::MergedChannels);
@@ -80,7 +86,7 @@ Result<> SandboxNodes::start(const NodePlan &node, const CancelCheck &isCancelle
 
 QString SandboxNodes::nodeScriptPath(const NodePlan &node) const
 {
-    return u"%1/%2.sh"_s.arg(m_scriptFolder, node.id);
+    return u"%1/%2/node.sh"_s.arg(m_scriptFolder, node.id);
 }
 
 } // namespace das

@@ -18,7 +18,7 @@ public:
     ~SandboxNodes();
     Q_DISABLE_COPY_MOVE(SandboxNodes)
 
-    /// Writes each node's control script (node.sh) to `scriptFolder`, and starts the watchdog
+    /// Writes each node's node.sh to a subfolder of `scriptFolder`, and starts the watchdog
     /// process that stops the nodes when this program ends. Fails if a script cannot be written or
     /// the process cannot be started.
     Result<> startWatchdog(const DeploymentInput &input, const QString &scriptFolder);

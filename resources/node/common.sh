@@ -1,18 +1,29 @@
-# This part of node.sh contains the functions that all commands use.
+# The functions that all commands use.
 
 newline='
 '
 tab='	'
 # The names of the variables that are exported when this script runs one of its functions in a new shell, for example as another
-# user.
+# user. Most of them are options.
 shared_variables='porcelain is_check_only skips_host_check is_forced file_action wants_service keeps_folder acquires_lock needs_restart
 shows_members is_for_deployment wanted_owner java_home timeout needed_megabytes controller_time hosts_file pack run_id job_id run_by
 replaced_run seen_backup deployment undo_target start_goal index_id awaited_members partners records log_cursor log_texts
 home backups server_home log_file owner account become is_run_by_root is_missing file_table manages_hosts stopped_server
 is_files_only input_size reads_passwords earlier_home planned_home next_home first_synchronization units unit own_unit
-cluster_id operation stores_plan new_passwords copied_index_id former_index_ids kept_secrets loss_texts trace_texts known_working_copy closes_event_ports reports_message_keys'
+cluster_id operation stores_plan new_passwords copied_index_id former_index_ids releases_shards kept_secrets loss_texts trace_texts
+has_moved known_working_copy closes_event_ports reports_message_keys'
 
 trap '' PIPE # The reader of the output can disappear at any time.
+
+# Succeeds if this script has FUNCTION. A node gets only the files that it needs.
+is_included() { # FUNCTION
+    command -v "$1" >/dev/null
+}
+
+# Calls FUNCTION if this script has it, and otherwise succeeds.
+if_included() { # FUNCTION [ARGUMENT...]
+    ! is_included "$1" || "$@"
+}
 
 # Runs a function of this script in a new shell. PREFIX is the command that starts the shell as the user with the ID USER. That
 # user may be unable to read the script file, so the script is passed through a pipe.
@@ -25,10 +36,9 @@ run_in_new_shell() ( # USER PREFIX FUNCTION [ARGUMENT...]
     export $shared_variables
     # shellcheck disable=SC2016,SC2086 # The new shell expands the text.
     printf '%s\n' "$das_script" | $prefix sh -c '
-        das_script=$(cat) is_library=1 user=$1
-        shift
+        das_script=$(cat) is_library=1
         eval "$das_script"
-        "$@" </dev/null' node.sh "$new_user" "$@"
+        "$@" </dev/null' node.sh "$@"
 )
 
 # Runs a function of this script in a subshell, as the owner of the installation folder.
@@ -60,6 +70,16 @@ ask_owner() { # FUNCTION [ARGUMENT...]
     exit $((owner_status == 2 ? 2 : 3))
 }
 
+# Sets `first_line` to the first line of a file that only the owner of the installation folder may open. Fails if it cannot be read.
+read_first_line() { # FILE
+    first_line=
+    if [ -n "$become" ]; then
+        first_line=$(as_owner head -n 1 -- "$1")
+    else
+        IFS= read -r first_line <"$1" || [ -r "$1" ] # "read" also fails for a line without a line break.
+    fi 2>/dev/null
+}
+
 # Succeeds if TEXT has only digits. Root calculates with the output of a process of the owner only after this test.
 is_number() { # TEXT
     [ -n "$1" ] && [ "$1" = "${1#*[!0-9]}" ]
@@ -81,7 +101,8 @@ hash_of_input() {
 # Hashes many files with one process, where find_hash would start one for each. find_hash uses these results until the next call of
 # this function or of forget_hashes, so the files must not be changed before that.
 remember_hashes() { # FILE...
-    known_hashes=$newline$($hash_command "$@" 2>/dev/null </dev/null)$newline
+    known_hashes=
+    [ $# = 0 ] || known_hashes=$newline$($hash_command "$@" 2>/dev/null)$newline || :
 }
 
 forget_hashes() {
@@ -92,7 +113,7 @@ forget_hashes
 # Sets `hash` to the SHA-256 hash of a file, or to - if the file does not exist.
 find_hash() { # FILE
     case $known_hashes in
-    *"  $1$newline"*) hash=${known_hashes%%"  $1$newline"*} && hash=${hash##*"$newline"} ;;
+    *"  $1$newline"*) for hash in ${known_hashes%%"  $1$newline"*}; do :; done ;; # The hash is the last word before the path.
     *) if [ -f "$1" ]; then hash=$($hash_command <"$1"); else hash=-; fi ;;
     esac
     hash=${hash%% *}
@@ -130,94 +151,6 @@ explain_unwritable() { # FOLDER
     esac
 }
 
-set_home() { # FOLDER
-    home=$1
-    backups=$home/das-setup-backup
-    server_home=$home${analytics_folder:+/$analytics_folder}
-    log_file=$home/$log
-}
-
-# Succeeds if the installation folder contains nothing, apart from what DAS Setup or the file system has put there.
-is_home_empty() {
-    ! as_owner ls -A -- "$home" | grep -q -v -x -e 'das-setup-.*' -e 'lost+found' || is_home_incomplete
-}
-
-# Succeeds if the product is only partly in the installation folder, because its unpacking or its deletion was interrupted.
-is_home_incomplete() {
-    # shellcheck disable=SC2166 # A single call of test saves a change of the user.
-    as_owner test -d "$backups/pack.ready" -o -e "$backups/deleting"
-}
-
-refuse_closed_folder() {
-    [ "$user" = 0 ] || refuse "$folder_argument cannot be opened: run this as its owner"
-    refuse "root may not open $folder_argument, which is usual on NFS: sign in as the owner of that folder, and run the servers as that user"
-}
-
-# Sets `home` to the installation folder that was given on the command line, and finds its owner. Sets `is_missing` if no product
-# is unpacked there yet.
-locate_folder() {
-    is_run_by_root=0 is_missing=1 become=''
-    if [ ! -d "$folder_argument" ]; then
-        [ -x "$(existing_parent "$folder_argument")" ] || refuse_closed_folder
-        set_home "${folder_argument%/}"
-        return
-    fi
-    resolved=$(CDPATH='' cd -- "$folder_argument" && pwd -P) || refuse_closed_folder
-    set_home "$resolved"
-    find_owner
-    [ "$user:$owner" != 0:0 ] || [ "$home" = "$folder_argument" ] || is_folder_of_root "$folder_argument" ||
-        refuse_redirected_path "$folder_argument"
-    find_product
-}
-
-# Clears `is_missing` if the installation folder contains the whole product. Refuses a folder that contains something else.
-find_product() {
-    if found_version=$(as_owner head -n 1 -- "$home/bin/version.txt" 2>/dev/null) && ! is_home_incomplete; then
-        is_missing=
-        check_version
-    elif ! is_home_empty; then
-        refuse "$folder_argument: bin/version.txt is missing or unreadable: choose the folder that contains bin"
-    fi
-}
-
-# Sets `home` to the folder in which the node is currently installed. This is the folder on the command line, except during a
-# product update, when the node may still be installed in its previous folder.
-locate_home() {
-    locate_folder
-    enter_current_home
-}
-
-check_version() {
-    found_version=${found_version%[[:space:]]} # The line may end with a carriage return.
-    case $found_version in
-    "$version_line" | *\$\{* | *SNAPSHOT) ;; # Some packs were published without their version. Their files are checked later.
-    *) refuse "$home contains \"$found_version\", but this bundle is for \"$version_line\"" ;;
-    esac
-}
-
-# Finds the installation folder, and refuses to continue unless the product is unpacked in it.
-find_home() {
-    locate_home
-    [ -z "$is_missing" ] || refuse "$folder_argument: bin/version.txt is missing: unpack the product pack there"
-}
-
-is_accepted() { # RISK
-    case " $accepted_risks " in
-    *" $1 "*) ;;
-    *) return 1 ;;
-    esac
-}
-
-# Asks a question if there is a terminal. Without a terminal, it succeeds only if DEFAULT is "yes".
-confirm() { # QUESTION DEFAULT
-    if [ -n "$is_confirmed$porcelain" ] || [ ! -t 0 ]; then
-        [ "$2" = yes ]
-        return
-    fi
-    printf '%s [y/N] ' "$1"
-    read -r answer
-    case $answer in
-    [yY]*) ;;
-    *) return 1 ;;
-    esac
+print_free_megabytes() { # FOLDER
+    df -Pk "$1" | awk 'NR == 2 { print int($4 / 1024) }'
 }

@@ -91,17 +91,10 @@ END {
         if (split(lines[n], fields, "\t") == 3) compare(fields[1], fields[2], fields[3])
 }'
 
-has_run() {
-    for marker_file in $run_marker_files; do
-        [ ! -e "$home/$marker_file" ] || return 0
-    done
-    return 1
-}
-
 # Prints "PURPOSE OLD NEW BYTES", with tabs, for each database that a server which has run would leave. BYTES is the size of an
 # embedded database, and is missing for any other.
 print_replaced_databases() (
-    has_run && cd -- "$home/$configuration" || exit 0
+    has_run "$home" && cd -- "$home/$configuration" || exit 0
     find_backups
     cat datasources/*-datasources.xml registry.xml user-mgt.xml analytics/analytics-config.xml 2>/dev/null |
         PLANNED=$planned_databases awk "$database_comparison" | while IFS='	' read -r purpose old_database new_database; do
@@ -111,17 +104,3 @@ print_replaced_databases() (
         printf '%s\t%s\t%s\t%s\n' "$purpose" "${old_database#h2:}${byte_count:+.h2.db}" "$new_database" "$byte_count"
     done
 )
-
-# Lets the administrator who installs a bundle confirm that data stays behind. DAS Setup asks for that in its own review.
-confirm_replaced_databases() {
-    [ -z "$is_missing" ] && ! command -v read_deployment_option >/dev/null || return 0
-    ask_owner print_replaced_databases
-    [ -n "$owner_output" ] || return 0
-    say "$owner_output" | while IFS='	' read -r purpose old_database new_database byte_count; do
-        [ -n "$byte_count" ] && content="has $byte_count bytes" || content='has unknown contents'
-        note "The database \"$purpose\" changes to $new_database. The old one, $old_database, $content."
-    done
-    note "$node has run before. Its old databases stay untouched, and DAS Setup copies no data."
-    is_accepted data-left-behind || [ "$is_check_only:$is_for_deployment" = 1: ] || confirm "Leave the data in the old databases?" no ||
-        refuse "nothing was changed: to leave the data in the old databases, use --accept data-left-behind"
-}

@@ -68,6 +68,16 @@ read_deployment_value() { # OPTION VALUE
     esac
 }
 
+# Checks this host's clock against that of the deploying computer, because HBase rejects a difference of 30 seconds. The host may
+# appear up to 90 seconds ahead, because the reference time takes a while to arrive over SSH.
+check_clock() {
+    [ -n "$controller_time" ] || return 0
+    offset=$(($(date +%s) - controller_time))
+    if [ "$offset" -le -30 ] || [ "$offset" -ge 90 ]; then
+        failed "the clock differs by %1 s from that of the deploying computer: use one time server for all hosts" "${offset#-}"
+    fi
+}
+
 append_to_history() { # LINES
     printf '\n%s\n' "$1" >>"$backups/history" || refuse "$backups/history cannot be written: check disk space and permissions"
 }
@@ -96,12 +106,17 @@ verify_deployment_lock() {
     [ ! -e "$run_lock/$run_id" ] || return 0
     [ -n "$acquires_lock" ] || refuse "another deployment has taken over this node: wait until it ends, then deploy again"
     [ -w "$home" ] || refuse "$(explain_unwritable "$home")"
-    mkdir -p -- "$backups" && acquire_lock
-    if [ "$(ls -- "$run_lock" 2>/dev/null)" != "$run_id" ]; then
+    { [ -d "$backups" ] || mkdir -p -- "$backups"; } && acquire_lock
+    if ! has_only "$run_lock" "$run_id"; then
         rm -f -- "$run_lock/$run_id"
         refuse "another deployment has not finished ($(cat -- "$run_lock"/* 2>/dev/null)): wait until it ends, or take it over"
     fi
     [ -z "$deployment" ] || { ensure_installation_id && append_history_entry "$cluster_nodes"; }
+}
+
+# Refuses to continue unless this run holds the node's lock.
+require_deployment_lock() {
+    [ -z "$run_id" ] || call_as_owner verify_deployment_lock || exit
 }
 
 # Takes the lock that allows only one deployment at a time to change this node. It uses mkdir or mv, which are atomic, so only one
@@ -111,7 +126,7 @@ acquire_lock() {
     if [ -n "$replaced_run" ] && [ -e "$run_lock/$replaced_run" ]; then
         mv -- "$run_lock/$replaced_run" "$run_lock/$run_id"
     else
-        rmdir -- "$run_lock" 2>/dev/null
+        [ ! -d "$run_lock" ] || rmdir -- "$run_lock" 2>/dev/null
         mkdir -- "$run_lock" 2>/dev/null
     fi && say "$run_by" >"$run_lock/$run_id"
 }
@@ -150,11 +165,6 @@ remove_restored_backups() {
         rm -rf -- "$backup" || exit 3
         report removed "$backup"
     done
-}
-
-# Deletes the files in the restored backups, among which are the cluster's passwords and its key. The records stay.
-delete_restored_files() {
-    rm -rf -- "$backups"/*Z-*.restored/files "$backups"/*Z-*.restored/written && report deleted_backups yes
 }
 
 # Implements the command "prune", which deletes the backups that were restored. They still contain passwords.

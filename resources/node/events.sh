@@ -106,9 +106,20 @@ open_event_ports() {
     rule_guard=
 }
 
+# Closes the event ports of a running server that is about to stop.
+turn_publishers_away() {
+    [ -n "$closes_event_ports" ] && find_firewall || return 0
+    close_event_ports reject
+    sleep 3 # Clients turn to the other receiver, and the server stores what it has accepted.
+}
+
+close_ports_for_start() {
+    [ -n "${rule_guard:-}$(server_process)" ] || ! may_close_event_ports || close_event_ports reject
+}
+
 # Prints the number of deployed artifacts that match PATTERN, which has the form FOLDER/GLOB.
 count_artifacts() { # PATTERN
-    as_owner find "$server_home/repository/deployment/server/${1%/*}" -name "${1#*/}" 2>/dev/null | grep -c ''
+    as_owner find "$server_home/$artifact_path/${1%/*}" -name "${1#*/}" 2>/dev/null | grep -c ''
 }
 
 # Succeeds if the server is ready to store events, judging by the log lines in `log_matches`. The deployment of every event store
@@ -124,7 +135,7 @@ is_storing_events() {
 # by one after startup. Their total number is unknown, because applications can contain more. The function therefore also waits
 # until the log has shown no event store deployment for 3 seconds.
 wait_until_events_are_stored() {
-    [ -n "$event_ports" ] && [ "$start_goal" != cluster ] || return 0
+    [ "$start_goal" != cluster ] || return 0
     store_count=$(count_artifacts 'eventsink/*.xml')
     has_start_delay=$(as_owner grep -s -E '^[[:space:]]*<config name="waitingTimeInMilliSeconds">[1-9]' "$home/$configuration/data-bridge/data-bridge-config.xml")
     [ -z "$has_start_delay" ] || print_new_log | grep -q -a 'Thrift port : ' || has_start_delay=

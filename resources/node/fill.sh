@@ -1,6 +1,6 @@
-# These functions fill in passwords when a bundle is installed. A bundle that was created from a snapshot (a copy of the node's
-# configuration with masked passwords) has placeholders in its files. Each placeholder is replaced by the value from the node's
-# own file, and the hashes in `file_table` are updated.
+# Fills in the node's own passwords. A change that was computed from a snapshot (a copy of the node's configuration with masked
+# passwords) has placeholders in its files. Each placeholder is replaced by the value from the node's own file, and `filled_table`
+# gets the resulting hashes.
 
 refuse_outdated_snapshot() { # PATH
     print_error "$home/$1 has changed since the snapshot. Ask the person who created this bundle to import the node again"
@@ -34,15 +34,13 @@ $saved_files
 PATHS
 }
 
-# Replaces the password placeholders in the bundle's version of PATH, and appends the result to file descriptor 4. That is an already
-# deleted temporary file, so no password is left on the disk.
+# Replaces the placeholders in `bundle_file`, which is the new version of PATH, and appends the result to the buffer of change.sh.
 fill_file() { # MODE BEFORE AFTER PATH
-    find_bundle_file "das-setup/files/$4"
     if [ "$3" = - ]; then # The file is deleted, or must still be missing.
         as_owner test -e "$home/$4" || return 0
         matches_snapshot "$2" "$4" || refuse_outdated_snapshot "$4"
         filled_table="$filled_table$1 $current_hash - $4$newline"
-        append_to_bundle_buffer "$bundle_file"
+        append_to_buffer "$bundle_file"
         return
     elif [ "$2" != - ] && ! as_owner test -r "$home/$4"; then
         refuse "$home/$4 is missing or cannot be read"
@@ -50,18 +48,18 @@ fill_file() { # MODE BEFORE AFTER PATH
         matches_snapshot "$2" "$4" || refuse_outdated_snapshot "$4"
         return
     elif ! has_hash "$bundle_file" "$3"; then
-        refuse "$bundle/das-setup/files/$4 is missing or damaged: unzip the bundle again"
+        refuse "das-setup/files/$4 is missing or damaged: unzip the bundle again"
     fi
-    [ "$has_placeholders" = 0 ] || insert_passwords "$4"
+    if_included insert_passwords "$4"
     fill_from_backups "$4"
     if [ "$2" = - ] || [ "${4%.jar}" != "$4" ]; then
         filled_table="$filled_table$*$newline"
-        append_to_bundle_buffer "$bundle_file"
+        append_to_buffer "$bundle_file"
         return
     elif [ "${4%.jks}" != "$4" ]; then
         matches_snapshot "$2" "$4" || [ "$current_hash" = "$3" ] || refuse_outdated_snapshot "$4"
         filled_table="$filled_table$1 $current_hash $3 $4$newline"
-        append_to_bundle_buffer "$bundle_file"
+        append_to_buffer "$bundle_file"
         return
     elif matches_snapshot "$2" "$4"; then
         content=$(with_secrets fill "$4" "$bundle_file" && echo .) || refuse "$home/$4: its passwords cannot be filled in"
@@ -71,4 +69,23 @@ fill_file() { # MODE BEFORE AFTER PATH
     content=${content%.}
     filled_table="$filled_table$1 $current_hash $(printf '%s' "$content" | hash_of_input) $4$newline"
     { printf '%s' "$content" | wc -c && printf '%s' "$content"; } >&4 || refuse_temporary_folder
+}
+
+fill_received_file() { # MODE BEFORE AFTER PATH
+    bundle_file=$scratch_file
+    print_next_content >"$bundle_file" || refuse_temporary_folder
+    fill_file "$@"
+}
+
+# Replaces the change that DAS Setup has sent with one that has the node's passwords.
+fill_received_change() {
+    filled_table=''
+    begin_buffer
+    open_scratch_file
+    print_next_content >"$scratch_file" || refuse_temporary_folder
+    append_to_buffer "$scratch_file"
+    each_file fill_received_file || exit 3
+    cat <&3 >&4 || refuse_temporary_folder
+    finish_buffer
+    file_table=$filled_table
 }

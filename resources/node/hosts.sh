@@ -1,25 +1,6 @@
-# These functions resolve host names, and maintain the node's block of lines in the hosts file.
+# Maintains the node's block of lines in the hosts file.
 
 own_name_mark='# the name of this host'
-
-# Reads lines in the format of /etc/hosts from standard input, and prints the IPv4 address of the host name $1.
-address_in_lines() {
-    name=$1 awk '{ sub(/#.*/, "") } $1 !~ /:/ { for (i = 2; i <= NF; i++) if ($i == ENVIRON["name"]) { print $1; exit } }'
-}
-
-# Prints the first IPv4 address of a name, because the servers use only IPv4. Prints nothing if the name does not resolve.
-resolve() { # NAME
-    case $1 in
-    *[!0-9.]*)
-        if command -v getent >/dev/null; then
-            { getent ahostsv4 "$1" || getent hosts "$1"; } | awk '$1 !~ /:/ { print $1; exit }' # ahostsv4 needs a network.
-        else
-            address_in_lines "$1" </etc/hosts
-        fi
-        ;;
-    *) say "$1" ;;
-    esac
-}
 
 find_if_manages_hosts() {
     manages_hosts=
@@ -103,13 +84,6 @@ adopt_hosts_block_of_domain() {
         $0 == "# BEGIN das-setup " ENVIRON["domain"] { is_inside = 1 }' "$hosts_file" | grep -q -x -F -e "$node_lines" || return 0
     replace_hosts_file print_with_renamed_block "$domain" "$home"
 }
-
-# Gives the node's block the name of the folder that the node moves to.
-retarget_hosts_block() (
-    hosts_file=${hosts_file:-/etc/hosts}
-    [ "$user" = 0 ] && [ -z "$is_files_only" ] && has_hosts_block "$home" || exit 0
-    replace_hosts_file print_with_renamed_block "$home" "$next_home"
-)
 
 update_hosts_file() {
     find_if_manages_hosts

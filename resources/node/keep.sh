@@ -104,18 +104,26 @@ print_without_kept_values() { # FILE
     tr -s ' \t\r\n' '    ' <"$1" | sed -E "s/ ($kept_names)=\"[^\"]*\"//g; s/<($kept_names)>[^<]*//g" | tr -d ' '
 }
 
-# The file PATH is not in the bundle, and would get its original content back if the node did not keep a secret in it. Rejects the
-# installation if the file has any other setting, because that would stay although the plan no longer has it.
+# Fails if the node keeps a secret in the file PATH, which is not in the bundle and would otherwise get its original content back.
+# Rejects the installation if such a file has any other setting, because that would stay although the plan no longer has it.
 verify_kept_file() { # PATH
+    has_kept_secret "$1" || return 0
     find_original "$1"
     [ "$kept_names" = - ] || [ ! -f "$original" ] || [ "$(print_without_kept_values "$home/$1")" = "$(print_without_kept_values "$original")" ] ||
         reject_installation "$home/$1 has a setting that the plan lacks, beside the node's $kept_secret: create the bundle with the cluster's keystore and passwords"
+    return 1
 }
 
 # Says that the node keeps its key although the bundle has none, so that nobody expects the key of the product pack.
 note_key_without_replacement() {
-    case $kept_secrets:$bundle_files in
+    case $kept_secrets:$changed_files in
     *key:*/wso2carbon.jks*) ;;
     *key:*) kept_secret=key && note_kept_secret ;;
     esac
+}
+
+# This is the last line of a command, because the others could make a renewal of the certificate look successful.
+note_kept_key() {
+    [ -z "${has_kept_key:-}" ] ||
+        note "$node keeps its key and its old certificate. To install a renewed certificate or another key, create the bundle with --accept key-change."
 }

@@ -12,11 +12,11 @@ print_certificates() { # FILE
         function copy(size) { while (size-- > 0 && at < count) out = out sprintf("%02x", byte[++at]) }
         function part(width, keeps,    size) { size = number(width); if (keeps) { at -= width; copy(width + size) } else at += size }
         function certificate(keeps) { part(2, keeps); part(4, keeps) }
-        function print_bytes(first, last) { for (; first <= last; first++) printf "%02x", byte[first] }
-        function print_end() { print_bytes(count - 19, count); print "" }
+        function print_range(first, last) { for (; first <= last; first++) printf "%02x", byte[first] }
+        function print_end() { print_range(count - 19, count); print "" }
         { for (i = 1; i <= NF; i++) byte[++count] = $i }
         END {
-            if (count > 100 && byte[1] == 48 && byte[2] >= 128) { print_bytes(1, 2); print_end(); exit }
+            if (count > 100 && byte[1] == 48 && byte[2] >= 128) { print_range(1, 2); print_end(); exit }
             if (number(4) != 4277010157 || number(4) != 2) exit
             for (entries = number(4); entries-- > 0 && at < count;) {
                 is_key = number(4) == 1
@@ -28,7 +28,7 @@ print_certificates() { # FILE
                 for (n = 0; n < chain && at < count; n++) certificate(is_key && n == 0)
             }
             if (keys) { printf "feedfeed00000002%08x%s", keys, out; if (at + 20 == count) print_end(); else print "" }
-            else if (at + 20 == count) { print_bytes(1, at); print "" }
+            else if (at + 20 == count) { print_range(1, at); print "" }
         }'
 }
 

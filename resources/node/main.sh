@@ -27,9 +27,6 @@ Options:
   --accept other-node
                    With install: confirms that a folder which was deployed as another node becomes this one.
   --no-host-check  With check or install: checks only Java and the installation folder.
-  --close-event-ports
-                   With start, restart or service: a firewall rule keeps clients away until the receiver stores events.
-                   Only root can do this.
   --from FOLDER    For an update: the node's current installation folder, unless it is in the same parent folder as DAS_HOME.
   --java-home FOLDER
                    The JDK that runs the server, in place of the plan's and of JAVA_HOME.
@@ -38,14 +35,13 @@ Options:
   --print          With service: prints the unit instead of installing it.
   --remove         With service: removes the unit.
   --porcelain      Prints key=value lines for programs.
-
-Exit codes: 0 done, 1 something is left to do, 2 refused and nothing was changed, 3 failed.
 HELP
+    if_included print_event_port_help
+    say "${newline}Exit codes: 0 done, 1 something is left to do, 2 refused and nothing was changed, 3 failed."
 }
 
 # Parses one of the options that only programs such as the playbook use, which resources/node/README.md describes. Sets `word_count` to
 # the number of arguments that it has consumed. Fails for an unknown option.
-# shellcheck disable=SC2034 # Only the playbook's script has the part that uses reads_passwords.
 read_program_option() {
     word_count=1
     case $1 in
@@ -77,18 +73,16 @@ read_program_value() { # OPTION VALUE
 
 # Sets `folder_argument` if this script is the copy in an installation folder.
 find_enclosing_home() {
-    find_parent "$0"
-    [ ! -f "$0" ] || [ ! -f "$parent/../bin/version.txt" ] || folder_argument=$(CDPATH='' cd -- "$parent/.." && pwd)
+    [ -z "${script_folder:-}" ] || [ ! -f "${script_folder%/*}/bin/version.txt" ] || folder_argument=${script_folder%/*}
 }
 
-# shellcheck disable=SC2034 # The script in a bundle lacks the parts that use some of these variables.
 read_options() {
     for variable in $shared_variables; do
         eval "$variable="
     done
     timeout=$plan_timeout needs_restart=yes service_action=install is_confirmed='' is_finished='' only_folder='' folder_argument=''
-    releases_shards='' accepted_risks=''
-    [ "$plan_closes_event_ports" = 0 ] || closes_event_ports=${event_ports:+1}
+    accepted_risks=''
+    [ "${plan_closes_event_ports:-0}" = 0 ] || closes_event_ports=${event_ports:+1}
     while [ $# -gt 0 ]; do
         word_count=1
         case $1 in
@@ -100,7 +94,7 @@ read_options() {
         --close-event-ports) closes_event_ports=${event_ports:+1} ;;
         --force) is_forced=1 ;;
         --print | --remove) service_action=${1#--} ;;
-        -*) read_program_option "$@" || { command -v read_deployment_option >/dev/null && read_deployment_option "$@"; } ||
+        -*) read_program_option "$@" || { is_included read_deployment_option && read_deployment_option "$@"; } ||
             refuse "$1 is not an option, or its value is missing. See: sh $0 --help" ;;
         *)
             [ -z "$folder_argument" ] || refuse "enter only one installation folder. See: sh $0 --help"
@@ -120,8 +114,7 @@ main() {
     case $command in
     help | -h | --help) print_help ;;
     check | install | start | stop | restart | status | undo | service | lock | unlock | prune | inspect | log | keystore | stream | standby)
-        command -v "run_$command" >/dev/null || refuse "this copy of the script does not have the command $command"
-        das_script=${das_script:-$(cat -- "$0")}
+        is_included "run_$command" || refuse "this copy of the script does not have the command $command"
         read_options "$@"
         "run_$command"
         ;;

@@ -9,131 +9,6 @@
 #     replaced/PATH     a file that a move has replaced or removed
 #     update-notes.txt  the differences that the administrator should review
 
-# The following functions find the node's current installation folder. model/node/previoushome.cpp follows the same rules.
-# `run_marker_files` lists the files that show that a server has run in a folder. `usage_marker_files` adds those of a deployment.
-
-run_marker_files="$log ${analytics_folder:-.}/wso2carbon.pid $index_id_files"
-usage_marker_files="$run_marker_files das-setup-backup/pack-files das-setup-backup/received-files"
-
-# Succeeds if FOLDER has been used by a node, as opposed to containing only a freshly unpacked product pack.
-was_used_by_node() { # FOLDER
-    for marker_file in $usage_marker_files; do
-        [ ! -e "$1/$marker_file" ] || return 0
-    done
-    return 1
-}
-
-has_same_owner() { # FOLDER
-    [ "$(stat -L -c %u -- "$1" 2>/dev/null)" = "$owner" ]
-}
-
-# Sets `last_home` to the node's current installation folder. When a node moves, its old folder gets a file "moved-to" with the
-# path of the new folder. The function follows these files, starting at $home. It stops before a folder that belongs to another
-# user, because the owner of $home could have forged the file.
-follow_moves() {
-    last_home=$home visited=$newline$home$newline
-    while [ -f "$last_home/das-setup-backup/moved-to" ]; do
-        successor=$(as_owner head -n 1 -- "$last_home/das-setup-backup/moved-to")
-        case $visited in
-        *"$newline$successor$newline"*) break ;;
-        esac
-        { [ "$successor" != "${successor#/}" ] && has_same_owner "$successor" && was_used_by_node "$successor"; } || break
-        last_home=$successor visited=$visited$successor$newline
-    done
-}
-
-# Succeeds if axis2.xml in $home has this node's cluster domain, port and address. A variable in place of the address is accepted
-# too, because its value is known only when the server starts.
-has_identity_of_node() {
-    clustering=$(as_owner cat -- "$home/$configuration/axis2/axis2.xml" | tr -d '[:space:]')
-    say "$clustering" | grep -F -e "\"domain\">$domain<" | grep -F -e "\"localMemberPort\">$cluster_port<" |
-        grep -q -F -e "\"localMemberHost\">$address<" -e '"localMemberHost">$'
-}
-
-# Prints "RANK OWNER FOLDER" if FOLDER is an existing installation of this node. If there are several, the lowest rank is
-# preferred: 1 if its server is running, 2 if the option --from names it, and otherwise 3.
-print_predecessor() { # FOLDER
-    # shellcheck disable=SC3013 # Every current shell has -ef.
-    [ -n "$1" ] && [ ! "$1" -ef "$home" ] && { [ "$1" = "$snapshot_home" ] || was_used_by_node "$1"; } && print_if_same_node "$1"
-}
-
-print_if_same_node() ( # FOLDER
-    porcelain=''
-    home=$(CDPATH='' cd -- "$1" && pwd -P) && find_owner || exit
-    found_version=$(as_owner head -n 1 -- "$home/bin/version.txt") && check_version && has_identity_of_node || exit
-    follow_moves && set_home "$last_home"
-    if [ -n "$(server_process)" ]; then rank=1; elif [ "$1" = "$earlier_home" ]; then rank=2; else rank=3; fi
-    say "$rank $account $home"
-)
-
-print_linked_predecessor() { # LINK KIND
-    [ "$2" = home ] || [ ! -h "$1" ] || print_predecessor "$(readlink -f -- "$1" | sed "s|/$analytics_folder\$||")" || :
-}
-
-# Prints the installation folders of the servers that run in this network, and of those for which DAS Setup has written a unit.
-print_folders_in_use() {
-    grep -l -s -e '-Dcarbon\.home=' /proc/[0-9]*/cmdline | while read -r arguments_file; do
-        # shellcheck disable=SC3013 # Every current shell has -ef.
-        [ ! "${arguments_file%/*}/ns/net" -ef /proc/self/ns/net ] ||
-            tr '\0' '\n' <"$arguments_file" | sed -n "s|/$analytics_folder\$||; s/^-Dcarbon\.home=//p"
-    done
-    ! has_systemd || sed -n "s|^ExecStart=/bin/sh \"\(.*\)/$launcher\".*|\1|p" "$unit_folder"/das-*.service
-}
-
-# Searches for the node's existing installation when the requested folder $home is new, as in a product update. Sets `last_home`
-# to the folder found and `last_account` to its owner.
-find_predecessor() {
-    find_parent "$home"
-    candidates=$({
-        for candidate in "$earlier_home" "$snapshot_home" "$parent"/*; do print_predecessor "$candidate"; done
-        each_link print_linked_predecessor
-        [ -z "$is_for_deployment" ] || [ -n "$is_files_only" ] || print_folders_in_use | while IFS= read -r candidate; do
-            print_predecessor "$candidate"
-        done
-    } 2>/dev/null)
-    [ -n "$candidates" ] || return 0
-    candidates=$(say "$candidates" | sort -u)
-    candidates=$(say "$candidates" | grep "^${candidates%% *} " | cut -d ' ' -f 2-)
-    last_account=${candidates%% *} last_home=${candidates#* }
-    if [ "$candidates" != "${candidates%"$newline"*}" ]; then
-        refuse "several folders contain $node: $(say "$candidates" | cut -d ' ' -f 2- | tr '\n' ' ')- move the outdated ones out of $parent"
-    fi
-    # Any user can create a folder that imitates this node's previous installation. The old folder is therefore trusted only if it
-    # has the same owner as the new folder, or if the caller has named the old folder explicitly.
-    if [ -z "$is_missing" ]; then
-        [ "$account" = "$last_account" ] || refuse "$node is in $last_home, which belongs to $last_account. To move it, run: chown -R $last_account: '$home'"
-    elif [ "$user" = 0 ] && [ "$last_home" != "$earlier_home" ] && [ "$last_home" != "$snapshot_home" ]; then
-        [ "${wanted_owner:-$(stat -L -c %U -- "$home" 2>/dev/null || stat -L -c %U -- "$(existing_parent "$home")")}" = "$last_account" ] ||
-            refuse "$node is in $last_home, which belongs to $last_account. To move it, name that user as the owner, with --owner"
-    fi
-}
-
-# Succeeds if the node's data and settings may be moved from an older installation into $home. This is allowed if $home is the
-# installation folder in the plan, if the plan names no folder, or if --from is given. The restriction keeps a trial installation
-# in another folder from taking over the real node.
-is_node_target_folder() {
-    [ -n "$cluster_port" ] || return 1
-    # shellcheck disable=SC3013 # Every current shell has -ef.
-    [ -n "$earlier_home" ] || [ -z "$plan_home" ] || [ "$home" = "${plan_home%/}" ] || [ "$home" -ef "$plan_home" ]
-}
-
-# During a product update, the node may still be installed in an older folder instead of the requested folder $home. In that case,
-# the function saves the requested folder in `planned_home` and sets `home` to the older folder.
-enter_current_home() {
-    planned_home='' last_home=$home last_account=${account:-}
-    if [ -z "$is_missing" ] && { was_used_by_node "$home" || [ -f "$backups/moved-to" ]; }; then
-        follow_moves
-    elif is_node_target_folder; then
-        find_predecessor
-    fi
-    [ "$last_home" != "$home" ] || return 0
-    planned_home=$home is_planned_missing=$is_missing is_missing=''
-    set_home "$last_home"
-    find_owner
-    [ "$account" = "$last_account" ] || refuse "$home has changed its owner: try again"
-    [ -n "$porcelain" ] || print_error "$node is in $home, and not in $planned_home"
-}
-
 # The following functions prepare a move from $home to $next_home. The server may still be running.
 
 verify_link_is_writable() { # LINK KIND
@@ -173,6 +48,7 @@ verify_move() {
 }
 
 check_move() {
+    [ -n "$planned_home" ] || return 0
     if reason=$(porcelain=1 next_home=$planned_home && verify_move); then
         passed "$node can move from $home to $planned_home"
     else
@@ -181,10 +57,21 @@ check_move() {
 }
 
 prepare_move() {
+    [ -n "$planned_home" ] || return 0
     next_home=$planned_home
     verify_move
-    [ -z "$is_planned_missing" ] || (wanted_owner=$account run_id='' && locate_folder && unpack_home) || exit
+    if [ -n "$is_planned_missing" ]; then
+        is_included unpack_home || refuse_missing_product
+        (wanted_owner=$account run_id='' && locate_folder && unpack_home) || exit
+    fi
     next_home=$(CDPATH='' cd -- "$next_home" && pwd -P) || exit 2
+}
+
+# Refuses a move to $planned_home that cannot be made now. A check over SSH allows a running server, which the deployment stops.
+require_possible_move() {
+    [ -n "$planned_home" ] && { [ -z "$is_check_only" ] || [ -n "$is_files_only" ]; } || return 0
+    require_stopped_for_move --install
+    [ -z "$is_check_only" ] || (next_home=$planned_home && verify_move) || exit
 }
 
 # If a deployment that is being undone moved the node to a new installation folder, prints the node's previous folder. Otherwise
@@ -193,7 +80,7 @@ print_home_before_undo() {
     find_backups
     for name in $applied_backups; do
         read_record "$backups/$name" from
-        if [ -n "$record_value" ] && is_after_undo_target "$name"; then
+        if [ -n "$record_value" ] && is_newer_backup "$name" "$undo_target"; then
             [ "$record_value" = "$home" ] || say "$record_value"
             return
         fi
@@ -201,6 +88,7 @@ print_home_before_undo() {
 }
 
 prepare_move_back() {
+    [ -z "$keeps_folder" ] || return 0
     ask_owner print_home_before_undo
     next_home=$owner_output
     [ -n "$next_home" ] || return 0
@@ -210,6 +98,7 @@ prepare_move_back() {
     verify_move
 }
 
+# Refuses a move to $next_home while the server runs, or may be started by its unit.
 require_stopped_for_move() { # OPTION
     if [ -z "$(server_process)" ]; then
         find_units
@@ -260,8 +149,7 @@ copy_to_next_home() { # PATH
 copy_setting() { # PATH
     if is_listed "$1" "$next_backups/pack-files"; then
         find_original "$1"
-        find_hash "$original"
-        has_hash "$next_home/$1" "$hash" ||
+        has_hash "$next_home/$1" "$original_hash" ||
             add_update_note "$1" "The node keeps its own version. Compare it with the pack's version in das-setup-backup/replaced."
     elif [ ! -e "$next_home/$1" ] && is_listed "$1" "$backups/pack-files"; then
         return 0
@@ -445,12 +333,19 @@ retarget_unit() (
     [ -n "$own_unit" ] || exit 0
     unit_lines=$(while IFS= read -r line; do
         case $line in
-        Exec*=-+*) print_port_guard_settings "$own_unit" "$next_home" | grep "^${line%%=*}=" ;;
+        Exec*=-+*) if_included print_port_guard_settings "$own_unit" "$next_home" | grep "^${line%%=*}=" ;;
         ExecStartPre=*) print_guard_setting "$next_home" ;;
         ExecStart=*) say "$(print_start_setting "$next_home")${line##*\"}" ;;
         *) say "$line" ;;
         esac
     done <"$unit_folder/$own_unit") && say "$unit_lines" | replace_unit_file
+)
+
+# Gives the node's block the name of the folder that the node moves to.
+retarget_hosts_block() (
+    hosts_file=${hosts_file:-/etc/hosts}
+    [ "$user" = 0 ] && [ -z "$is_files_only" ] && has_hosts_block "$home" || exit 0
+    replace_hosts_file print_with_renamed_block "$home" "$next_home"
 )
 
 # Makes $next_home the node's current installation folder: transfers the deployment lock to it, and leaves a file moved-to in the
@@ -485,6 +380,11 @@ switch_homes() {
     fi
 }
 
+# Lets a node that has just moved use its old folder again.
+cancel_move() {
+    [ -z "$has_moved" ] || { switch_homes && print_error "$node stays in $home"; }
+}
+
 # Warns if LINK still leads to the folder that the node has left, because --files-only changes nothing outside the folders.
 warn_of_outdated_link() { # LINK KIND
     (home=$next_home && is_link_into_home "$1") || return 0
@@ -495,7 +395,6 @@ warn_of_outdated_link() { # LINK KIND
 # If `next_home` is set, copies the node's data and settings to that installation folder, makes it the current one and sets
 # `has_moved`. After a failure, the node keeps using its old folder.
 move_node() { # install|undo
-    has_moved=''
     [ -n "$next_home" ] || return 0
     if ! move_errors=$(call_as_owner fill_next_home "$1" 2>&1) || ! switch_homes; then
         print_error "$node could not move to $next_home, and stays in $home. $(say "$move_errors" | sed -n '1s/^error=//; 1p')"

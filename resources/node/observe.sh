@@ -162,7 +162,7 @@ print_heap_dump() {
 # not changed since --working-copy, or while the server writes to it.
 print_working_copy() {
     set -- "$server_home/$artifact_path/.svn/wc.db"
-    [ "$synchronizes" != 0 ] && [ -f "$1" ] && version=$(stat -L -c '%s %y' -- "$1") || return 0
+    is_included report_artifact_state && [ -f "$1" ] && version=$(stat -L -c '%s %y' -- "$1") || return 0
     report working_copy_version "$version"
     [ "$version" != "$known_working_copy" ] && [ "${version%% *}" -le "$max_working_copy_bytes" ] && [ ! -s "$1-journal" ] || return 0
     printf 'working_copy=' && base64 <"$1" | tr -d '\n'

@@ -1,5 +1,7 @@
-# These functions print the messages of node.sh. With --porcelain, every message is a key=value line on the standard output.
+# Prints the messages of node.sh. With --porcelain, every message is a key=value line on the standard output.
 # Programs use the keys and the exit code, and only display the sentences.
+
+# The unit's copy of the script begins here. Only a receiver has such a copy.
 
 say() {
     printf '%s\n' "$*" 2>/dev/null || :
@@ -29,6 +31,15 @@ format_message() ( # TEXT [VALUE...]
     done
     printf %s "$rest"
 )
+
+print_result() { # RESULT TEXT
+    if [ -n "${porcelain:-}" ]; then say "$1=$2"; else printf '%-8s %s\n' "$1" "$2"; fi
+}
+
+# These functions print the result of one check. The last two take the arguments of format_message.
+passed() { print_result ok "$*"; }
+warned() { print_result warning "$(format_message "$@")"; }
+failed() { print_result failed "$(format_message "$@")"; }
 
 note() {
     say "${porcelain:+note=}$*"

@@ -1,7 +1,10 @@
 # For security, this script never accesses another user's installation folder as root, but switches to the folder's owner. The
 # owner could otherwise plant a symbolic link that tricks root into reading or overwriting other files.
 
-[ -n "${is_library:-}" ] || user=$(id -u) # run_in_new_shell passes the ID to its shell.
+# `user` is the ID of the user who runs this shell.
+while read -r field _ user _; do
+    [ "$field" != Uid: ] || break
+done </proc/self/status
 
 # Sets `owner`, `group` and `account` to the user ID, the group ID and the user name of the owner of $home.
 read_owner() {

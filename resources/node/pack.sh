@@ -28,6 +28,19 @@ can_give_home_away() {
     return 1
 }
 
+# Checks whether a missing installation folder can be created. The function runs as the user who would create it.
+check_missing_home() {
+    if ! can_give_home_away; then
+        print_result failed "$owner_problem"
+    elif can_create_home; then
+        if_included check_space "$parent_folder"
+    elif [ "$user" = 0 ]; then
+        print_result failed "$(home=$parent_folder && find_owner && call_as_owner explain_unwritable "$parent_folder")"
+    else
+        failed "%1 may not create %2: choose another installation folder, or enter the user who runs the servers, so that sudo is used" "$account" "$home"
+    fi
+}
+
 give_away() { # FOLDER
     chown -h -- "$wanted_owner:$(id -g -- "$wanted_owner")" "$1"
 }
@@ -110,16 +123,27 @@ print_pack() {
 }
 
 unpack_home() {
-    [ -n "$pack" ] || refuse "$folder_argument: bin/version.txt is missing: unpack the product pack there"
+    [ -n "$pack" ] || refuse_missing_product
     create_home
-    require_deployment_lock
+    if_included require_deployment_lock
     if ! pack_errors=$({ print_pack | call_as_owner extract_pack "$created_folders" $$ 4<&0; } 2>&1); then
         call_as_owner is_superseded $$ || remove_unpacked_home
         refuse "the product pack could not be unpacked in $home: $(say "$pack_errors" | sed -n 1p)"
     fi
     report changed yes
     find_product
-    [ -z "$is_missing" ] || refuse "$folder_argument: bin/version.txt is missing: unpack the product pack there"
+    [ -z "$is_missing" ] || refuse_missing_product
+}
+
+# Unpacks the product for "install", and removes it again if the script ends before the installation has succeeded. With --check, it
+# only tests that the folder can be created.
+provide_home() {
+    if [ -n "$is_check_only" ] && [ -n "$is_for_deployment$pack" ]; then
+        can_create_home || refuse "$(explain_unwritable "$parent_folder")"
+        exit 1
+    fi
+    unpack_home
+    trap remove_unpacked_home EXIT
 }
 
 # Empties the installation folder if it contains only the unchanged product pack. Fails if anything was added, such as logs, data

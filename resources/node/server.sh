@@ -1,4 +1,4 @@
-# Finds the server's process and its Java, and tests connections.
+# Finds the server's process, and the job that starts or stops it.
 
 server_class=org.wso2.carbon.bootstrap.Bootstrap
 
@@ -55,53 +55,21 @@ server_process() {
 
 # Prints PROCESS:START-TIME, which identifies one run of the server, or nothing if it does not run.
 server_instance() {
-    process=$(server_process)
+    process=$(print_servers) && process=${process%% *}
     [ -z "$process" ] || ! read_process_state "$process" || say "$process:$start_time"
 }
 
-# Sets `java_home` from --java-home, from the plan, from JAVA_HOME, from the login profile of the server's user, or from the java in
-# its PATH.
-find_java() {
-    java_home=${java_home:-${plan_java_home:-${JAVA_HOME:-}}}
-    [ -z "$java_home" ] || return 0
-    login_shell=$(command -v bash || echo /bin/sh) # The user's own shell may be nologin.
-    # shellcheck disable=SC2016 # The login shell expands the text.
-    java_query='echo; echo "${JAVA_HOME:-$(readlink -f "$(command -v java)")}"'
-    if [ "$user" = 0 ]; then
-        java_home=$(su - "$account" -s "$login_shell" -c "$java_query" 2>/dev/null </dev/null | tail -n 1)
-    else
-        java_home=$("$login_shell" -l -c "$java_query" 2>/dev/null </dev/null | tail -n 1)
-    fi
-    java_home=${java_home%/bin/java}
-    [ ! -x "${java_home%/jre}/bin/java" ] || java_home=${java_home%/jre}
+is_job_running() {
+    read_first_line "$backups/job/process"
+    job_process=${first_line%%[!0-9]*}
+    [ -n "$job_process" ] && grep -q -s detached_job "/proc/$job_process/cmdline"
 }
 
-# The timeout of a connection test. It allows for a slow start of the test program on a busy host, and for TCP's retries after 1,
-# 3 and 7 seconds.
-connect_seconds=10
-
-# Tries a TCP connection to HOST:PORT, and prints the result: "open", "refused", "silent" (timed out), "untested" (this host has
-# no tool for the test), or an error message.
-connect() { # HOST PORT
-    if [ -z "$1" ]; then
-        echo unresolved
-        return
-    elif command -v bash >/dev/null && command -v timeout >/dev/null; then
-        # Over SSH, bash would read ~/.bashrc, which can take seconds.
-        # shellcheck disable=SC2016 # The other shell expands the text.
-        connect_errors=$(timeout "$connect_seconds" bash --norc -c 'exec 3<>"/dev/tcp/$1/$2"' - "$1" "$2" 2>&1)
-    elif ! command -v nc >/dev/null; then
-        echo untested
-        return
-    elif nc -h 2>&1 | grep -q -e '-z'; then
-        connect_errors=$(nc -v -z -w "$connect_seconds" "$1" "$2" 2>&1 </dev/null)
-    else
-        connect_errors=$(nc -w "$connect_seconds" "$1" "$2" 2>&1 </dev/null >/dev/null)
-    fi
-    case $?:$connect_errors in
-    0:*) echo open ;;
-    124:* | 143:* | *timed\ out*) echo silent ;;
-    *refused*) echo refused ;;
-    *) say "$connect_errors" | sed -n '1s/.*: //p' ;;
-    esac
+wait_for_job() {
+    is_job_running || return 0
+    deadline=$(($(date +%s) + 3 * timeout))
+    while is_job_running; do
+        [ "$(date +%s)" -le "$deadline" ] || refuse "another start or stop of this server is still running: try again later"
+        sleep 1
+    done
 }

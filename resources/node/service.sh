@@ -29,29 +29,13 @@ if [ "${path%/*}/cwd" -ef "$0" ]; then echo "A server already runs in $0"; exit 
     say "ExecStartPre=/bin/sh -c $(unit_argument "$guard") $(unit_argument "$1${analytics_folder:+/$analytics_folder}")"
 }
 
-has_port_guard() {
-    [ -n "$own_unit" ] && [ -e "$(print_port_guard_path "$own_unit")" ]
-}
-
-# Succeeds if the own unit should close the event ports at each start. Only a caller that asks for a service withdraws an earlier
-# consent. Single commands can run as root from systemd 231 on. They also get the variables of an EnvironmentFile, which the
-# server's user may be able to change, so a unit with such a file gets no guard.
-wants_port_guard() {
-    [ -n "$event_ports" ] && { [ -n "$closes_event_ports" ] || { [ -z "$wants_service" ] && has_port_guard; }; } || return 1
-    [ -z "$own_unit" ] || ! print_unit_lines "$own_unit" | grep -q '^[[:space:]]*EnvironmentFile' || return 1
-    systemctl --version 2>/dev/null | awk 'NR == 1 { is_new = $2 + 0 >= 231 } END { exit !is_new }'
+# Succeeds if the own unit should run the script that only a receiver has, which lies beside the unit file.
+needs_port_guard() {
+    is_included wants_port_guard && wants_port_guard
 }
 
 print_port_guard_path() { # UNIT
     say "$unit_folder/${1%.service}.ports.sh"
-}
-
-# Prints the settings of UNIT that run portguard.sh for the server in FOLDER. With "+" they run as root, and with "-" their failure
-# does not prevent the start.
-print_port_guard_settings() { # UNIT FOLDER
-    for guard_step in ExecStartPre:close ExecStartPost:watch ExecStopPost:open; do
-        say "${guard_step%:*}=-+/usr/bin/env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin /bin/sh $(unit_argument "$(print_port_guard_path "$1")") ${guard_step#*:} $(unit_argument "$2")"
-    done
 }
 
 # Extracts the options and the SPARK_LOCAL_IP assignment from a start command, for use in the systemd unit. Special characters are
@@ -87,7 +71,7 @@ After=network-online.target remote-fs.target time-sync.target
 [Service]
 User=$account
 Environment=$(unit_word "JAVA_HOME=$java_home")${spark_setting:+ $(unit_word "$spark_setting")}
-$(print_guard_setting "$home" && { ! wants_port_guard || print_port_guard_settings "$1" "$home"; })
+$(print_guard_setting "$home" && { ! needs_port_guard || if_included print_port_guard_settings "$1" "$home"; })
 $(print_start_setting "$home")$launcher_options
 Restart=always
 RestartSec=10
@@ -119,8 +103,7 @@ print_unit_name() {
 # Succeeds if the own unit needs no change. It must be enabled only if the caller has asked for a service.
 is_unit_current() {
     [ -n "$own_unit" ] && read_current_start_command && print_unit "$own_unit" | cmp -s - "$unit_folder/$own_unit" &&
-        { ! wants_port_guard || print_port_guard | cmp -s - "$(print_port_guard_path "$own_unit")"; } &&
-        { [ -z "$wants_service" ] || systemctl -q is-enabled -- "$own_unit"; }
+        if_included is_port_guard_current && { [ -z "$wants_service" ] || systemctl -q is-enabled -- "$own_unit"; }
 }
 
 # Replaces FILE with the standard input. Only root can change the new file.
@@ -138,9 +121,9 @@ write_unit() {
     [ "$owner" != 0 ] || (require_root_owns "$home") || return
     read_current_start_command
     own_unit=$(print_unit_name)
-    ! wants_port_guard || print_port_guard | replace_root_file "$(print_port_guard_path "$own_unit")" || return 3
+    ! needs_port_guard || if_included write_port_guard || return 3
     print_unit "$own_unit" | replace_unit_file && { [ -z "$wants_service" ] || systemctl -q enable -- "$own_unit"; } || return 3
-    wants_port_guard || rm -f -- "$(print_port_guard_path "$own_unit")"
+    needs_port_guard || rm -f -- "$(print_port_guard_path "$own_unit")"
     find_units
 }
 
@@ -161,6 +144,11 @@ ensure_service() {
     is_unit_current || write_unit || { print_error "the service ${own_unit:-$service} could not be installed" && return 1; }
 }
 
+# Creates the service for a server that runs already, if the caller has asked for one. A stopped server gets it when it starts.
+adopt_running_server() {
+    [ -z "$wants_service" ] || [ -z "$(server_process)" ] || { find_units && ensure_service; }
+}
+
 require_java_for_unit() {
     find_java
     [ -x "$java_home/bin/java" ] || refuse "Java is missing in JAVA_HOME ($java_home): run the command again with JAVA_HOME=FOLDER before \"sh\", where FOLDER is the server's JDK"
@@ -170,17 +158,16 @@ require_java_for_unit() {
 explain_root_script() {
     [ "$service_action" = remove ] && service_option=' --remove' || service_option=
     printf '%s' "Root must run its own copy of this script, from the node's bundle: " \
-        "sudo unzip -qoj '$node.zip' '*das-setup/node.sh' -d /root/$service && sudo sh /root/$service/node.sh service$service_option '$home'"
+        "sudo unzip -qoj '$node.zip' '*das-setup/*.sh' -d /root/$service && sudo sh /root/$service/node.sh service$service_option '$home'"
 }
 
 require_root_for_unit() {
     [ -z "$is_check_only" ] || exit 1
     [ "$user" = 0 ] || refuse "only root may do this. $(explain_root_script)"
-    find_parent "$0"
-    # shellcheck disable=SC2166 # A single call of test saves a change of the user.
-    if [ -n "$become" ] && [ -f "$0" ] && as_owner test -w "$0" -o -w "$parent"; then
-        refuse "$account can change $0. $(explain_root_script)"
-    fi
+    [ -n "$become" ] && [ -n "${script_folder:-}" ] || return 0
+    for part in . "${0##*/}" $parts; do
+        ! as_owner test -w "$script_folder/$part" || refuse "$account can change $script_folder/${part%.}. $(explain_root_script)"
+    done
 }
 
 install_service() {
@@ -205,8 +192,7 @@ run_service() {
     if [ "$service_action" = print ]; then
         require_java_for_unit
         read_current_start_command
-        [ -z "$closes_event_ports" ] || has_port_guard ||
-            { closes_event_ports='' && say "# This unit leaves the event ports open. Only \"node.sh service\" installs the script that closes them."; }
+        if_included omit_missing_port_guard
         print_unit "$(print_unit_name)"
     elif ! has_systemd; then
         refuse "systemd is not running: start the server at boot like other services of this host"

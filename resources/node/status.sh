@@ -6,11 +6,6 @@ print_lock() {
     done
 }
 
-print_if_edited() { # BEFORE AFTER PATH
-    find_original "$3"
-    [ "$is_deployed" = 1 ] || say "Edited since the last deployment: $3"
-}
-
 print_summary() {
     servers=$(print_servers)
     server=${servers%% *}
@@ -18,10 +13,10 @@ print_summary() {
     [ "${servers% }" = "$server" ] || say "Restart $node: several servers run in its folder, as the processes ${servers% }."
     find_backups
     if [ -z "$applied_backups" ]; then say "There is no backup in $home."; else say "The last backup is $backup."; fi
-    for listed in $applied_backups; do
-        backup=$backups/$listed
-        each_backup_file print_if_edited
-    done | sort -u
+    print_deployed_paths | while IFS= read -r path; do
+        find_original "$path"
+        [ "$is_deployed" = 1 ] || say "Edited since the last deployment: $path"
+    done
     [ -n "$server" ]
 }
 
@@ -43,8 +38,8 @@ run_status() {
         find_home
         call_as_owner print_summary
         summary_status=$?
-        find_units
-        report_unit_state
+        if_included find_units
+        if_included report_unit_state
         exit "$summary_status"
     fi
     report_folder

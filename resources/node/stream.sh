@@ -44,7 +44,7 @@ FILE
 # Installs the three artifact files that the server needs to receive a test event. Each file is written elsewhere and then moved
 # into the deployment folder, so that the server never sees a half-written file.
 install_stream() {
-    artifacts=$server_home/repository/deployment/server
+    artifacts=$server_home/$artifact_path
     partial=${artifacts%/*}/das-setup-stream.$$
     [ -d "$artifacts" ] || refuse "$artifacts is missing"
     for path in $stream_files; do
@@ -62,7 +62,7 @@ remove_stream() { # FOLDER, or nothing for all files
     exit_code=0
     for path in $stream_files; do
         [ -z "$1" ] || [ "${path%/*}" = "$1" ] || continue
-        file=$server_home/repository/deployment/server/$path
+        file=$server_home/$artifact_path/$path
         if ! reason=$(rm -f -- "$file" 2>&1); then
             print_error "$file could not be deleted: ${reason##*: }"
             exit_code=3

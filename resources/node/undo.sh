@@ -1,4 +1,7 @@
 # The command "undo": restores the backups of the last deployment, or all backups after the one that --to names.
+#
+# For each backup, newest first, restore_last_backup refuses if one of its files was edited, and then lets switch_files of
+# transaction.sh put the previous files back. The links and the folders that the backup lists are removed.
 
 # Prints the name of the newest backup from before the last deployment, or - if there is none. "undo" restores only the backups
 # that are newer than this one.
@@ -17,18 +20,9 @@ find_undo_target() {
     say "$target"
 }
 
-is_after_undo_target() { # NAME
-    [ -n "$1" ] && [ "$1" != "$undo_target" ] && [ "$(printf '%s\n' "$1" "$undo_target" | sort | tail -n 1)" = "$1" ]
-}
-
 has_backup_to_restore() {
     find_backups
-    is_after_undo_target "${applied_backups##* }"
-}
-
-has_no_backup() {
-    find_backups
-    [ -z "$applied_backups" ]
+    is_newer_backup "${applied_backups##* }" "$undo_target"
 }
 
 verify_unedited() { # BEFORE AFTER PATH
@@ -44,7 +38,7 @@ verify_unedited() { # BEFORE AFTER PATH
 
 refuse_edited_files() {
     is_edited=0
-    hash_backup_files "$home/"
+    read_backup_files && hash_backup_files "$home"
     each_backup_file verify_unedited
     if [ "$is_edited" = 1 ] && [ -z "$is_forced" ]; then
         # An undo in the window or over SSH has no option --force.
@@ -61,7 +55,7 @@ verify_saved_copy() { # BEFORE AFTER PATH
 list_restorable() {
     has_backup_to_restore || { note "$node: no backup to restore in $home" && exit 0; }
     refuse_edited_files
-    [ -z "$is_check_only" ] || { hash_backup_files "$backup/files/" && each_backup_file verify_saved_copy; }
+    [ -z "$is_check_only" ] || { hash_backup_files "$backup/files" && each_backup_file verify_saved_copy; }
     note "$node: $home can be restored from $backup"
     exit 1
 }
@@ -78,25 +72,24 @@ keep_current_file() { # BEFORE AFTER PATH
     printf '%s %s %s\n' "$1" "$current_hash" "$3" >>"$backup/list.tmp"
 }
 
-# Deletes the copy of node.sh from the installation folder once no backup is left. The copy stays if das-setup/ contains other files,
-# as it does when a bundle was unzipped there.
-remove_script_copy() {
-    rm -f -- "$home/das-setup/node.sh$staging_suffix"
-    if has_no_backup && [ "$(ls -A -- "$home/das-setup" 2>/dev/null)" = node.sh ]; then
-        rm -f -- "$home/das-setup/node.sh" && rmdir -- "$home/das-setup"
-    fi
-}
+# Deletes the copy of this script from the installation folder once no backup is left, unless a bundle was unzipped there.
+remove_script_copy() (
+    has_no_backup && cd -- "$home/das-setup" 2>/dev/null && [ ! -e manifest.json ] || exit 0
+    # shellcheck disable=SC2046 # The list must be split into names.
+    rm -f -- node.sh $(print_copied_parts) && rmdir -- "$home/das-setup" 2>/dev/null
+)
 
 restore_last_backup() {
     lock_files
     has_backup_to_restore || return 0
     refuse_edited_files
     [ -e "$backup/open" ] && was_interrupted=1 || was_interrupted=0
-    if ! : >"$backup/list.tmp" || ! each_backup_file keep_current_file || ! flush_to_disk || ! mv -f -- "$backup/list.tmp" "$backup/list"; then
+    if ! true >"$backup/list.tmp" || ! each_backup_file keep_current_file || ! flush_to_disk || ! mv -f -- "$backup/list.tmp" "$backup/list"; then
         report_full_disk
         print_error "failed; nothing was changed in $home"
         exit 3
     fi
+    read_backup_files
     if ! restore_backup; then
         if [ "$was_interrupted" = 1 ] || ! switch_files written || ! rm -f -- "$backup/open"; then
             fail_incomplete_restore
@@ -151,23 +144,23 @@ prepare_undo() {
     ask_owner list_restorable
     can_restore=$? undo_preview=$owner_output
     [ "$can_restore" = 1 ] || return 1
-    [ -n "$keeps_folder" ] || prepare_move_back
+    if_included prepare_move_back
 }
 
 run_undo() {
     locate_home
     if [ -n "$is_missing" ] && [ -n "$is_for_deployment" ]; then
-        [ -n "$is_check_only" ] || remove_unpacked_home || exit 3 # The unpacking may have been interrupted.
+        [ -n "$is_check_only" ] || if_included remove_unpacked_home || exit 3 # The unpacking may have been interrupted.
         exit 0
     fi
-    find_home
-    [ -n "$is_check_only" ] || require_deployment_lock
+    [ -z "$is_missing" ] || refuse_missing_product
+    [ -n "$is_check_only" ] || if_included require_deployment_lock
     prepare_undo || { say "$undo_preview" && exit 0; }
-    [ -z "$next_home" ] || { [ -n "$is_check_only" ] && [ -z "$is_files_only" ]; } || require_stopped_for_move --undo
+    [ -z "$next_home" ] || { [ -n "$is_check_only" ] && [ -z "$is_files_only" ]; } || if_included require_stopped_for_move --undo
     [ -z "$is_check_only" ] || { say "$undo_preview" && exit 1; }
-    adopt_hosts_block_of_domain || exit 2
+    if_included adopt_hosts_block_of_domain || exit 2
     trap : HUP INT TERM # The process that restores the files reports how it has ended.
-    move_node undo || exit 3
+    if_included move_node undo || exit 3
     undo_files || exit
-    update_hosts_file || exit 3
+    if_included update_hosts_file || exit 3
 }

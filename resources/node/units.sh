@@ -1,12 +1,6 @@
 # These functions find the systemd unit of a server, and start and stop the server through it. The unit can be the one that
 # service.sh writes, or one of the administrator. A unit belongs to the installation folder whose server it starts, whatever its name.
 
-unit_folder=/etc/systemd/system
-
-has_systemd() {
-    [ -d /run/systemd/system ]
-}
-
 print_unit_property() { # UNIT NAME
     property=$(systemctl show -p "$2" -- "$1" 2>/dev/null)
     say "${property#*=}" # Old versions of systemctl lack --value.
@@ -20,7 +14,7 @@ print_unit_lines() { # UNIT
 # Prints the name of the unit that DAS Setup has written for the installation folder, if there is one.
 print_own_unit() {
     for unit_file in "$unit_folder"/das-*.service; do
-        if grep -q -s '^# Written by DAS Setup' "$unit_file" && grep -q -F -e "$(print_start_setting "$home")" "$unit_file"; then
+        if [ -f "$unit_file" ] && grep -q -s '^# Written by DAS Setup' "$unit_file" && grep -q -F -e "$(print_start_setting "$home")" "$unit_file"; then
             say "${unit_file##*/}"
             return
         fi
@@ -77,7 +71,7 @@ print_unit_of_running_server() {
 find_units() {
     own_unit=$(print_own_unit) units='' unit=''
     has_systemd || return 0
-    units=$({ say "$own_unit" && print_units_with_launcher && print_unit_of_running_server; } | awk 'NF && !is_listed[$0]++')
+    units=$({ say "$own_unit" && print_units_with_launcher && print_unit_of_running_server; } | awk 'NF && !is_known[$0]++')
     for unit_test in is-active is-enabled; do
         for unit in $units; do
             ! systemctl -q "$unit_test" -- "$unit" 2>/dev/null || return 0
@@ -215,10 +209,6 @@ check_unit() {
     elif [ -n "$wants_service" ] && ! systemctl -q is-enabled -- "$unit"; then
         warned "%1 is disabled, and a deployment enables it. To keep it disabled, set ssh.service to false in the plan" "$unit"
     fi
-    if [ -n "$closes_event_ports" ] && [ -n "$unit" ] && ! is_unit_guarding_ports; then
-        warned "the event ports stay open when %1 starts the server by itself: only the unit of DAS Setup closes them, with systemd 231 or later and without an EnvironmentFile" "$unit"
-    elif maintains_own_unit && has_port_guard && ! wants_port_guard; then
-        warned "%1 will no longer close the event ports while the server starts: to keep that, set cluster.closeEventPorts in the plan" "$unit"
-    fi
+    if_included check_port_guard
     ! is_unit_forbidden || warned "%1 may not use %2, and so cannot start, stop or restart this server: use sudo for that" "$account" "$unit"
 }

@@ -138,6 +138,11 @@ Result<Outputs> generateOutputs(const QString &product, Pattern pattern, const Q
     if (!bundles || !bundlesWithPasswordPlaceholders)
         return bundles ? bundlesWithPasswordPlaceholders : bundles;
     outputs.insert(*bundles);
+    // The other files of node.sh are those of resources/node/, as tst_scriptparts shows.
+    outputs.removeIf([](const Outputs::iterator &output) {
+        return output.key().contains("/das-setup/"_L1) && output.key().endsWith(".sh"_L1) &&
+               !output.key().endsWith("/node.sh"_L1);
+    });
     // The bundles of the Ansible export equal the ordinary bundles, except that placeholders
     // replace the passwords. It is therefore enough to record one checksum per node.
     for (auto entry = bundlesWithPasswordPlaceholders->cbegin();

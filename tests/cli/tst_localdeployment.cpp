@@ -32,7 +32,7 @@ class TestLocalDeployment : public QObject {
     /// has had a password stays private.
     test::FolderSnapshot installedContents() const
     {
-        test::FolderSnapshot files = test::withoutScriptContents(
+        test::FolderSnapshot files = test::withoutScriptCopies(
             test::withoutModificationTimes(test::snapshotTree(installationsFolder())));
         for (test::TreeEntry &file : files)
             file.mode &= ~077U;
@@ -122,15 +122,15 @@ private slots:
         QCOMPARE(runDeploy().exitCode, int(ExitDone));
         const test::FolderSnapshot receiverFiles = test::snapshotTree(home(u"receiver1"_s));
         const test::FolderSnapshot dashboardFiles =
-            test::withoutScriptContents(test::snapshotTree(home(u"dashboard"_s)));
+            test::withoutScriptCopies(test::snapshotTree(home(u"dashboard"_s)));
         m_plan.nodes.last().hostName = u"renamed.example.com"_s;
         QVERIFY(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
         QCOMPARE(runDeploy().exitCode, int(ExitDone));
-        QVERIFY(test::withoutScriptContents(test::snapshotTree(home(u"dashboard"_s))) !=
+        QVERIFY(test::withoutScriptCopies(test::snapshotTree(home(u"dashboard"_s))) !=
                 dashboardFiles);
         QCOMPARE(runCliCommand({u"undo"_s, planFile(), u"--local"_s}).exitCode, int(ExitDone));
         QCOMPARE(test::firstDifference(
-                     test::withoutScriptContents(test::snapshotTree(home(u"dashboard"_s))),
+                     test::withoutScriptCopies(test::snapshotTree(home(u"dashboard"_s))),
                      dashboardFiles),
                  QString());
         QCOMPARE(test::firstDifference(test::snapshotTree(home(u"receiver1"_s)), receiverFiles),

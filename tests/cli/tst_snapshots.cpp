@@ -1028,7 +1028,10 @@ private slots:
             simulateManualSetup();
             importSnapshots();
             createAndUnzipBundle(u"receiver1"_s);
-            scripts.append(path(u"receiver1/das-setup/node.sh"_s));
+            const QString joinFiles =
+                uR"(cd "$0" && das_script=x . ./node.sh && cat node.sh $parts >all.sh)"_s;
+            QCOMPARE(runShell({u"-c"_s, joinFiles, path(u"receiver1/das-setup"_s)}).exitCode, 0);
+            scripts.append(path(u"receiver1/das-setup/all.sh"_s));
         }
         const CliRun run = runShell(QStringList{u"-c"_s, u"shellcheck \"$@\""_s, u"-"_s} + scripts);
         QVERIFY2(run.exitCode == 0, (run.out + run.err).constData());

@@ -101,7 +101,7 @@ private slots:
         const auto contents = [this] {
             QMap<QString, QByteArray> files;
             const test::FolderSnapshot tree =
-                test::withoutScriptContents(test::snapshotTree(m_pair->path(u"node1"_s)));
+                test::withoutScriptCopies(test::snapshotTree(m_pair->path(u"node1"_s)));
             for (const auto &[path, entry] : tree.asKeyValueRange())
                 files[path] = path.endsWith("tasks-config.xml"_L1) ? QByteArray() : entry.content;
             return files;

@@ -71,7 +71,7 @@ private slots:
     void init()
     {
         m_fixture = std::make_unique<BundleScriptFixture>();
-        m_fixture->useScript(&NodeScripts::installationScript);
+        m_fixture->isRunByDasSetup = true;
         qputenv("PATH", m_fixture->folder.filePath(u"tools:"_s).toLocal8Bit() + m_originalPath);
         // The tests must also pass on a computer that cannot resolve its own name.
         replaceProgram(u"getent"_s, "[ \"$2\" != '" + QSysInfo::machineHostName().toLocal8Bit() +

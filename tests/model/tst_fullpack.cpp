@@ -152,14 +152,18 @@ private slots:
         for (const ChangeSet &node : changesForPack(zip)) {
             const QString fullPackPath = outputFolder() + u'/' + node.nodeId + u".zip"_s;
             QStringList changed;
-            QStringList added{
-                kTopFolder + u"das-setup/README.md"_s, kTopFolder + u"das-setup/hosts"_s,
-                kTopFolder + u"das-setup/manifest.json"_s, kTopFolder + u"das-setup/node.sh"_s};
+            QStringList added{kTopFolder + u"das-setup/README.md"_s,
+                              kTopFolder + u"das-setup/hosts"_s,
+                              kTopFolder + u"das-setup/manifest.json"_s};
             for (const FileChange &file : node.files)
                 (file.isNew ? added : changed).append(kTopFolder + file.path);
             changed.sort();
             added.sort();
-            const test::ZipDifference difference = test::compareZips(zip, fullPackPath);
+            test::ZipDifference difference = test::compareZips(zip, fullPackPath);
+            QVERIFY(difference.addedEntryNames.contains(kTopFolder + u"das-setup/node.sh"_s));
+            difference.addedEntryNames.removeIf([](const QString &name) {
+                return name.endsWith(".sh"_L1) || name.endsWith("/stored-plan.json"_L1);
+            });
             QCOMPARE(difference.changedEntryNames, changed);
             QCOMPARE(difference.addedEntryNames, added);
             QVERIFY(added.filter(kDriverJarName).size() == 1 &&
@@ -199,8 +203,9 @@ private slots:
         const test::ZipDifference difference =
             test::compareZips(zip, outputFolder() + u"/receiver1.zip"_s);
         QVERIFY(difference.keepsEntryOrderAndZipComment);
-        QCOMPARE(difference.changedEntryNames.size() + difference.addedEntryNames.size(),
-                 changesForPack(zip).first().files.size() + 4);
+        const QStringList names = difference.changedEntryNames + difference.addedEntryNames;
+        QCOMPARE(names.size() - names.filter(u"/das-setup/"_s).size(),
+                 changesForPack(zip).first().files.size());
         QVERIFY(runUnzip({u"-p"_s, outputFolder() + u"/receiver1.zip"_s,
                           kTopFolder + u"long.bin"_s}) == "in the long form");
     }

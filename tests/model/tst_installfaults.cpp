@@ -299,8 +299,10 @@ private:
     /// injects the fault at the chosen call.
     void createFaultInjectingWrappers() const
     {
-        const QString text =
-            QString::fromUtf8(readFile(m_fixture->script()).value_or(QByteArray()));
+        QString text;
+        for (const QFileInfo &file :
+             QFileInfo(m_fixture->script()).dir().entryInfoList({u"*.sh"_s}))
+            text += QString::fromUtf8(readFile(file.filePath()).value_or(QByteArray()));
         static const QRegularExpression word(u"\\b[a-z][a-z0-9]+\\b"_s);
         const QString wrapperScript =
             u"#!/bin/dash\nread -r n <'%1/count'\necho $((n - 1)) >'%1/count'\n"

@@ -494,12 +494,16 @@ private slots:
 
     void script_passes_shellcheck()
     {
+        // The files are checked as one text, in which all variables are defined.
         QProcess shellcheck;
-        shellcheck.start(u"shellcheck"_s, {u"-s"_s, u"sh"_s, m_fixture->script()});
-        QVERIFY2(shellcheck.waitForStarted(),
-                 "shellcheck is missing: packaging/packages-test names it");
+        shellcheck.setWorkingDirectory(QFileInfo(m_fixture->script()).path());
+        shellcheck.start(
+            u"sh"_s,
+            {u"-c"_s, u"das_script=x . ./node.sh && cat node.sh $parts | shellcheck -s sh -"_s});
         QVERIFY(shellcheck.waitForFinished(-1));
-        QVERIFY2(shellcheck.exitCode() == 0, shellcheck.readAllStandardOutput().constData());
+        QVERIFY2(
+            shellcheck.exitCode() == 0,
+            (shellcheck.readAllStandardOutput() + shellcheck.readAllStandardError()).constData());
     }
 };
 

@@ -65,7 +65,7 @@ private slots:
 
     void lock_stop_and_unlock_do_not_follow_links_out_of_the_home()
     {
-        m_fixture->useScript(&NodeScripts::controlScript);
+        m_fixture->isRunByDasSetup = true;
         for (const QString &command : {u"lock"_s, u"stop"_s, u"unlock"_s}) {
             const test::ScriptRun run = m_fixture->run(
                 {u"dash"_s}, command, {u"--run"_s, u"1"_s, u"--acquire"_s, u"--finished"_s});

@@ -83,7 +83,7 @@ private slots:
     void init()
     {
         m_fixture = std::make_unique<BundleScriptFixture>(QDir::tempPath(), kDaemonUid);
-        m_fixture->useScript(&NodeScripts::installationScript);
+        m_fixture->isRunByDasSetup = true;
     }
 
     void pack_is_unpacked_into_a_missing_folder_and_removed()
@@ -219,6 +219,7 @@ private slots:
              {u"service --print"_s, u"start"_s, u"restart"_s, u"restart --install"_s,
               u"restart --undo --to -"_s, u"stop --undo"_s, u"install"_s, u"install --check"_s,
               u"undo"_s, u"undo --to -"_s}) {
+            m_fixture->isRunByDasSetup = !command.startsWith("service"_L1);
             VERIFY_EXIT(2, command.section(u' ', 0, 0),
                         command.section(u' ', 1) + u' ' + hostsOption);
             const QStringList lines = m_lastRun.output.trimmed().split(u'\n');
@@ -261,7 +262,7 @@ private slots:
         VERIFY_EXIT(2, u"stop"_s, u"--run first"_s);
         QCOMPARE(configFileContent(), QByteArray("stock\n"));
         VERIFY_EXIT(0, u"unlock"_s, u"--run first"_s);
-        VERIFY_EXIT(0, u"status"_s);
+        VERIFY_EXIT(0, u"inspect"_s);
         QVERIFY2(m_lastRun.output.contains("lock=second bob\n"_L1), qPrintable(m_lastRun.output));
 
         VERIFY_EXIT(0, u"install"_s, u"--run second --seen-backup -"_s);
@@ -343,16 +344,30 @@ private slots:
         VERIFY_EXIT(0, u"install"_s);
         QVERIFY(QDir(m_fixture->bundle).removeRecursively());
         m_fixture->bundle = m_fixture->home;
+        m_fixture->isRunByDasSetup = false;
         VERIFY_EXIT(0, u"status"_s);
-        VERIFY_EXIT(0, u"install"_s, u"--check"_s);
+        VERIFY_EXIT(0, u"install"_s);
+        QCOMPARE(configFileContent(), QByteArray("changed\n"));
+        VERIFY_EXIT(2, u"restart"_s, u"--install"_s);
         VERIFY_EXIT(0, u"undo"_s);
         QCOMPARE(test::firstDifference(test::snapshotTree(m_fixture->home), before), QString());
+    }
+
+    void other_script_beside_the_copy_stays()
+    {
+        const QString ownScript = m_fixture->home + u"/das-setup/mine.sh"_s;
+        BundleScriptFixture::createFile(ownScript, "true\n");
+        m_fixture->chownInstallationFolder(kDaemonUid);
+        VERIFY_EXIT(0, u"install"_s);
+        VERIFY_EXIT(0, u"undo"_s);
+        QCOMPARE(QFileInfo(ownScript).dir().entryList(QDir::Files), QStringList{u"mine.sh"_s});
     }
 
     void copy_of_the_script_acts_on_the_folder_that_it_lies_in()
     {
         m_fixture->node.home = u"/another/folder"_s;
-        m_fixture->useScript(&NodeScripts::bundleScript);
+        m_fixture->isRunByDasSetup = false;
+        m_fixture->regenerateBundle();
         VERIFY_EXIT(0, u"install"_s);
         QCOMPARE(QProcess::execute(u"sh"_s, {m_fixture->home + u"/das-setup/node.sh"_s, u"undo"_s}),
                  0);
@@ -361,10 +376,34 @@ private slots:
 
     void script_of_a_bundle_lacks_the_commands_of_a_deployment()
     {
-        m_fixture->useScript(&NodeScripts::bundleScript);
+        m_fixture->isRunByDasSetup = false;
         for (const QString &command :
              {u"lock"_s, u"inspect"_s, u"stream"_s, u"standby"_s, u"snapshot"_s})
             VERIFY_EXIT(2, command);
+    }
+
+    void file_of_another_user_beside_the_script_is_not_run()
+    {
+        m_fixture->isRunByDasSetup = false;
+        const QString part = m_fixture->bundle + u"/das-setup/status.sh"_s;
+        QCOMPARE(::chown(qPrintable(part), kDaemonUid, 0), 0);
+        VERIFY_EXIT(2, u"status"_s);
+        QVERIFY2(m_lastRun.output.contains("status.sh belongs to another user"_L1),
+                 qPrintable(m_lastRun.output));
+        QVERIFY(QFile::remove(part));
+        VERIFY_EXIT(2, u"status"_s);
+        QVERIFY2(m_lastRun.output.contains("status.sh is missing"_L1),
+                 qPrintable(m_lastRun.output));
+    }
+
+    void change_that_is_cut_off_is_refused()
+    {
+        m_fixture->editScript = [](const QByteArray &script) {
+            return "set -- \"$@\" --files 9000000\n" + script;
+        };
+        VERIFY_EXIT(2, u"install"_s);
+        QVERIFY2(m_lastRun.output.contains("have not arrived"_L1), qPrintable(m_lastRun.output));
+        QCOMPARE(configFileContent(), QByteArray("stock\n"));
     }
 
     void restart_restores_the_old_files_if_the_server_fails_with_the_new_ones()

@@ -45,6 +45,7 @@ class TestRootGuards : public QObject {
     {
         QProcess::execute(u"tar"_s, {u"-cf"_s, path(u"pack"_s), u"-C"_s, m_fixture->home, u"."_s});
         m_fixture->home = path(name);
+        m_fixture->isRunByDasSetup = true; // An ordinary bundle cannot unpack the product.
         return run(u"install"_s,
                    {u"--porcelain"_s, u"--owner"_s, u"daemon"_s, u"--pack"_s, path(u"pack"_s)});
     }

@@ -301,8 +301,8 @@ class DeployedPair(SmallCluster):
         for node in start_counts:
             host = self.hosts[node]
             with zipfile.ZipFile(self.folder / f'bundles/{node}.zip') as bundle:
-                (host.root / 'root/node.sh').write_bytes(bundle.read('das-setup/node.sh'))
-            command = re.search('(?m)^ExecStart=(.*)$', host.run(f'sh node.sh service --print {DEFAULT_HOME}')).group(1)
+                bundle.extractall(host.root / 'root', [name for name in bundle.namelist() if name.startswith('das-setup/')])
+            command = re.search('(?m)^ExecStart=(.*)$', host.run(f'sh das-setup/node.sh service --print {DEFAULT_HOME}')).group(1)
             host.run(f'cd /; setsid su -s /bin/sh {SERVER_USER} -c {shlex.quote("exec " + command)} >/dev/null 2>&1 </dev/null &')
         wait_for('all servers start', lambda: all(self.hosts[node].start_count() > count for node, count in start_counts.items()))
 

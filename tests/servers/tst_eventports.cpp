@@ -137,7 +137,7 @@ private slots:
     void init()
     {
         m_fixture = std::make_unique<BundleScriptFixture>(QDir::tempPath(), 1);
-        m_fixture->useScript(&NodeScripts::controlScript);
+        m_fixture->isRunByDasSetup = true;
         m_fixture->node.roles = Role::Receiver;
         m_fixture->regenerateBundle();
         m_fixture->addFakeStartScript();
@@ -210,9 +210,9 @@ private slots:
 
     void firewall_rule_expires_without_its_watchdog_and_is_removed_later()
     {
-        QByteArray script = readFile(m_fixture->script()).value();
-        BundleScriptFixture::createFile(m_fixture->script(),
-                                        script.replace("rule_seconds=60", "rule_seconds=20"));
+        m_fixture->editScript = [](QByteArray script) {
+            return script.replace("rule_seconds=60", "rule_seconds=20");
+        };
         beginRestart();
         QVERIFY(backgroundJobProcessId() > 1 && ::kill(-backgroundJobProcessId(), SIGKILL) == 0);
         QVERIFY(m_nodeScriptProcess.waitForFinished(kTimeoutMs));

@@ -140,9 +140,10 @@ private slots:
         ChangeSet changes;
         changes.files = {{u"srv/added.txt"_s, {}, "added\n", 0644, true, false, {}}};
         createExecutableFile(u"/srv/added.txt"_s, "added\n");
-        createExecutableFile(
-            u"/srv/node.sh"_s,
-            NodeScripts(*profileById(kSamplePackProductId), plan).bundleScript(m_node, changes));
+        const QMap<QString, QByteArray> script =
+            NodeScripts(*profileById(kSamplePackProductId), plan).bundleFiles(m_node, changes);
+        for (const auto &[name, bytes] : script.asKeyValueRange())
+            createExecutableFile(u"/srv/"_s + name, bytes);
         QVERIFY2(m_container.boot(), qPrintable(m_container.path(u"/../console"_s)));
         // Users other than root reach systemd through D-Bus.
         shell(u"systemctl add-wants multi-user.target dbus.service && systemctl start dbus"_s);

@@ -85,14 +85,6 @@ struct BundleScriptFixture {
         const ProductProfile &profile = *profileById(QStringLiteral("wso2das-3.0.0"));
         for (const BundleFile &file : nodeBundle(profile, plan, node, changes))
             createFile(bundle + u'/' + file.path, file.bytes, unsigned(file.mode));
-        createFile(script(), (NodeScripts(profile, plan).*scriptVariant)(node, changes), 0755);
-    }
-
-    /// Replaces the bundle's script with a variant that only DAS Setup sends to a host.
-    void useScript(decltype(&NodeScripts::bundleScript) variant)
-    {
-        scriptVariant = variant;
-        regenerateBundle();
     }
 
     /// Returns a snapshot of an installation folder without its modification times, its backups
@@ -132,7 +124,30 @@ struct BundleScriptFixture {
     {
         if (command == QStringLiteral("install"))
             options.append(QStringLiteral("--no-host-check"));
-        return QStringList{script(), command} + options + QStringList{home};
+        const QString file = isRunByDasSetup ? writeTaskScript(command, options) : script();
+        return QStringList{file, command} + options + QStringList{home};
+    }
+
+    /// Writes a file that runs the script which DAS Setup sends for `command`, and returns its
+    /// path. The change comes on the standard input, before anything that the test writes there.
+    QString writeTaskScript(const QString &command, const QStringList &options) const
+    {
+        const NodeScripts scripts(*profileById(QStringLiteral("wso2das-3.0.0")), plan);
+        const bool installsFiles =
+            command == QStringLiteral("install") || options.contains(QStringLiteral("--install"));
+        const QString path = folder.filePath(QStringLiteral("sent/") + command);
+        const QByteArray change = installsFiles ? scripts.changeToSend(node, changes) : "";
+        QByteArray starter = "das_script=$(cat \"$0.sh\")\n";
+        if (installsFiles)
+            starter += "set -- \"$@\" --files " + QByteArray::number(change.size()) + '\n';
+        starter += options.join(u' ').contains(QStringLiteral("--pack -"))
+                       ? "cat \"$0.change\" - | eval \"$das_script\"\n"
+                       : "eval \"$das_script\" <\"$0.change\"\n";
+        createFile(path + QStringLiteral(".sh"),
+                   editScript(scripts.taskScript(node, changes, {command, installsFiles})));
+        createFile(path + QStringLiteral(".change"), change);
+        createFile(path, starter);
+        return path;
     }
 
     /// Runs a command of the bundle's node.sh in `shell`. A non-empty `searchPath` replaces PATH.
@@ -174,7 +189,10 @@ struct BundleScriptFixture {
     ClusterPlan plan;
     NodePlan node;
     ChangeSet changes;
-    decltype(&NodeScripts::bundleScript) scriptVariant = &NodeScripts::bundleScript;
+    /// True to run the script that DAS Setup sends to a host, instead of that of the bundle.
+    bool isRunByDasSetup = false;
+    /// Lets a test change the script that DAS Setup sends.
+    std::function<QByteArray(QByteArray)> editScript = std::identity();
 };
 
 } // namespace das::test

@@ -142,12 +142,12 @@ def read_csv(path):
 def read_script(path):
     """Returns the values of the variables and of the tables at the start of node.sh."""
     with open(path, encoding="utf-8") as file:
-        head, _ = file.read().split("\n# Messages. ", 1)
+        head, _ = file.read().split("\n# The code is read into ", 1)
     show = '\nshow() { for word; do printf "%s\\0" "$word"; done; }\n'
     show += 'show "$node" "$address" "$plan_home" "$identity" "$domain" "$cluster_nodes" "$hosts_lines"\n'
-    show += 'show "$earlier_members" "$version_line" "$analytics_folder" "$bundle_files"\n'
+    show += 'show "$earlier_members" "$version_line" "$analytics_folder" "$changed_files"\n'
     show += 'eval "show $start_command"\n'
-    show += "each_link show; each_port show; each_service show; each_peer show\n"
+    show += "each_planned_link show; each_port show; each_service show; each_peer show\n"
     result = subprocess.run(["sh", "-c", head + show], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                             stderr=subprocess.PIPE, check=False)
     assert not result.stderr, result.stderr
@@ -179,6 +179,11 @@ def read_code_of_markdown(path):
     return words_of_commands(re.sub(r"^.*(?:/node\.sh start.*|bin/wso2server\.sh .*)$", "", commands, flags=re.M))
 
 
+def read_json(path):
+    with open(path, encoding="utf-8") as file:
+        return flatten(json.load(file))
+
+
 def read_manifest(path):
     with open(path, encoding="utf-8") as file:
         content = json.load(file)
@@ -193,7 +198,7 @@ def read_lines(path):
 
 
 READERS = ((".xml", read_xml), (".svg", read_svg), (".conf", read_properties), (".csv", read_csv),
-           ("node.sh", read_script), (".sh", read_commands), (".html", read_html),
+           ("node.sh", read_script), ("stored-plan.json", read_json), (".sh", read_commands), (".html", read_html),
            (".md", read_code_of_markdown), ("manifest.json", read_manifest), (".yml", read_yaml), ("", read_lines))
 
 

@@ -64,14 +64,11 @@ FolderSnapshot withoutModificationTimes(FolderSnapshot tree)
     return tree;
 }
 
-FolderSnapshot withoutScriptContents(FolderSnapshot tree)
+FolderSnapshot withoutScriptCopies(FolderSnapshot tree)
 {
-    for (const auto &[path, entry] : tree.asKeyValueRange()) {
-        if (path.endsWith("das-setup/node.sh"_L1)) {
-            entry.content.clear();
-            entry.modificationTimeNs = 0;
-        }
-    }
+    tree.removeIf([](FolderSnapshot::iterator entry) {
+        return entry.key().section(u'/', -2, -2) == "das-setup"_L1;
+    });
     return tree;
 }
 

@@ -27,9 +27,9 @@ FolderSnapshot snapshotTree(const QString &folder);
 /// Returns `tree` without modification times, which differ between runs.
 FolderSnapshot withoutModificationTimes(FolderSnapshot tree);
 
-/// Returns `tree` with an empty content for each installed copy of node.sh. That copy lists the
-/// files of the last installation, and an undo does not bring back an earlier one.
-FolderSnapshot withoutScriptContents(FolderSnapshot tree);
+/// Returns `tree` without the files of each installed copy of node.sh. That copy describes the last
+/// installation, and an undo does not bring back an earlier one.
+FolderSnapshot withoutScriptCopies(FolderSnapshot tree);
 
 /// Describes the first difference between two snapshots. Returns an empty string if they are equal.
 QString firstDifference(const FolderSnapshot &actual, const FolderSnapshot &expected);

@@ -173,8 +173,8 @@ private slots:
             fixture.undo();
             QVERIFY(fixture.headline().startsWith(u"3 nodes restored"_s));
             QCOMPARE(test::firstDifference(
-                         test::withoutScriptContents(test::snapshotTree(fixture.homesFolder())),
-                         test::withoutScriptContents(expected)),
+                         test::withoutScriptCopies(test::snapshotTree(fixture.homesFolder())),
+                         test::withoutScriptCopies(expected)),
                      QString());
         }
         fixture.driver.click(u"writeRemedyButton"_s);

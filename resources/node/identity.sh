@@ -1,5 +1,6 @@
-# These functions write and read the record of a backup. DAS Setup interprets it.
+# Records which node an installation folder is, and who has deployed it. DAS Setup interprets these records.
 #
+# The file das-setup-backup/installation-id has a random ID, by which the node is recognized under another address. An undo keeps it.
 # The file "deployment" of a backup has these lines:
 #     own=DOMAIN ADDRESS HOME    the node that wrote it, which tells a copied folder from the original
 #     node=NODE        the ID of that node in the plan. Version 3.0 did not record it.
@@ -13,15 +14,6 @@
 #     server=PROCESS   the server that was running with the previous files, if any
 #     restart=WHICH    yes or no: whether that server must restart to use these files; all: together with all others
 #     from=FOLDER      the installation folder from which the node has moved here, if this is the backup of a move
-
-# Sets `record_value` to the value of KEY in the deployment record of a backup, or to an empty string.
-read_record() { # BACKUP KEY
-    record_value=
-    [ -f "$1/deployment" ] || return 0
-    while IFS= read -r record_line; do
-        [ "${record_line%%=*}" != "$2" ] || record_value=${record_line#*=}
-    done <"$1/deployment"
-}
 
 print_record() {
     previous_server=${stopped_server:-$(server_instance)} # A restart stops the server before it installs the files.
@@ -52,31 +44,11 @@ delete_index_id() {
     done
 }
 
-# Sets `copied_index_id` if a bundle is installed in a copy of a node that the plan still has at its own address and folder. DAS Setup
-# compares the IDs of the nodes instead.
-find_if_cloned() {
-    ! command -v read_deployment_option >/dev/null || return 0
-    read_record "$backup" own
-    original_node=$(print_node_at "$record_value")
-    read_record "$backup" node
-    [ -n "$original_node" ] && [ "$original_node" != "$node" ] && [ "${record_value:-$original_node}" = "$original_node" ] || return 0
-    copied_index_id=$(print_index_id)
-    copied_index_id=${copied_index_id:--}
-}
-
 # If the folder is a copy of another node, deletes the IDs that it shares with that node.
 delete_copied_ids() {
     [ -n "$copied_index_id" ] || return 0
     [ "$copied_index_id" != "$(print_index_id)" ] || delete_index_id || return 1
     rm -f -- "$backups/installation-id"
-}
-
-# Prints the command that starts the server with the currently installed files. The command is recorded in the newest backup that
-# has not been restored. Without such a record, it is $start_command.
-current_start_command() {
-    find_backups
-    read_record "$backup" start
-    say "${record_value:-$start_command}"
 }
 
 # Prints the ID of the node of this plan that has the address and the folder of the identity "DOMAIN ADDRESS HOME", if there is one.
@@ -108,17 +80,4 @@ print_other_node() {
     fi
     old_address=${old_identity#*"$tab"}
     say "${old_node:-a node} (${old_address%%"$tab"*})"
-}
-
-# Refuses the bundle of another node, unless the administrator has accepted that. DAS Setup asks for that in its own review.
-refuse_other_node() {
-    [ -z "$is_missing" ] && ! command -v read_deployment_option >/dev/null && ! is_accepted other-node || return 0
-    ask_owner print_other_node
-    [ -z "$owner_output" ] ||
-        refuse "nothing was changed: $home was deployed as $owner_output, but this bundle is for $node ($address). Use the bundle of that node. To make this folder $node instead, use --accept other-node"
-}
-
-# If DAS Setup runs this script, refuses to continue unless its run holds the node's lock. deployment.sh has that lock.
-require_deployment_lock() {
-    [ -z "$run_id" ] || call_as_owner verify_deployment_lock || exit
 }

@@ -1,0 +1,215 @@
+# What "install" adds for a bundle. DAS Setup creates a bundle without asking the node, so the bundle decides here whether this is the
+# right node, and whether a file was edited. It also talks to the administrator.
+
+is_accepted() { # RISK
+    case " $accepted_risks " in
+    *" $1 "*) ;;
+    *) return 1 ;;
+    esac
+}
+
+# Asks a question if there is a terminal. Without a terminal, it succeeds only if DEFAULT is "yes".
+confirm() { # QUESTION DEFAULT
+    if [ -n "$is_confirmed$porcelain" ] || [ ! -t 0 ]; then
+        [ "$2" = yes ]
+        return
+    fi
+    printf '%s [y/N] ' "$1"
+    read -r answer
+    case $answer in
+    [yY]*) ;;
+    *) return 1 ;;
+    esac
+}
+
+# Succeeds if this script is the copy that an installation has left in the installation folder.
+is_copy() {
+    # shellcheck disable=SC3013 # Every current shell has -ef.
+    [ "$script_folder" -ef "$home/das-setup" ] && [ ! -e "$script_folder/stored-plan.json" ]
+}
+
+# Ends "install" if it is run from that copy.
+finish_if_copy() {
+    is_copy || return 0
+    note "$node: the script in the installation folder has no files to install. To change them, run that of a bundle."
+    exit 0
+}
+
+# Verifies the bundle, and makes it the change that change.sh describes.
+read_bundle() {
+    bundle=${script_folder%/*} filled_table=''
+    if_included read_passwords
+    if_included find_kept_secrets
+    ! is_copy || refuse "the script in the installation folder has no files to install: run that of a bundle"
+    [ -f "$script_folder/stored-plan.json" ] || refuse_damaged_bundle "$script_folder/stored-plan.json"
+    begin_buffer
+    open_scratch_file
+    append_to_buffer "$script_folder/stored-plan.json"
+    each_file add_bundle_file || exit 3
+    # shellcheck disable=SC2086 # The list must be split into names.
+    tar -c -h -f - -C "$script_folder" node.sh $parts >&4 || refuse_temporary_folder
+    finish_buffer
+    file_table=$filled_table
+    if_included note_key_without_replacement
+}
+
+refuse_damaged_bundle() { # FILE
+    refuse "$1 is missing or damaged: unzip the bundle again. Nothing was changed in $home"
+}
+
+add_bundle_file() { # MODE BEFORE AFTER PATH
+    if is_included fill_file; then
+        bundle_file=$script_folder/files/$4
+        fill_file "$@"
+        return
+    fi
+    bundle_file=$bundle/$4
+    has_hash "$bundle_file" "$3" || refuse_damaged_bundle "$bundle_file"
+    if_included insert_passwords "$4"
+    if_included keep_own_secret "$4" || return 0
+    filled_table="$filled_table$1 $2 $hash $4$newline"
+    append_to_buffer "$bundle_file"
+}
+
+# Refuses the bundle of another node, unless the administrator has accepted that.
+refuse_other_node() {
+    [ -z "$planned_home" ] || [ -n "$changed_files" ] || is_included fill_file ||
+        refuse "a bundle with the whole product cannot update $home: create bundles without it"
+    [ -z "$is_missing" ] && ! is_accepted other-node || return 0
+    ask_owner print_other_node
+    [ -z "$owner_output" ] ||
+        refuse "nothing was changed: $home was deployed as $owner_output, but this bundle is for $node ($address). Use the bundle of that node. To make this folder $node instead, use --accept other-node"
+}
+
+# Lets the administrator who installs a bundle confirm that data stays behind.
+confirm_replaced_databases() {
+    [ -z "$is_missing" ] || return 0
+    ask_owner print_replaced_databases
+    [ -n "$owner_output" ] || return 0
+    say "$owner_output" | while IFS='	' read -r purpose old_database new_database byte_count; do
+        [ -n "$byte_count" ] && content="has $byte_count bytes" || content='has unknown contents'
+        note "The database \"$purpose\" changes to $new_database. The old one, $old_database, $content."
+    done
+    note "$node has run before. Its old databases stay untouched, and DAS Setup copies no data."
+    is_accepted data-left-behind || [ "$is_check_only:$is_for_deployment" = 1: ] || confirm "Leave the data in the old databases?" no ||
+        refuse "nothing was changed: to leave the data in the old databases, use --accept data-left-behind"
+}
+
+# The following functions run as the owner of the installation folder, while find_pending compares the files.
+
+add_decisions_of_bundle() {
+    # The new name is recorded, so that a later new address is not taken for another node.
+    read_record "$backup" node
+    [ "${record_value:-$node}" = "$node" ] || add_pending "the name of the node, from $record_value to $node"
+    find_if_cloned
+    is_included fill_file || revert_other_files
+}
+
+# Sets `copied_index_id` if this folder is a copy of a node that the plan still has at its own address and folder.
+find_if_cloned() {
+    read_record "$backup" own
+    original_node=$(print_node_at "$record_value")
+    read_record "$backup" node
+    [ -n "$original_node" ] && [ "$original_node" != "$node" ] && [ "${record_value:-$original_node}" = "$original_node" ] || return 0
+    copied_index_id=$(print_index_id)
+    copied_index_id=${copied_index_id:--}
+}
+
+# Adds the files to the change that only an earlier deployment has changed, so that they get their original content back. Added jars
+# are not removed, because something else may use them by now. A bundle that was created from a snapshot reverts no files.
+revert_other_files() {
+    while IFS= read -r path; do
+        { [ -n "$path" ] && each_file is_other_path && if_included verify_kept_file "$path" </dev/null; } || continue
+        find_original "$path"
+        case $was_edited:$original_hash$path in
+        *:-*.jar) ;;
+        1:*) reject_edited_file "$path" ;; # Each of its versions has the values of an earlier plan.
+        *) file_table="${file_table}original $original_hash $original_hash $path$newline" ;;
+        esac
+    done <<PATHS
+$(print_deployed_paths)
+PATHS
+}
+
+is_other_path() { # MODE BEFORE AFTER PATH
+    [ "$4" != "$path" ]
+}
+
+copy_original() { # PATH TARGET
+    find_original "$1"
+    rm -f -- "$2" && { [ ! -f "$original" ] || copy_file "$original" "$2"; }
+}
+
+# Succeeds if the file PATH may be replaced although it does not have the hash BEFORE, which the bundle has started from.
+may_bundle_replace() { # BEFORE PATH
+    find_original "$2"
+    [ "$is_deployed" = 0 ] || [ "$original_hash" != "$1" ] || return 0 # The last deployment started from the same original.
+    # A password that somebody has entered after a deployment is not replaced.
+    [ "$current_hash" != - ] && { [ -z "$last_written" ] || [ "$is_deployed" = 1 ]; } && differs_only_in_passwords "$2"
+}
+
+# Succeeds if the file PATH differs from the bundle's only in its passwords.
+differs_only_in_passwords() { # PATH
+    wanted_path=$1 is_same_without_passwords=0
+    each_with_passwords compare_without_passwords
+    [ "$is_same_without_passwords" = 1 ]
+}
+
+compare_without_passwords() { # PATH LINES SHA256
+    [ "$1" = "$wanted_path" ] || return 0
+    blanking=$(for line in $2; do printf '%s\n' "${line}s/^\\([[:blank:]]*<[A-Za-z]*assword>\\)[^<]*</\\1</"; done)
+    [ "$(sed "$blanking" <"$home/$1" | hash_of_input)" != "$3" ] || is_same_without_passwords=1
+}
+
+explain_edited_files() {
+    print_error "to get a bundle that keeps these edits, ask the person who created this bundle to import the node, with \"das-setup import\" or \"das-setup snapshot-script\""
+}
+
+# Restricts the permissions of the files that contain a password and already have the bundle's content. This happens when the user
+# unzips the bundle over the installation folder, which can leave them readable by others.
+restrict_unzipped_files() {
+    is_included fill_file || each_file restrict_unzipped_file
+}
+
+restrict_unzipped_file() { # MODE BEFORE AFTER PATH
+    case $1 in
+    *00) ! has_hash "$home/$4" "$3" || restrict_permissions "$home/$4" ;;
+    esac
+}
+
+# The following functions talk to the administrator before and after the installation.
+
+review_with_administrator() {
+    [ -z "$porcelain" ] || return 0
+    if [ -z "$skips_host_check" ]; then
+        results=$(is_for_deployment=1 && print_checks)
+        say "$results" | grep -v '^ok '
+        ! say "$results" | grep -q '^failed ' || say "Fix the failed checks before you start the server."
+    fi
+    [ -z "$is_confirmed" ] && [ -t 0 ] || return 0
+    call_as_owner list_pending
+    case $? in
+    0) ;;
+    1) confirm "Install these changes?" yes || refuse "nothing was changed in $home" ;;
+    *) exit 2 ;;
+    esac
+}
+
+# If root runs the script interactively, asks whether to add the cluster's host names to /etc/hosts and whether to install a
+# systemd service.
+offer_root_steps() {
+    [ "$user" = 0 ] && [ -z "$is_confirmed$porcelain" ] && [ -t 0 ] || return 0
+    hosts_file=/etc/hosts
+    if ! is_hosts_block_current "$(print_hosts_block)" && confirm "Add the names of the cluster to /etc/hosts?" no; then
+        update_hosts_file
+    fi
+    if has_systemd && confirm "Start the server at boot, as a systemd service?" no; then
+        install_service
+    fi
+}
+
+finish_with_administrator() {
+    offer_root_steps
+    [ -n "$porcelain" ] || [ -z "$(server_process)" ] || say "The server is running. It reads changed files when it restarts."
+    if_included note_kept_key
+}

@@ -1,0 +1,95 @@
+# The part of "inspect" that a folder without a host does not need: the members of the cluster, the unit, the links and the hosts
+# file. It also has the command "log".
+
+# Prints the log files of the server's last run, oldest first. The log is renamed at midnight, so a run can span several files.
+# Fails if no file contains the start of the run (facts: logs, file).
+print_log_files() {
+    set -- "$log_file".* "$log_file"
+    run_files='' index=$#
+    while [ "$index" -gt 0 ]; do
+        eval "file=\${$index}"
+        index=$((index - 1))
+        [ -f "$file" ] || continue
+        run_files=$file$newline$run_files
+        ! grep -q -a -F 'Starting WSO2 Carbon...' "$file" || { printf '%s' "$run_files" && return 0; }
+    done
+    printf '%s' "$run_files"
+    return 1
+}
+
+# Prints the lines that match an extended regular expression in the log files of the server's last run. The oldest of these files may
+# also contain lines of earlier runs.
+search_log() { # PATTERN
+    print_log_files | while IFS= read -r file; do
+        grep -a -E -e "$1" "$file"
+    done
+}
+
+# Prints a line "member=ADDRESS:PORT" for each member that has joined the server's last run and has not left (facts: logs, members).
+print_members() {
+    search_log 'Starting WSO2 Carbon\.\.\.|Member (joined|left) ' | awk '
+        /Starting WSO2 Carbon/ { split("", members); has_start = 1; next }
+        {
+            for (i = 1; i <= NF; i++)
+                if ($i ~ /[^\/]:[0-9]+$/ && $i !~ /^\[?[0-9]+:[0-9]+:/)
+                    for (count = split($i, names, "/"); count > 0; count--)
+                        members[names[count] ~ /:/ ? names[count] : names[count] substr($i, match($i, /:[0-9]+$/))] = /Member joined/
+        }
+        END {
+            for (member in members) if (member !~ /^:/) print (members[member] ? "member=" : "former_member=") member
+            if (has_start) print "log_has_start=yes"
+        }'
+}
+
+has_awaited_members() {
+    for member in $awaited_members; do
+        case $member_lines$newline in
+        *"${newline}member=$member$newline"*) ;;
+        *) return 1 ;;
+        esac
+    done
+}
+
+# Waits until the cluster members listed in --wait-for have joined, and then prints all members. Stops waiting if the server exits
+# or the timeout expires.
+wait_for_members() {
+    deadline=$(($(date +%s) + timeout))
+    until member_lines=$newline$(print_members) && has_awaited_members; do
+        [ -n "$(server_process)" ] || break
+        [ "$(date +%s)" -lt "$deadline" ] || break
+        sleep 1
+    done
+    [ "$member_lines" = "$newline" ] || say "${member_lines#"$newline"}"
+}
+
+is_link_ready() { # LINK KIND
+    inspect_link "$@"
+    [ "$link_state" = ready ]
+}
+
+# Succeeds if /etc/hosts, the symbolic links for Spark and the systemd unit are all up to date, so that a deployment would not
+# change them.
+is_host_prepared() {
+    find_if_manages_hosts
+    each_link is_link_ready || return 1
+    [ -z "$manages_hosts" ] || is_hosts_block_current "$(print_hosts_block)" || return 1
+    [ -z "$wants_service" ] || ! maintains_own_unit || { find_java && is_unit_current; }
+}
+
+report_host_state() {
+    find_units
+    report_unit_state
+    ! is_host_prepared || report prepared yes
+}
+
+print_last_run() {
+    print_log_files | while IFS= read -r file; do
+        tail -c 262144 -- "$file"
+    done | tail -c 262144
+}
+
+# Prints at most the last 256 kB of the log files of the server's last run.
+run_log() {
+    find_home
+    call_as_owner print_last_run
+}

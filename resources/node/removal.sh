@@ -1,0 +1,32 @@
+# Removes a node from its host, after "stop --undo" has restored its files. Only DAS Setup does that.
+
+# Undoes a deployment's changes to the host: the systemd unit, the lines in /etc/hosts, and the installation folder if the
+# deployment unpacked it.
+remove_from_host() {
+    own_unit=$(print_own_unit)
+    if [ -n "$wants_service" ] && [ -n "$own_unit" ]; then
+        if [ "$user" = 0 ]; then
+            remove_unit || return 1
+        else
+            report warning "Only root can remove the service. Run: sudo systemctl disable $own_unit && sudo rm $unit_folder/$own_unit"
+        fi
+    fi
+    find_if_manages_hosts
+    if ask_owner has_no_backup; then
+        [ -z "$manages_hosts" ] || write_hosts_block '' || return 1
+        [ -z "$run_by" ] || call_as_owner delete_restored_files || return 1
+        [ -n "$keeps_folder" ] || remove_unpacked_home
+    else
+        update_hosts_file
+    fi
+}
+
+# Deletes the files in the restored backups, among which are the cluster's passwords and its key. The records stay.
+delete_restored_files() {
+    rm -rf -- "$backups"/*Z-*.restored/files "$backups"/*Z-*.restored/written && report deleted_backups yes
+}
+
+# Finishes the deletion of an installation folder that was interrupted.
+finish_deletion() {
+    ! as_owner test -e "$backups/deleting" || remove_unpacked_home
+}
