@@ -45,7 +45,8 @@ const QString kScriptHeader =
 const QStringList kAllParts =
     u"output owner common home server log network events portguard predecessor backups identity "
     "originals java links hosts units service subversion firstsync databases transaction pack move "
-    "change install bundle keep passwords secrets keystore fill undo job start partners restart "
+    "change install bundle keep passwords secretformats secrets keystore fill undo job start "
+    "partners restart "
     "removal status check networkcheck deployment inspect inspecthost observe standby stream main"_s
         .split(u' ');
 
@@ -53,7 +54,7 @@ const QStringList kAllParts =
 const QString kBaseParts = u" output owner common home server predecessor backups identity main"_s;
 const QString kHostParts = u" log network events portguard java links hosts units service"_s;
 const QString kInstallParts = u" change install transaction links subversion"_s;
-const QString kFillParts = u" secrets keystore fill"_s;
+const QString kFillParts = u" secretformats secrets keystore fill"_s;
 const QString kUndoParts = u" undo transaction links"_s;
 const QString kMoveParts = kHostParts + u" move originals transaction"_s;
 const QString kStartParts = kHostParts + u" job start subversion firstsync"_s;
@@ -608,7 +609,8 @@ QByteArray snapshotScript(const QList<ProductProfile> &profiles, const QString &
     const QString settings =
         kScriptHeader + snapshotShellVariables(profiles, usualHome) + secretMaskingShellVariables();
     return settings.toUtf8() +
-           concatenateShellFiles(u"output owner secrets keystore snapshot"_s.split(u' ')) +
+           concatenateShellFiles(
+               u"output owner secretformats secrets keystore snapshot"_s.split(u' ')) +
            "\nrun_snapshot \"$@\"\n";
 }
 

@@ -38,12 +38,14 @@ snapshot_select_home() {
 # Fails if a folder is unreadable.
 snapshot_paths() {
     # shellcheck disable=SC2016 # The inner shell expands the variables.
-    as_owner sh -c 'cd -- "$0" && for path_pattern in $1; do
-        existing_path=./$path_pattern
-        until [ -e "$existing_path" ]; do existing_path=${existing_path%/*}; done
-        [ ! -d "$existing_path" ] || { [ -r "$existing_path" ] && [ -x "$existing_path" ]; } || exit 1
-        [ ! -e "$path_pattern" ] || find -H "$path_pattern" -type f -o -type l || exit 1
-    done' "$home" "$1"
+    as_owner sh -c 'cd -- "$0" && patterns=$1 && set -- || exit
+        for path_pattern in $patterns; do
+            existing_path=./$path_pattern
+            until [ -e "$existing_path" ]; do existing_path=${existing_path%/*}; done
+            [ ! -d "$existing_path" ] || { [ -r "$existing_path" ] && [ -x "$existing_path" ]; } || exit 1
+            [ ! -e "$path_pattern" ] || set -- "$@" "$path_pattern"
+        done
+        [ $# = 0 ] || find -H "$@" -type f -o -type l' "$home" "$1"
 }
 
 # Prints the paths of the XML files that take passwords from Secure Vault, according to cipher-tool.properties.
@@ -56,33 +58,68 @@ snapshot_aliased_files() {
         sed -n "s|^[^#=:]*[=:] */*\([A-Za-z][A-Za-z0-9/_-]*\.xml\)//.*|$server\1|p"
 }
 
-# Prints a salted hash of each password in PATH that a deployment may write, as "digest PLACEHOLDER SHA256". DAS Setup uses it to
-# detect whether a password would change. The salt and the password are never arguments of a process, so `ps` cannot show them.
-snapshot_print_digests() { # PATH
-    case $1 in
-    das-setup-backup/*/files/*) return 0 ;;
-    *-datasources.xml | */carbon.xml | */axis2.xml | */catalina-server.xml | */data-bridge-config.xml | */identity.xml | */cipher-text.properties) ;;
-    */user-mgt.xml | */analytics-data-config.xml | */bps-analytics.xml) ;;
-    *) return 0 ;;
-    esac
-    with_secrets passwords "$1" | while IFS= read -r entry; do
-        digest=$(printf '%s%s' "${digest_salt:-}" "${entry#* }" |
-            { sha256sum || shasum -a 256 || openssl dgst -sha256 -r; } 2>/dev/null) || continue
-        printf 'digest %s %s\n' "${entry%% *}" "${digest%% *}"
+# The input of this program has a line "SIZE PATH" for each file. The size tells whether the last line of the file has a line break.
+# shellcheck disable=SC2016 # The quoted text is an awk program.
+snapshot_program='
+index($0, "/") {
+    path = $0
+    sub(/^ *[0-9]+ /, "", path)
+    for (line_count = 0; (status = (getline line <("./" path))) > 0;)
+        input[++line_count] = line
+    close("./" path)
+    if (status < 0)
+        exit 1
+    text = join(input, 1, line_count, "\n")
+    text = masked(length(text) < $1 + 0 ? text "\n" : text)
+    if (mode != "passwords")
+        printf "%s %d %s\n%s\n", (mode == "hide" ? "file" : "comparable"), length(text), path, text
+    else
+        for (n = 1; n <= secret_count; n++)
+            if (n in is_password)
+                print secret[n] " " prefix n "__"
+}'
+
+# Masks the files whose paths are on the standard input, all in one process. MODE "hide" prints them as files of the snapshot, and
+# "compare" with a checksum in each placeholder. "passwords" prints "VALUE PLACEHOLDER" for each password that a deployment may write.
+# Binary files cannot be masked, and are left out like those that cannot be read.
+snapshot_mask_files() { # MODE
+    # shellcheck disable=SC2016 # The inner shell expands the variables.
+    as_owner env LC_ALL=C das_rules="$masking_rules" das_own_names="${own_names:-}" sh -c 'cd -- "$0" && mode=$1 program=$2 && set -- || exit
+        is_text() { [ "$(cat -- "$@" | tr -d -c "\000" | wc -c)" -eq 0 ]; }
+        while IFS= read -r path; do [ ! -f "$path" ] || [ ! -r "$path" ] || set -- "$@" "$path"; done
+        [ $# = 0 ] || is_text "$@" || for path; do shift && { ! is_text "$path" || set -- "$@" "$path"; }; done
+        [ $# = 0 ] || wc -c -- "$@" | awk -v mode="$mode" "$program"' "$home" "$1" "$masking_program$snapshot_program"
+}
+
+# Prints a salted hash of each password in the files PATHS that a deployment may write, as "digest PLACEHOLDER SHA256". DAS Setup uses
+# it to detect whether a password would change. The salt and the password are never arguments of a process, so `ps` cannot show them.
+snapshot_print_digests() { # PATHS
+    printf '%s\n' "$1" | grep -v '^das-setup-backup/[^/]*/files/' | grep -E -e '-datasources\.xml$' -e '/cipher-text\.properties$' \
+        -e '/(carbon|axis2|catalina-server|data-bridge-config|identity|user-mgt|analytics-data-config|bps-analytics)\.xml$' |
+        snapshot_mask_files passwords | while IFS= read -r entry; do
+        if [ "${entry% *}" != "${password:-}" ]; then # Most passwords occur several times in a row.
+            digest=$(printf '%s%s' "${digest_salt:-}" "${entry% *}" |
+                { sha256sum || shasum -a 256 || openssl dgst -sha256 -r; } 2>/dev/null) || continue
+            password=${entry% *}
+        fi
+        printf 'digest %s %s\n' "${entry##* }" "${digest%% *}"
     done
 }
 
-# Prints one file of the snapshot. The file is masked unless --with-secrets was given.
-snapshot_print_file() { # PATH
-    as_owner test -f "$home/$1" || return 0
-    as_owner test -r "$home/$1" || snapshot_exit_denied "$home/$1"
+# Prints the files PATHS as files of the snapshot. They are masked unless --with-secrets was given.
+snapshot_print_files() { # PATHS
+    # shellcheck disable=SC2016 # The inner shells expand the variables.
+    unreadable_path=$(printf '%s\n' "$1" | as_owner sh -c 'cd -- "$0" && while IFS= read -r path; do
+        [ ! -f "$path" ] || [ -r "$path" ] || { printf %s "$path" && exit; }
+    done' "$home")
+    [ -z "$unreadable_path" ] || snapshot_exit_denied "$home/$unreadable_path"
     if [ "$secrets" = sent ]; then
-        size=$(as_owner wc -c "$home/$1")
-        printf 'file %s %s\n' "${size%% *}" "$1"
-        as_owner cat -- "$home/$1" && echo
-    elif [ "$(as_owner cat -- "$home/$1" | tr -d -c '\0' | wc -c)" -eq 0 ]; then # Binary files cannot be masked.
-        text=$(with_secrets hide "$1" && echo .) || refuse "$home/$1: awk failed"
-        printf 'file %s %s\n%s\n' "$(($(printf '%s' "$text" | wc -c) - 1))" "$1" "${text%.}"
+        # shellcheck disable=SC2016
+        printf '%s\n' "$1" | as_owner sh -c 'cd -- "$0" && while IFS= read -r path; do
+            [ ! -f "$path" ] || { printf "file %d %s\n" "$(wc -c <"$path")" "$path" && cat -- "$path" && echo; } || exit
+        done' "$home"
+    else
+        printf '%s\n' "$1" | snapshot_mask_files hide || refuse "$home: awk failed"
         [ -z "${digest_salt:-}" ] || snapshot_print_digests "$1"
     fi
 }
@@ -118,28 +155,29 @@ snapshot_print_comparable_files() {
             "$home/$configuration/carbon.xml" "$home/$configuration/axis2/axis2.xml" 2>/dev/null | grep -v -x -e localhost -e 127.0.0.1
         printf '%s\n' "$home"
     )
-    snapshot_paths "${compared_paths:-$snapshot_compared}" | sort -u | while IFS= read -r path; do
-        as_owner test -r "$home/$path" </dev/null || continue
-        text=$(with_secrets compare "$path" </dev/null && echo .) || continue
-        printf 'comparable %s %s\n%s\n' "$(($(printf '%s' "$text" | wc -c) - 1))" "$path" "${text%.}"
-    done
+    snapshot_paths "${compared_paths:-$snapshot_compared}" | sort -u | snapshot_mask_files compare
 }
 
-# Prints the backups that are in effect, as files of the snapshot. Of the files PATHS, it prints each saved version, and the last
-# written one if the file was edited since. The hashes are left out, because they would help an attacker to guess a password. Only
-# version 3.0 and later record a cluster, and store a plan without unknown keys and paths.
-snapshot_print_backups() { # PATHS
+# Prints the records of the backups that are in effect, as files of the snapshot. The hashes are left out, because they would help an
+# attacker to guess a password. Only version 3.0 and later record a cluster, and store a plan without unknown keys and paths.
+snapshot_print_backups() {
     # shellcheck disable=SC2016 # The inner shell expands the variables.
     as_owner sh -c 'cd -- "$0" || exit
-        print_as() { text=$(cat) && printf "file %d %s\n%s\n" "${#text}" "$1" "$text"; }
-        [ ! -f das-setup-backup/history ] || grep -E "^(own|finished|unchanged|undone)=" das-setup-backup/history | print_as das-setup-backup/history
+        print_as() { printf "file %d %s\n%s\n" "${#2}" "$1" "$2"; }
+        [ ! -f das-setup-backup/history ] ||
+            print_as das-setup-backup/history "$(grep -E "^(own|finished|unchanged|undone)=" das-setup-backup/history)"
         for backup in das-setup-backup/*Z-*[0-9]; do
             [ -f "$backup/list" ] && [ ! -e "$backup/open" ] || continue
-            sed "s/[0-9a-f]\{64\}/x/g" "$backup/list" | print_as "$backup/list"
-            [ ! -f "$backup/deployment" ] || print_as "$backup/deployment" <"$backup/deployment"
-            [ ! -f "$backup/plan.dasplan" ] || ! grep -q -s "^cluster=" "$backup/deployment" || print_as "$backup/plan.dasplan" <"$backup/plan.dasplan"
+            print_as "$backup/list" "$(sed "s/[0-9a-f]\{64\}/x/g" "$backup/list")"
+            [ ! -f "$backup/deployment" ] || print_as "$backup/deployment" "$(cat "$backup/deployment")"
+            [ ! -f "$backup/plan.dasplan" ] || ! grep -q -s "^cluster=" "$backup/deployment" ||
+                print_as "$backup/plan.dasplan" "$(cat "$backup/plan.dasplan")"
         done' "$home"
-    # shellcheck disable=SC2016
+}
+
+# Prints the paths of each saved version of the files PATHS, and of the last written one if the file was edited since.
+snapshot_saved_paths() { # PATHS
+    # shellcheck disable=SC2016 # The inner shell expands the variables.
     printf '%s\n' "$1" | as_owner sh -c 'cd -- "$0" && while IFS= read -r path; do
             case $path in *.jar | *.jks) continue ;; esac
             written=
@@ -148,9 +186,7 @@ snapshot_print_backups() { # PATHS
                 [ ! -f "$backup/written/$path" ] || written=$backup/written/$path
             done
             [ -z "$written" ] || [ "$(cksum <"$written")" = "$(cksum <"$path")" ] || printf "%s\n" "$written"
-        done' "$home" | while IFS= read -r path; do
-        snapshot_print_file "$path" </dev/null || exit
-    done
+        done' "$home"
 }
 
 snapshot_print() {
@@ -174,10 +210,11 @@ snapshot_print() {
     echo "applications listed"
     printf '%s\n' "$applications" | sed -n 's/^./application &/p'
     sent_paths=$(printf '%s\n' "$sent_paths" | sort -u | grep -v '/patch0000/\|patches/\.')
-    printf '%s\n' "$sent_paths" | while IFS= read -r path; do
-        snapshot_print_file "$path" </dev/null || exit
-    done || exit
-    [ -n "${compared_paths:-}" ] || snapshot_print_backups "$sent_paths" || exit
+    if [ -z "${compared_paths:-}" ]; then
+        snapshot_print_backups || exit
+        sent_paths=$(printf '%s\n' "$sent_paths" && snapshot_saved_paths "$sent_paths")
+    fi
+    snapshot_print_files "$sent_paths" || exit
     [ "$secrets" = sent ] || snapshot_paths "$snapshot_keystores" | while IFS= read -r path; do
         certificates=$(print_certificates "$home/$path" </dev/null)
         [ -z "$certificates" ] || printf 'certificates %s %s\n' "$certificates" "$path"

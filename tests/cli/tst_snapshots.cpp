@@ -405,7 +405,7 @@ private slots:
                 const CliRun fillInSecretsRun = runShell(
                     {u"-c"_s,
                      secretMaskingShellVariables() +
-                         u"home=$1 become=; . $0/owner.sh; . $0/secrets.sh; with_secrets $2 $3 $4"_s,
+                         u"home=$1 become=; . $0/owner.sh; . $0/secretformats.sh; . $0/secrets.sh; with_secrets $2 $3 $4"_s,
                      test::projectRootFolder() + u"/resources/node"_s, node, mode, file,
                      path(u"hidden"_s)},
                     path(u"tools"_s));
@@ -940,7 +940,7 @@ private slots:
         const CliRun fillInSecretsRun = runShell(
             {u"-c"_s,
              secretMaskingShellVariables() +
-                 u"home=$1 become=; . $0/owner.sh; . $0/secrets.sh; with_secrets fill $2 $3"_s,
+                 u"home=$1 become=; . $0/owner.sh; . $0/secretformats.sh; . $0/secrets.sh; with_secrets fill $2 $3"_s,
              test::projectRootFolder() + u"/resources/node"_s, home(u"indexer1"_s), file,
              path(u"edited"_s)});
         QCOMPARE(fillInSecretsRun.exitCode, 1);
