@@ -222,6 +222,16 @@ Result<> decideOnDatabases(DeploymentRun &run)
     return run.createsDatabases ? requestPasswords(run, request) : Result<>();
 }
 
+/// Returns true if the inspection of `node` proves that it has the files of `pending`. That is
+/// possible only for changes to the product pack, whose contents are known completely.
+bool hasPlannedFiles(const NodeState &node, const PendingChanges &pending)
+{
+    return pending.baseline == BaselineKind::Pack &&
+           std::ranges::all_of(pending.changes.files, [&node](const FileChange &file) {
+               return node.fileHashes.value(file.path) == sha256HexDigest(file.after);
+           });
+}
+
 /// Returns true if `node` has the cluster's ID, and a stored plan with the settings of this one.
 bool hasStoredPlan(const DeploymentRun &run, const QString &node)
 {
@@ -265,8 +275,10 @@ Result<> scheduleChanges(DeploymentRun &run)
 Result<> compareFilesAgain(DeploymentRun &run)
 {
     QStringList nodes = run.nodeIds();
-    nodes.removeIf(
-        [&run](const QString &node) { return run.comparison.pending[node].files.isEmpty(); });
+    nodes.removeIf([&run](const QString &node) {
+        const PendingChanges &pending = run.comparison.pending[node];
+        return pending.files.isEmpty() || hasPlannedFiles(*run.state.find(node), pending);
+    });
     for (const QString &id : std::as_const(nodes)) {
         const NodePlan &node = *run.input.plan.node(id);
         baselineOf(run, id) = {node, node.folderOnThisComputer(), BaselineKind::Folder};
