@@ -44,11 +44,10 @@ const QString kScriptHeader =
 /// itself in one piece, and main.sh runs the command.
 const QStringList kAllParts =
     u"output owner common home server log network events portguard predecessor backups identity "
-    "originals java links hosts units service subversion firstsync databases transaction pack move "
-    "change install bundle keep passwords secretformats secrets keystore fill undo job start "
-    "partners restart "
-    "removal status check networkcheck deployment inspect inspecthost observe standby stream main"_s
-        .split(u' ');
+    "originals java links hosts units service subversion firstsync databases transaction merge "
+    "pack move change install bundle keep passwords secretformats secrets keystore fill undo job "
+    "start partners restart removal status check networkcheck deployment inspect inspecthost "
+    "observe standby stream main"_s.split(u' ');
 
 // These groups of files need each other, or are needed together.
 const QString kBaseParts = u" output owner common home server predecessor backups identity main"_s;
@@ -96,8 +95,10 @@ QString partsForTask(const ScriptTask &task, const ChangeSet &changes)
     const QString host = task.isFilesOnly ? QString() : kHostParts;
     const QString folder = (task.folder.mayMove ? kMoveParts : QString()) +
                            (task.folder.mayLackProduct ? u" pack"_s : QString());
-    if (command == "lock"_L1 || command == "unlock"_L1 || command == "prune"_L1)
+    if (command == "lock"_L1 || command == "prune"_L1)
         return {};
+    if (command == "unlock"_L1)
+        return task.folder.mayHaveOldBackups ? u" merge transaction links"_s : QString();
     if (command == "install"_L1)
         return installation + host + folder;
     if (command == "undo"_L1)
@@ -384,7 +385,7 @@ QMap<QString, QByteArray> NodeScripts::bundleFiles(const NodePlan &node,
                                                    const ChangeSet &changes) const
 {
     QString names = kInstallParts + kUndoParts + kMoveParts + kStartParts + kCheckParts +
-                    u" bundle databases restart status"_s;
+                    u" bundle merge databases restart status"_s;
     if (changes.startsFromSnapshot)
         names += kFillParts;
     if (!keptValuesTable(m_profile, changes, m_plan.cluster.usesSecureVault).isEmpty())

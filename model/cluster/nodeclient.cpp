@@ -331,9 +331,10 @@ NodeState NodeClient::parseStatusOutput(const QString &name, const NodeOutput &r
     if (!state.failure) {
         m_currentFolderByNode[name] =
             state.currentHome.isEmpty() ? installationFolder(name) : state.currentHome;
-        m_folderOutlookByNode[name] = {.mayLackProduct = state.needsProductUnpacked,
-                                       .mayMove = !state.currentHome.isEmpty() ||
-                                                  state.history.hasEverMoved()};
+        m_folderOutlookByNode[name] = {
+            .mayLackProduct = state.needsProductUnpacked,
+            .mayMove = !state.currentHome.isEmpty() || state.history.hasEverMoved(),
+            .mayHaveOldBackups = state.history.backups.size() >= kUndoableDeploymentCount};
         m_serverLogByNode[name].read(lines);
         state.log = m_serverLogByNode[name].facts();
         m_workingCopyByNode[name].update(lines);

@@ -9,7 +9,8 @@
 #     deployment    key=value lines about the deployment, which identity.sh describes
 #     plan.dasplan  the plan that was deployed, without passwords. model/plan/storedplan.h describes it.
 #     open          exists while files are moved, and contains "back" during a restore. A run that finds it restores that backup.
-# A backup that was restored is renamed to TIME-N.restored. The folder "new" is for the work of the run that has the lock.
+# A backup that was restored is renamed to TIME-N.restored. merge.sh describes TIME-N.merged.
+# The folder "new" is for the work of the run that has the lock.
 
 staging_suffix=.das-setup-new # The product reads no file with this suffix.
 
@@ -25,6 +26,7 @@ find_backups() {
         fi
         [ "$backup" != "$backups" ] || continue
         newest_name=${backup##*/}
+        [ "$newest_name" = "${newest_name#*.merged}" ] || applied_backups='' # An interrupted merge can leave older ones behind.
         if [ -e "$backup/list" ] && [ "$newest_name" = "${newest_name%.restored}" ]; then
             if [ ! -s "$backup/list" ] && [ -n "$(ls -- "$backup/files" 2>/dev/null)" ]; then
                 refuse "$backup is damaged: its list is empty"

@@ -208,7 +208,13 @@ offer_root_steps() {
     fi
 }
 
+# A deployment merges the backups only when it has succeeded on all nodes. A bundle knows only its own node.
+finish_bundle() {
+    call_as_owner merge_old_backups || :
+}
+
 finish_with_administrator() {
+    finish_bundle
     offer_root_steps
     [ -n "$porcelain" ] || [ -z "$(server_process)" ] || say "The server is running. It reads changed files when it restarts."
     if_included note_kept_key

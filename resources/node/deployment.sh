@@ -51,7 +51,6 @@ read_deployment_value() { # OPTION VALUE
     --cluster) cluster_id=$2 ;;
     --new-passwords) new_passwords=$2 ;;
     --only) only_folder=$2 ;;
-    --to) undo_target=$2 ;;
     --index-id) index_id=$2 ;;
     --release-ids) former_index_ids=$2 ;;
     --clone) copied_index_id=$2 ;;
@@ -138,6 +137,7 @@ release_lock() {
         verify_deployment_lock
         append_history_entry "$records${deployment:+finished=$deployment}"
         flush_to_disk
+        (if_included merge_old_backups) || :
     fi
     [ -z "$operation" ] || [ ! -e "$run_lock/$run_id" ] || record_operation
     rm -f -- "$run_lock/$run_id"

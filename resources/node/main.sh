@@ -66,6 +66,7 @@ read_program_value() { # OPTION VALUE
     --hosts-file) hosts_file=$2 ;;
     --pack) pack=$2 ;;
     --from) earlier_home=${2%/} ;;
+    --to) undo_target=$2 ;;
     --until) start_goal=$2 ;;
     *) return 1 ;;
     esac

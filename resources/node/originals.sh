@@ -20,6 +20,10 @@ follow_original() { # BACKUP LINE-OF-ITS-LIST
     fi
     last_written=${2#* } && last_written=${last_written%% *}
     [ "$current_hash" != "$last_written" ] || is_deployed=1
+    [ -f "$1/edited" ] || return 0
+    while read -r edited_hash edited_path; do # A merged backup has only the hash of a version that somebody has edited.
+        [ "$edited_path" != "${2#* * }" ] || original_hash=$edited_hash was_edited=1
+    done <"$1/edited"
 }
 
 # Prints the paths of the files that the deployments in effect have changed.

@@ -23,7 +23,7 @@ remove_from_host() {
 
 # Deletes the files in the restored backups, among which are the cluster's passwords and its key. The records stay.
 delete_restored_files() {
-    rm -rf -- "$backups"/*Z-*.restored/files "$backups"/*Z-*.restored/written && report deleted_backups yes
+    rm -rf -- "$backups"/*Z-*.restored/files "$backups"/*Z-*.restored/written "$backups"/*Z-*.restored/keystores && report deleted_backups yes
 }
 
 # Finishes the deletion of an installation folder that was interrupted.

@@ -71,6 +71,7 @@ restart_in_job() {
     { update_hosts_file && refresh_service; } || recover_from_failure
     if_included find_first_synchronization
     bring_server_up || recover_from_failure
+    [ "$file_action" != install ] || if_included finish_bundle
 }
 
 run_stop() {

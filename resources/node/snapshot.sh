@@ -166,8 +166,8 @@ snapshot_print_backups() {
         print_as() { printf "file %d %s\n%s\n" "${#2}" "$1" "$2"; }
         [ ! -f das-setup-backup/history ] ||
             print_as das-setup-backup/history "$(grep -E "^(own|finished|unchanged|undone)=" das-setup-backup/history)"
-        for backup in das-setup-backup/*Z-*[0-9]; do
-            [ -f "$backup/list" ] && [ ! -e "$backup/open" ] || continue
+        for backup in das-setup-backup/*Z-*; do
+            [ -f "$backup/list" ] && [ ! -e "$backup/open" ] && [ "$backup" = "${backup%.restored}" ] || continue
             print_as "$backup/list" "$(sed "s/[0-9a-f]\{64\}/x/g" "$backup/list")"
             [ ! -f "$backup/deployment" ] || print_as "$backup/deployment" "$(cat "$backup/deployment")"
             [ ! -f "$backup/plan.dasplan" ] || ! grep -q -s "^cluster=" "$backup/deployment" ||
@@ -181,7 +181,8 @@ snapshot_saved_paths() { # PATHS
     printf '%s\n' "$1" | as_owner sh -c 'cd -- "$0" && while IFS= read -r path; do
             case $path in *.jar | *.jks) continue ;; esac
             written=
-            for backup in das-setup-backup/*Z-*[0-9]; do
+            for backup in das-setup-backup/*Z-*; do
+                [ "$backup" = "${backup%.restored}" ] || continue
                 [ ! -f "$backup/files/$path" ] || printf "%s\n" "$backup/files/$path"
                 [ ! -f "$backup/written/$path" ] || written=$backup/written/$path
             done

@@ -7,6 +7,8 @@
 # that are newer than this one.
 find_undo_target() {
     find_backups
+    [ "$backup" = "${backup%.merged}" ] ||
+        refuse "nothing was undone: only the last five deployments can be undone, and the earlier ones were merged into $backup. Install an earlier bundle instead. To remove this node and restore its original files, use: undo --to -"
     read_record "$backup" id
     last_id=$record_value target=- previous_name=-
     for name in $applied_backups; do

@@ -577,6 +577,40 @@ private slots:
         QCOMPARE(test::firstDifference(test::snapshotTree(home()), deployedFiles), QString());
     }
 
+    void bundle_keeps_the_key_and_the_admin_password_after_ten_deployments()
+    {
+        m_plan.spark.symbolicLink = path(u"link"_s);
+        m_plan.security.hasCustomAdminPassword = true;
+        useKeystore(u"own.jks"_s);
+        QVERIFY_EXIT(installBundle(), 0);
+        const QByteArray firstKeystore = fileContent(home() + kKeystore);
+        useKeystore(u"usage.jks"_s);
+        for (int count = 2; count <= 10; ++count) {
+            m_plan.cluster.domain += u'x';
+            savePlan();
+            QVERIFY_EXIT(installBundle(u" --accept key-change"_s), 0);
+        }
+        const QString userManagement = home() + u"/repository/conf/user-mgt.xml"_s;
+        const QByteArray withPassword = fileContent(userManagement);
+
+        qunsetenv(kAdminPasswordVariable);
+        qunsetenv(kKeystorePasswordVariable);
+        m_plan.cluster.domain = u"eleventh"_s;
+        m_plan.security.keystore.clear();
+        savePlan();
+        QVERIFY(QDir().rename(home(), home() + u"-hidden"_s));
+        QVERIFY_EXIT(run(u"bundle --out "_s + path(u"zips"_s)), ExitDone);
+        QVERIFY(QDir().rename(home() + u"-hidden"_s, home()));
+        QVERIFY_EXIT(installCreatedBundle(), 0);
+        QVERIFY(fileContent(home() + u"/repository/conf/axis2/axis2.xml"_s).contains(">eleventh<"));
+        QCOMPARE(fileContent(userManagement), withPassword);
+        verifyNodeUsesKeystore(u"usage.jks"_s);
+        const QString printReplaced =
+            u"for file in das-setup-backup/*.merged/keystores/*%1; do cat $file; done"_s;
+        QVERIFY(
+            runShell(home(), {u"-c"_s, printReplaced.arg(kKeystore)}).out.contains(firstKeystore));
+    }
+
     void playbooks_accept_only_the_correct_keystore_password()
     {
         useKeystore(u"own.jks"_s);

@@ -254,5 +254,28 @@ def dead_hosts(computer):
     cluster.expect('n4' not in cluster.deploy() and not cluster.status_has('cluster.former-node'), 'n4 is forgotten')
 
 
+def ten_deployments(computer):
+    """After their backups were merged, a restored host still gets the newest passwords, and a removed node its original files."""
+    cluster = Cluster(computer, size=3)
+    n1, n2, n3 = cluster.hosts
+    first_backup, = n3.installation.glob('das-setup-backup/*Z-*')
+    originals = {path.relative_to(first_backup / 'files'): path.read_bytes() for path in first_backup.glob('files/**/*.xml')}
+    old_disk = n2.save()
+    cluster.deploy_passwords('second')
+    for count in range(3, 11):
+        cluster.plan['nodes'][0]['heapSize'] = f'{count}g'
+        cluster.deploy()
+    cluster.expect(len(list(n1.installation.glob('das-setup-backup/*Z-*'))) == 6, 'five backups and a merged one are left')
+    cluster.run('undo', '--list', says=['were merged, and cannot be undone'])
+
+    n2.restore(old_disk)
+    del cluster.plan['nodes'][2]
+    cluster.deploy(says=['removed     n3'])
+    cluster.expect_passwords('second', n1, n2)
+    cluster.expect(all((n3.installation / path).read_bytes() == text for path, text in originals.items()), 'n3 has its original files')
+    cluster.expect(not any(b'second-admin' in path.read_bytes() for path in n3.installation.rglob('*') if path.is_file()),
+                   'n3 has lost the passwords')
+
+
 SCENARIOS = (another_address, two_clusters, restored_host, only_witness_is_replaced, forged_deployment, unrecorded_files, cloned_hosts,
-             dead_hosts)
+             dead_hosts, ten_deployments)

@@ -81,6 +81,54 @@ private slots:
         }
     }
 
+    void merged_backup_keeps_the_originals_the_folders_and_the_links()
+    {
+        const QString link = m_fixture->folder.filePath(u"links/spark"_s);
+        m_fixture->plan.spark.symbolicLink = link;
+        m_fixture->regenerateBundle();
+        QCOMPARE(install().exitCode, 0);
+        installChanges(2, 9);
+        QCOMPARE(backupNames().size(), 6);
+        for (int version = 8; version >= 4; --version) {
+            QCOMPARE(undo().exitCode, 0);
+            QCOMPARE(productFiles()[m_fixture->carbonXmlPath].content, QByteArray::number(version));
+        }
+        const ScriptRun refusedRun = undo();
+        QVERIFY2(refusedRun.exitCode == 2 && refusedRun.output.contains("only the last five"_L1),
+                 qPrintable(refusedRun.output));
+        QCOMPARE(run(u"undo"_s, {u"--to"_s, u"-"_s}).exitCode, 0);
+        QCOMPARE(test::firstDifference(productFiles(), m_originalFiles), QString());
+        QVERIFY(!QFileInfo::exists(QFileInfo(link).path()));
+    }
+
+    void edit_is_not_mistaken_for_the_original_after_a_merge()
+    {
+        installChanges(1, 1);
+        BundleScriptFixture::createFile(m_fixture->home + u'/' + m_fixture->carbonXmlPath, "edit");
+        installChanges(2, 7, "edit");
+        QVERIFY(backupNames().first().endsWith(".merged"_L1));
+        installChanges(8, 8, "edit");
+        regenerateBundleWithNewConfig();
+        const ScriptRun refusedRun = install();
+        QVERIFY2(refusedRun.exitCode == 2 && refusedRun.output.contains("it was edited"_L1),
+                 qPrintable(refusedRun.output));
+    }
+
+    void backups_that_an_interrupted_merge_has_left_are_ignored_and_then_deleted()
+    {
+        installChanges(1, 6);
+        const QString saved = m_fixture->folder.filePath(u"saved"_s);
+        const QString backups = m_fixture->home + u"/das-setup-backup/"_s;
+        const QString firstName = backupNames().first();
+        QCOMPARE(QProcess::execute(u"cp"_s, {u"-a"_s, backups + firstName, saved}), 0);
+        installChanges(7, 7);
+        QVERIFY(QDir().rename(saved, backups + firstName));
+        installChanges(8, 8);
+        QCOMPARE(backupNames().size(), 6);
+        QCOMPARE(run(u"undo"_s, {u"--to"_s, u"-"_s}).exitCode, 0);
+        QCOMPARE(test::firstDifference(productFiles(), m_originalFiles), QString());
+    }
+
     void damaged_backup_copy_is_not_restored()
     {
         QCOMPARE(install().exitCode, 0);
@@ -202,10 +250,32 @@ private:
         m_fixture->regenerateBundle();
     }
 
+    /// Installs bundles that replace `original` in carbon.xml with each number up to `last`.
+    void installChanges(int first, int last, const QByteArray &original = "stock\n") const
+    {
+        for (int version = first; version <= last; ++version) {
+            m_fixture->changes.files = {{m_fixture->carbonXmlPath,
+                                         original,
+                                         QByteArray::number(version),
+                                         0644,
+                                         false,
+                                         false,
+                                         {}}};
+            m_fixture->regenerateBundle();
+            const ScriptRun installation = install();
+            QVERIFY2(installation.exitCode == 0, qPrintable(installation.output));
+        }
+    }
+
+    QStringList backupNames() const
+    {
+        return QDir(m_fixture->home + u"/das-setup-backup"_s)
+            .entryList({u"*Z-*"_s}, QDir::Dirs, QDir::Name);
+    }
+
     QString newestBackupPath() const
     {
-        const QDir backups(m_fixture->home + u"/das-setup-backup"_s);
-        return backups.filePath(backups.entryList({u"*Z-*"_s}, QDir::Dirs, QDir::Name).last());
+        return m_fixture->home + u"/das-setup-backup/"_s + backupNames().last();
     }
 
     std::unique_ptr<BundleScriptFixture> m_fixture;
