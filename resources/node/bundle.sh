@@ -28,10 +28,11 @@ is_copy() {
     [ "$script_folder" -ef "$home/das-setup" ] && [ ! -e "$script_folder/stored-plan.json" ]
 }
 
-# Ends "install" if it is run from that copy.
+# Ends "install" if it is run from that copy, which only remembers the server's Java.
 finish_if_copy() {
     is_copy || return 0
     note "$node: the script in the installation folder has no files to install. To change them, run that of a bundle."
+    [ -n "$is_check_only" ] || choose_java
     exit 0
 }
 
@@ -182,7 +183,7 @@ restrict_unzipped_file() { # MODE BEFORE AFTER PATH
 review_with_administrator() {
     [ -z "$porcelain" ] || return 0
     if [ -z "$skips_host_check" ]; then
-        results=$(is_for_deployment=1 && print_checks)
+        results=$(find_java && is_for_deployment=1 && print_checks)
         say "$results" | grep -v '^ok '
         ! say "$results" | grep -q '^failed ' || say "Fix the failed checks before you start the server."
     fi
@@ -208,9 +209,15 @@ offer_root_steps() {
     fi
 }
 
-# A deployment merges the backups only when it has succeeded on all nodes. A bundle knows only its own node.
+# Merges the old backups, which a deployment does only after it has succeeded on all nodes, and remembers the server's Java.
 finish_bundle() {
     call_as_owner merge_old_backups || :
+    choose_java
+}
+
+choose_java() {
+    [ -n "$skips_host_check" ] || find_java
+    [ -z "$java_home" ] || call_as_owner remember_java || :
 }
 
 finish_with_administrator() {

@@ -1,20 +1,53 @@
 # Finds the server's Java, and checks its version.
+#
+# das-setup-backup/java-home has two lines: the plan's Java when "install" ran, and the Java that "install" has chosen. That choice
+# counts until the plan names another Java.
 
-# Sets `java_home` from --java-home, from the plan, from JAVA_HOME, from the login profile of the server's user, or from the java in
-# its PATH.
+# Sets `java_home` from --java-home, from the choice of "install", from the plan, or from the environment of the server's user. If an
+# administrator's environment has no suitable Java, one in the usual folders is taken. A deployment proposes that one for the plan.
 find_java() {
-    java_home=${java_home:-${plan_java_home:-${JAVA_HOME:-}}}
+    [ -n "$java_home" ] || recall_java
+    java_home=${java_home:-$plan_java_home}
     [ -z "$java_home" ] || return 0
+    java_home=${JAVA_HOME:-$(print_login_java)}
+    [ -n "$is_for_deployment$is_missing" ] || java_home=$(call_as_owner print_best_java)
+}
+
+recall_java() {
+    [ -z "$is_missing" ] && choice=$(as_owner cat -- "$backups/java-home" 2>/dev/null) || return 0
+    [ "${choice%%"$newline"*}" != "$plan_java_home" ] || [ ! -x "${choice#*"$newline"}/bin/java" ] || java_home=${choice#*"$newline"}
+}
+
+# Records `java_home` for later commands if it is suitable. The function runs as the owner of the installation folder.
+remember_java() {
+    choice=$plan_java_home$newline$java_home
+    [ "$choice" != "$(cat -- "$backups/java-home" 2>/dev/null)" ] || return 0
+    is_suitable_java "$java_home" || { note "No Java is remembered, because $java_problem." && return; }
+    [ "$java_home" != "$plan_java_home" ] || [ -e "$backups/java-home" ] || return 0
+    umask 077
+    mkdir -p -- "$backups" && printf '%s\n' "$choice" >"$backups/java-home.tmp" && mv -f -- "$backups/java-home.tmp" "$backups/java-home" &&
+        note "$node runs on Java $version in $java_home. Later commands remember that."
+}
+
+# Prints the JAVA_HOME of the login profile of the server's user, or the folder of the java in its PATH.
+print_login_java() {
     login_shell=$(command -v bash || echo /bin/sh) # The user's own shell may be nologin.
     # shellcheck disable=SC2016 # The login shell expands the text.
     java_query='echo; echo "${JAVA_HOME:-$(readlink -f "$(command -v java)")}"'
     if [ "$user" = 0 ]; then
-        java_home=$(su - "$account" -s "$login_shell" -c "$java_query" 2>/dev/null </dev/null | tail -n 1)
+        folder=$(su - "$account" -s "$login_shell" -c "$java_query" 2>/dev/null </dev/null | tail -n 1)
     else
-        java_home=$("$login_shell" -l -c "$java_query" 2>/dev/null </dev/null | tail -n 1)
+        folder=$("$login_shell" -l -c "$java_query" 2>/dev/null </dev/null | tail -n 1)
     fi
-    java_home=${java_home%/bin/java}
-    [ ! -x "${java_home%/jre}/bin/java" ] || java_home=${java_home%/jre}
+    folder=${folder%/bin/java}
+    [ ! -x "${folder%/jre}/bin/java" ] || folder=${folder%/jre}
+    say "$folder"
+}
+
+# Prints `java_home`, unless it is unsuitable and one of the usual folders has a suitable Java.
+print_best_java() {
+    is_suitable_java "$java_home" || suitable_java=$(print_suitable_java)
+    say "${suitable_java:-$java_home}"
 }
 
 # Succeeds if FOLDER contains a Java that the product supports. Sets `version` to its version. Otherwise, sets `java_problem`.
@@ -52,17 +85,18 @@ print_suitable_java() (
 check_java() {
     if is_suitable_java "$java_home"; then
         report java "$version"
-        passed "Java $version"
+        passed "Java $version in $java_home"
         return
     fi
     suitable_java=$(print_suitable_java)
     [ -z "$suitable_java" ] || report suitable_java "$suitable_java"
-    if [ -z "$suitable_java" ]; then
+    if [ -z "$porcelain" ]; then
+        java_advice="run \"node.sh install --java-home ${suitable_java:-FOLDER}\" once"
+        [ -n "$suitable_java" ] || java_advice="install a suitable JDK, and $java_advice with its folder"
+    elif [ -z "$suitable_java" ]; then
         java_advice=$(format_message "install a suitable JDK, and set JAVA_HOME for this user, or javaHome in the plan")
-    elif [ -n "$porcelain" ]; then
-        java_advice=$(format_message "set javaHome in the plan to %1, which has a suitable version" "$suitable_java")
     else
-        java_advice="use $suitable_java, by adding --java-home $suitable_java to each command"
+        java_advice=$(format_message "set javaHome in the plan to %1, which has a suitable version" "$suitable_java")
     fi
     print_result failed "$java_problem: $java_advice"
 }

@@ -29,7 +29,7 @@ Options:
   --no-host-check  With check or install: checks only Java and the installation folder.
   --from FOLDER    For an update: the node's current installation folder, unless it is in the same parent folder as DAS_HOME.
   --java-home FOLDER
-                   The JDK that runs the server, in place of the plan's and of JAVA_HOME.
+                   The JDK that runs the server, in place of the plan's and of JAVA_HOME. install remembers it for later commands.
   --install        With restart: installs the bundle while the server is stopped.
   --force          With undo: also restores files that were edited, and keeps a copy of them.
   --print          With service: prints the unit instead of installing it.
@@ -62,7 +62,7 @@ read_program_value() { # OPTION VALUE
     case $1 in
     --accept) accepted_risks="$accepted_risks $2" ;;
     --owner) wanted_owner=$2 ;;
-    --java-home) java_home=$2 ;;
+    --java-home) case $2 in '' | /*) java_home=$2 ;; *) java_home=$PWD/$2 ;; esac ;;
     --hosts-file) hosts_file=$2 ;;
     --pack) pack=$2 ;;
     --from) earlier_home=${2%/} ;;

@@ -264,7 +264,7 @@ copy_data() {
 
 copy_backups() {
     rm -rf -- "$next_backups"/*Z-*
-    for entry in "$backups"/*Z-* "$backups/history" "$backups/installation-id"; do
+    for entry in "$backups"/*Z-* "$backups/history" "$backups/installation-id" "$backups/java-home"; do
         [ ! -e "$entry" ] || cp -a -- "$entry" "$next_backups/" || return 1
     done
 }

@@ -151,7 +151,7 @@ adopt_running_server() {
 
 require_java_for_unit() {
     find_java
-    [ -x "$java_home/bin/java" ] || refuse "Java is missing in JAVA_HOME ($java_home): run the command again with JAVA_HOME=FOLDER before \"sh\", where FOLDER is the server's JDK"
+    [ -x "$java_home/bin/java" ] || refuse "Java is missing${java_home:+ in $java_home}: add --java-home FOLDER, where FOLDER is the server's JDK"
 }
 
 # Prints how root runs the command "service" from a copy of this script that the server's user cannot change.

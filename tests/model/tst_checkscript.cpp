@@ -98,7 +98,7 @@ private slots:
     {
         const ScriptRun run = runCheck();
         QVERIFY2(run.exitCode == 0, qPrintable(run.output));
-        QVERIFY(run.output.contains(u"ok       Java 1.8.0_292\n"_s));
+        QVERIFY(run.output.contains(u"ok       Java 1.8.0_292 in /"_s));
         QVERIFY(run.output.contains(u"ok       this host has the address 127.0.0.1\n"_s));
         QVERIFY(run.output.contains(
             u"ok       127.0.0.1:%1 responds (MySQL)\n"_s.arg(m_dummyTcpListener.serverPort())));
@@ -167,7 +167,8 @@ private slots:
         m_fixture->plan.connection().port = findFreePort();
         m_fixture->node.ip = u"192.0.2.1"_s;
         m_fixture->node.port = m_dummyTcpListener.serverPort();
-        const ScriptRun run = runCheck("17.0.9");
+        const ScriptRun run =
+            runCheck("17.0.9", {u"--java-home"_s, m_fixture->folder.filePath(u"jdk"_s)});
         QCOMPARE(run.exitCode, 1);
         const QStringList expected{u"java is version 17.0.9, but the server needs 1.7 or 1.8"_s,
                                    u"failed   this host does not have the address 192.0.2.1"_s,
@@ -199,13 +200,14 @@ private slots:
         QVERIFY2(run.output.contains("can open only 1000 files"_L1), qPrintable(run.output));
     }
 
-    void suitable_java_in_a_usual_folder_is_proposed_data() { test::addShellRows(); }
-    void suitable_java_in_a_usual_folder_is_proposed()
+    void suitable_java_in_a_usual_folder_is_used_or_proposed_data() { test::addShellRows(); }
+    void suitable_java_in_a_usual_folder_is_used_or_proposed()
     {
         QFETCH(const QStringList, shell);
         if (QProcess::execute(u"unshare"_s, {u"--mount"_s, u"true"_s}) != 0)
             DAS_SKIP_UNPRIVILEGED("no right to mount");
-        QCOMPARE(runCheck("17.0.9").exitCode, 1);
+        m_fixture->isRunByDasSetup = false;
+        runCheck("17.0.9");
         const QString opt = m_fixture->folder.filePath(u"opt"_s);
         BundleScriptFixture::createFile(opt + u"/jdk8/bin/java"_s,
                                         "#!/bin/sh\necho 'openjdk version \"1.8.0_292\"' >&2\n",
@@ -221,10 +223,43 @@ private slots:
         const auto runWithJdk = [&](const QStringList &options) {
             return m_fixture->run(shell, u"check"_s, options, {}, mountJdk);
         };
-        const ScriptRun refusedRun = runWithJdk({});
-        QVERIFY2(refusedRun.output.contains("adding --java-home /opt/jdk8 "_L1),
-                 qPrintable(refusedRun.output));
-        QCOMPARE(runWithJdk({u"--java-home"_s, u"/opt/jdk8"_s}).exitCode, 0);
+        const ScriptRun found = runWithJdk({});
+        QVERIFY2(found.output.contains("ok       Java 1.8.0_292 in /opt/jdk8\n"_L1),
+                 qPrintable(found.output));
+        const ScriptRun refused = runWithJdk({u"--java-home"_s, qEnvironmentVariable("JAVA_HOME")});
+        QVERIFY2(refused.output.contains("install --java-home /opt/jdk8\" once"_L1),
+                 qPrintable(refused.output));
+        const ScriptRun deployment = runWithJdk({u"--for-deployment"_s, u"--porcelain"_s});
+        QVERIFY2(deployment.exitCode == 1 &&
+                     deployment.output.contains("suitable_java=/opt/jdk8"_L1),
+                 qPrintable(deployment.output));
+    }
+
+    void java_of_the_installation_is_remembered_until_the_plan_names_another_data()
+    {
+        test::addShellRows();
+    }
+    void java_of_the_installation_is_remembered_until_the_plan_names_another()
+    {
+        QFETCH(const QStringList, shell);
+        m_fixture->isRunByDasSetup = false;
+        m_fixture->addFakeStartScript();
+        m_fixture->chownInstallationFolder(1); // The server's user needs a name.
+        const QString given = m_fixture->folder.filePath(u"given jdk"_s);
+        QVERIFY(QDir().rename(m_fixture->folder.filePath(u"jdk"_s), given));
+        m_fixture->plan.nodes.clear(); // A first start would wait for the other node.
+        m_fixture->plan.cluster.javaHome = u"/missing/jdk"_s;
+        m_fixture->regenerateBundle();
+        QCOMPARE(m_fixture->run(shell, u"start"_s).exitCode, 2);
+        QCOMPARE(m_fixture->run(shell, u"install"_s, {u"--java-home"_s, given}).exitCode, 0);
+        for (const QString &command : {u"start"_s, u"restart"_s, u"stop"_s}) {
+            const ScriptRun run = m_fixture->run(shell, command);
+            QVERIFY2(run.exitCode == 0, qPrintable(run.output));
+        }
+        QVERIFY(m_fixture->run(shell, u"service"_s, {u"--print"_s}).output.contains(given));
+
+        m_fixture->plan.cluster.javaHome = u"/newer/jdk"_s;
+        QVERIFY(runCheck().output.contains("failed   /newer/jdk/bin/java is missing"_L1));
     }
 
     void heap_larger_than_the_host_memory_fails_data() { test::addShellRows(); }
