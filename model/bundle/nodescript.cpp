@@ -9,6 +9,7 @@
 #include "node/previoushome.h"
 #include "pack/applications.h"
 #include "pack/jars.h"
+#include "pack/missingdrivers.h"
 #include "pack/packarchive.h"
 #include "plan/databases.h"
 #include "plan/planjson.h"
@@ -356,11 +357,37 @@ QString keptValuesTable(const ProductProfile &profile, const ChangeSet &changes,
     return rows.join(u'\n');
 }
 
-QString inspectionShellVariables(const ProductProfile &profile, const ClusterPlan &plan)
+QString jarFolderVariable(const ProductProfile &profile)
 {
     return shellAssignment("jar_folders"_L1,
-                           profile.driverFolder + u'\n' + profile.osgiBundleFolder) +
-           shellAssignment("status_files"_L1, pathsChangedByDeployment(profile, plan).join(u'\n'));
+                           profile.driverFolder + u'\n' + profile.osgiBundleFolder);
+}
+
+/// Generates the shell function that lists the jars which the node needs, and which `changes` do
+/// not bring (facts: databases, drivers; subversion, client libraries).
+QString missingJarsShellFunction(const ProductProfile &profile, const ClusterPlan &plan,
+                                 const ChangeSet &changes)
+{
+    QStringList names;
+    for (const FileChange &file : changes.files)
+        names.append(file.path.section(u'/', -1));
+    QStringList rows;
+    const auto addRow = [&rows](const QString &pattern, const QString &name,
+                                const QString &folder) {
+        rows.append(shellQuoted(pattern) + u' ' + shellQuoted(name) + u' ' + shellQuoted(folder));
+    };
+    const QStringList drivers = missingDriverNames(plan, names);
+    for (const DatabaseType &type : databaseTypes()) {
+        if (drivers.contains(type.driverDisplayName))
+            addRow(driverJarPattern(type), type.driverDisplayName, profile.driverFolder);
+    }
+    const auto addSvnRow = [&](const QString &word, const QString &name, const QString &folder) {
+        if (plan.deploymentSync.kind == DeploymentSyncKind::Svn && names.filter(word).isEmpty())
+            addRow(word, name, folder);
+    };
+    addSvnRow(u"svnkit"_s, kSvnKitBundleJar.name, profile.osgiBundleFolder);
+    addSvnRow(u"trilead"_s, kTrileadSshJar.name, profile.driverFolder);
+    return generateShellForEachFunction("each_missing_jar"_L1, "PATTERN NAME FOLDER"_L1, rows);
 }
 
 } // namespace
@@ -542,7 +569,8 @@ QString NodeScripts::changeSettings(const QString &part, const NodePlan &node,
         return shellAssignment("changed_files"_L1, fileHashTableText(filesToInstall(changes)));
     if (part == "bundle"_L1)
         return generateShellForEachFunction("each_with_passwords"_L1, "PATH LINES SHA256"_L1,
-                                            fileHashesIgnoringPasswords(changes.files));
+                                            fileHashesIgnoringPasswords(changes.files)) +
+               jarFolderVariable(m_profile) + missingJarsShellFunction(m_profile, m_plan, changes);
     if (part == "keep"_L1)
         return shellAssignment("kept_values"_L1, keptValuesTable(m_profile, changes, usesVault)) +
                shellFlagAssignment("uses_vault"_L1, usesVault);
@@ -551,7 +579,9 @@ QString NodeScripts::changeSettings(const QString &part, const NodePlan &node,
     if (part == "fill"_L1)
         return shellAssignment("saved_files"_L1, changes.savedFilesToFillFrom.join(u'\n'));
     if (part == "inspect"_L1)
-        return inspectionShellVariables(m_profile, m_plan);
+        return jarFolderVariable(m_profile) +
+               shellAssignment("status_files"_L1,
+                               pathsChangedByDeployment(m_profile, m_plan).join(u'\n'));
     return {};
 }
 

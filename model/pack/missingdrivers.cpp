@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include <QRegularExpression>
+
 namespace das {
 
 namespace {
@@ -32,10 +34,9 @@ QStringList urlsWithoutDriverJar(const ClusterPlan &plan)
 /// copies a jar into its "dropins" folder.
 bool looksLikeDriverFor(const DatabaseType &type, const QString &jarName)
 {
-    const QString name = jarName.toLower().replace(u'_', u'-');
-    const DatabaseType *typeOfJar = databaseTypeOfJar(name);
-    return (typeOfJar != nullptr && typeOfJar->name == type.name) || name.contains(type.name) ||
-           (isMySql(type) && name.contains("mariadb"_L1));
+    return jarName.toLower()
+        .replace(u'_', u'-')
+        .contains(QRegularExpression(driverJarPattern(type)));
 }
 
 bool couldBeDriverOfUnknownDatabase(const QString &jarName)
@@ -48,6 +49,16 @@ bool couldBeDriverOfUnknownDatabase(const QString &jarName)
 }
 
 } // namespace
+
+QString driverJarPattern(const DatabaseType &type)
+{
+    QString pattern = u'^' + type.driverJarPrefix + u'|' + type.name;
+    if (isMySql(type))
+        pattern += u"|mariadb"_s;
+    else if (databaseTypeOfJar(u"sqljdbc.jar"_s)->name == type.name)
+        pattern += u"|^sqljdbc"_s;
+    return pattern;
+}
 
 QStringList missingDriverNames(const ClusterPlan &plan, const QStringList &jarFileNames)
 {

@@ -4,6 +4,10 @@
 
 namespace das {
 
+/// Returns an extended regular expression for the file names of the JDBC drivers for `type`. It
+/// matches a name in lower case, with hyphens in place of underscores.
+QString driverJarPattern(const DatabaseType &type);
+
 /// Returns the names of the JDBC drivers, such as "MySQL Connector/J", that the plan's databases
 /// need but a node does not have. `jarFileNames` lists all jars that the node will have in its
 /// driver folder and its "dropins" folder.

@@ -180,6 +180,16 @@ restrict_unzipped_file() { # MODE BEFORE AFTER PATH
 
 # The following functions talk to the administrator before and after the installation.
 
+# Warns of each jar that neither the bundle nor the installation folder has. A deployment finds those by its inspection.
+check_jars() {
+    jar_names=$(say "$jar_folders" | while IFS= read -r folder; do ls -- "$home/$folder" 2>/dev/null; done | tr '[:upper:]_' '[:lower:]-')
+    each_missing_jar check_jar
+}
+
+check_jar() { # PATTERN NAME FOLDER
+    say "$jar_names" | grep -q -E -e "$1" || print_result warning "$2 is missing: copy it to $home/$3, or get a bundle that contains it"
+}
+
 review_with_administrator() {
     [ -z "$porcelain" ] || return 0
     if [ -z "$skips_host_check" ]; then

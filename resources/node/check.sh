@@ -73,6 +73,7 @@ check_as_server_user() {
     check_java
     [ -n "$is_missing" ] || check_home
     check_local_registry
+    [ -n "$is_missing" ] || if_included check_jars
     [ -z "$skips_host_check" ] || return 0
     if_included check_subversion
     check_memory
@@ -144,5 +145,7 @@ run_check() {
         [ -n "$porcelain" ] || say "This host is not ready. Failed checks: $failure_count"
         exit 1
     fi
-    [ -n "$porcelain" ] || say "This host is ready."
+    [ -z "$porcelain" ] || return 0
+    warning_count=$(say "$results" | grep -c '^warning ')
+    if [ "$warning_count" = 0 ]; then say "This host is ready."; else say "No check has failed. Warnings: $warning_count"; fi
 }

@@ -19,7 +19,7 @@ address_of() { # NAME
 check_address() {
     own_address=$(lookup "$address")
     if [ -z "$own_address" ]; then
-        failed "%1 is the address of this node in the plan, but does not resolve on this host" "$address"
+        failed "%1 is the address of this node in the plan, but does not resolve on this host: add it to DNS or /etc/hosts" "$address"
     elif awk '/32 host LOCAL/ { print found } { found = $2 }' /proc/net/fib_trie | grep -q -x -F "$own_address"; then
         passed "this host has the address $address"
     else
@@ -103,38 +103,63 @@ check_ports() {
     fi
     used_ports=$({ say "$own_sockets"; cat /proc/net/tcp /proc/net/tcp6; } 2>/dev/null |
         awk 'NF == 1 { own[$1] } $4 == "0A" && !($10 in own) { sub(".*:", "", $2); printf " %s ", $2 }')
-    each_port check_port
-}
-
-check_port() { # PORT PURPOSE
-    case $used_ports in
-    *" $(printf %04X "$1") "*) failed "port %1 is in use by another program: %2 needs it" "$1" "$2" ;;
+    taken_ports='' taken_purpose=''
+    each_port add_if_taken
+    case $taken_ports in
+    '') ;;
+    *,*) failed "the ports %1 are in use by other programs: stop them, or give this node another port offset in the plan" "$taken_ports" ;;
+    *) failed "port %1 is in use by another program: %2 needs it. Stop that program, or choose another port in the plan" "$taken_ports" "$taken_purpose" ;;
     esac
 }
 
-# Tests a TCP connection to HOST:PORT. If the first argument is "service", the connection must be accepted. If it is "peer", a
-# refused connection passes too, because it proves that the host is reachable. Peers are other nodes, which may not be running
-# yet, and Hadoop hosts, which may not use the port.
-check_connection() { # service|peer HOST PORT PURPOSE
+add_if_taken() { # PORT PURPOSE
+    case $used_ports in
+    *" $(printf %04X "$1") "*) taken_ports=${taken_ports:+$taken_ports, }$1 taken_purpose=$2 ;;
+    esac
+}
+
+# Tests a TCP connection, and prints "HOST ANSWER PORT KIND PURPOSE" with tabs. KIND is "service" if the connection must be accepted.
+# For a "peer", a refused connection passes too, because it proves that the host is reachable. Peers are other nodes, which may not be
+# running yet, and Hadoop hosts, which may not use the port.
+test_connection() { # KIND HOST PORT PURPOSE
     target=$(address_of "$2")
     case $first_unresolved:$target in
     ?*:) return ;; # check_names has reported the names that do not resolve.
     esac
     answer=$(connect "$target" "$3")
-    case $1-$answer in
-    service-open) passed "$2:$3 responds ($4)" ;;
-    peer-open) passed "$2:$3 can be reached ($4)" ;;
-    peer-refused) passed "$2:$3 is closed, but its host can be reached ($4)" ;;
-    service-refused) failed "%1:%2 refuses connections (%3): start that service, or correct the plan" "$2" "$3" "$4" ;;
-    *-silent) failed "%1:%2 does not respond (%3): check the firewall, and that the host is running" "$2" "$3" "$4" ;;
-    *-unresolved) failed "%1:%2 cannot be reached (%3): its name does not resolve to an IPv4 address" "$2" "$3" "$4" ;;
-    *-untested) warned "connections to other hosts were not tested: install bash or nc" ;;
-    *) failed "%1:%2 cannot be reached (%3): %4" "$2" "$3" "$4" "$answer" ;;
-    esac
+    printf '%s\t%s\t%s\t%s\t%s\n' "$2" "${answer:-failed}" "$3" "$1" "$4"
 }
 
-start_service_check() { check_connection service "$@" & }
-start_peer_check() { check_connection peer "$@" & }
+start_service_test() { test_connection service "$@" & }
+start_peer_test() { test_connection peer "$@" & }
+
+# Combines the lines of test_connection that have one cause: a host that gives the same answer on several ports. Only a service that
+# answers by itself keeps its own line. Of a purpose such as "NODE: PORT", a combined line has the first part.
+combine_connections() {
+    sort -u | sort -t "$tab" -k 1,1 -k 3,3n | awk -F '\t' '
+        {
+            key = $1 "\t" $2 "\t" ($2 !~ /^(open|refused)$/ ? "" : $4 == "peer" ? $4 : $3)
+            name = $5
+            sub(/: .*/, "", name)
+            if (!(key in ports)) { keys[++count] = key; answers[key] = $1 "\t" $2; kinds[key] = $4; purposes[key] = $5 }
+            if (!is_named[key, name]++) names[key] = names[key] (key in ports ? ", " : "") name
+            if (key in ports) { ports[key] = ports[key] ", " $3; purposes[key] = names[key] } else ports[key] = $3
+        }
+        END { for (i = 1; i <= count; i++) print answers[keys[i]] "\t" ports[keys[i]] "\t" kinds[keys[i]] "\t" purposes[keys[i]] }'
+}
+
+print_connection_result() { # HOST ANSWER PORTS KIND PURPOSE
+    case $4-$2 in
+    service-open) passed "$1:$3 responds ($5)" ;;
+    peer-open) passed "$1:$3 can be reached ($5)" ;;
+    peer-refused) passed "$1:$3 is closed, but its host can be reached ($5)" ;;
+    service-refused) failed "%1:%2 refuses connections (%3): start that service, or correct the plan" "$1" "$3" "$5" ;;
+    *-silent) failed "%1:%2 does not respond (%3): check the firewall, and that the host is running" "$1" "$3" "$5" ;;
+    *-unresolved) failed "%1:%2 cannot be reached (%3): its name does not resolve to an IPv4 address. Add it to DNS or /etc/hosts" "$1" "$3" "$5" ;;
+    *-untested) warned "connections to other hosts were not tested: install bash or nc" ;;
+    *) failed "%1:%2 cannot be reached (%3): %4. Check the address and the network" "$1" "$3" "$5" "$2" ;;
+    esac
+}
 
 check_network() {
     first_unresolved=
@@ -147,8 +172,10 @@ check_network() {
     fi
     check_ports
     {
-        each_service start_service_check
-        each_peer start_peer_check
+        each_service start_service_test
+        each_peer start_peer_test
         wait
-    } | sort -u
+    } | combine_connections | while IFS=$tab read -r host answer ports kind purpose; do
+        print_connection_result "$host" "$answer" "$ports" "$kind" "$purpose"
+    done | uniq
 }

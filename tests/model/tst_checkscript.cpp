@@ -180,6 +180,42 @@ private slots:
             QVERIFY2(run.output.contains(text), qPrintable(text + u'\n' + run.output));
     }
 
+    void host_that_cannot_be_reached_takes_one_line_data() { test::addShellRows(); }
+    void host_that_cannot_be_reached_takes_one_line()
+    {
+        m_fixture->plan.nodes[1].roles = Role::Analyzer;
+        m_fixture->plan.nodes[1].ip = u"127.0.0.9"_s;
+        // Each test of a connection to the other node ends as it does after its time limit.
+        replaceProgram(u"timeout"_s, "case $* in *127.0.0.9*) exit 124 ;; esac");
+        replaceProgram(u"bash"_s, "case $* in *127.0.0.9*) exit 124 ;; esac");
+        const QStringList lines = runCheck().output.split(u'\n').filter(u"127.0.0.9"_s);
+        QVERIFY2(lines.size() == 1 && lines.first().count(u", "_s) > 2 &&
+                     lines.first().contains("does not respond (other): check the firewall"_L1),
+                 qPrintable(lines.join(u'\n')));
+    }
+
+    void bundle_warns_of_the_jars_that_the_node_lacks_data() { test::addShellRows(); }
+    void bundle_warns_of_the_jars_that_the_node_lacks()
+    {
+        m_fixture->isRunByDasSetup = false;
+        m_fixture->plan.databases.registry.name = u"regdb"_s;
+        m_fixture->plan.deploymentSync.kind = DeploymentSyncKind::Svn;
+        const auto missingJars = [this] {
+            return runCheck("1.8.0_292", {u"--no-host-check"_s})
+                .output.split(u'\n')
+                .filter(u" is missing: copy it to "_s);
+        };
+        QCOMPARE(missingJars().size(), 3);
+        const QString components = u"repository/components/"_s;
+        BundleScriptFixture::createFile(
+            m_fixture->home + u'/' + components + u"dropins/mysql_connector_java_5.1.49.jar"_s, {});
+        m_fixture->changes.files.append(
+            {components + u"lib/trilead-ssh2.jar"_s, {}, "jar", 0644, true, true, {}});
+        const QStringList warnings = missingJars();
+        QVERIFY2(warnings.size() == 1 && warnings.first().startsWith("warning  svnkit"_L1),
+                 qPrintable(warnings.join(u'\n')));
+    }
+
     void only_the_hard_limit_of_open_files_counts_data() { test::addShellRows(); }
     void only_the_hard_limit_of_open_files_counts()
     {
