@@ -11674,6 +11674,14 @@
         <source>Remove the nodes of the other cluster from the plan. To set one up anew instead, stop its server and move its installation folder away</source>
         <translation>أزل عقد العنقود الآخر من الخطة. ولإعداد إحداها من جديد، أوقف خادمها وانقل مجلد تثبيتها إلى مكان آخر</translation>
     </message>
+    <message>
+        <source>This deployment and the earlier ones were merged, and cannot be undone.</source>
+        <translation>دُمج هذا النشر مع ما سبقه، ولا يمكن التراجع عنها.</translation>
+    </message>
+    <message>
+        <source>Nothing was undone, because only the last five deployments can be undone, and %1 has merged the earlier ones. Deploy an earlier plan instead</source>
+        <translation>لم يُتراجع عن شيء، لأن التراجع ممكن عن آخر خمس عمليات نشر فقط، وقد دمجت %1 ما سبقها. انشر خطة أقدم بدلًا من ذلك</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -13223,20 +13231,12 @@ before: %2</source>
         <translation>تُحفظ النسخ المعدّلة في das-setup-backup.</translation>
     </message>
     <message>
-        <source>Each node keeps a backup of every deployment. An undo shows what it will do, and asks first. Repeat it to undo earlier deployments.</source>
-        <translation>تحتفظ كل عقدة بنسخة احتياطية من كل نشر. يعرض التراجع ما سيفعله ويسأل أولًا. كرّره للتراجع عن عمليات نشر أقدم.</translation>
-    </message>
-    <message>
         <source>The nodes were not asked yet</source>
         <translation>لم تُستعلم العقد بعد</translation>
     </message>
     <message>
         <source>Enter the address and folder of each node first.</source>
         <translation>أدخل أولًا عنوان كل عقدة ومجلدها.</translation>
-    </message>
-    <message>
-        <source>Each node keeps a backup of every deployment. Reading the list connects over SSH and changes nothing.</source>
-        <translation>تحتفظ كل عقدة بنسخة احتياطية لكل عملية نشر. تجري قراءة القائمة بالاتصال عبر SSH ولا تغيّر شيئًا.</translation>
     </message>
     <message>
         <source>S&amp;ign in to the nodes</source>
@@ -13288,6 +13288,14 @@ before: %2</source>
     <message>
         <source>The last undo is not finished</source>
         <translation>لم يكتمل التراجع الأخير</translation>
+    </message>
+    <message>
+        <source>Each node keeps the backups of its last five deployments. An undo shows what it will do, and asks first. Repeat it to undo earlier deployments.</source>
+        <translation>تحتفظ كل عقدة بالنسخ الاحتياطية لآخر خمس عمليات نشر. يعرض التراجع ما سيفعله ويسأل أولًا. كرّره للتراجع عن عمليات نشر أقدم.</translation>
+    </message>
+    <message>
+        <source>Each node keeps the backups of its last five deployments. Reading the list connects over SSH and changes nothing.</source>
+        <translation>تحتفظ كل عقدة بالنسخ الاحتياطية لآخر خمس عمليات نشر. تجري قراءة القائمة بالاتصال عبر SSH ولا تغيّر شيئًا.</translation>
     </message>
 </context>
 <context>
@@ -15685,10 +15693,6 @@ before: %2</source>
         <translation>%1 على نظام ملفات للقراءة فقط: اجعله قابلًا للكتابة</translation>
     </message>
     <message>
-        <source>%1 is the address of this node in the plan, but does not resolve on this host</source>
-        <translation>%1 هو عنوان هذه العقدة في الخطة، لكن يتعذر تحليله على هذا المضيف</translation>
-    </message>
-    <message>
         <source>%1 is version %2, but the server needs %3</source>
         <translation>إصدار %1 هو %2، لكن الخادم يحتاج إلى %3</translation>
     </message>
@@ -15741,14 +15745,6 @@ before: %2</source>
         <translation>ستظل %1/%2 تشغّل الخادم في %3: انشر عبر SSH أو باستخدام رزمة، فكلاهما يغيّر الخدمة أيضًا</translation>
     </message>
     <message>
-        <source>%1:%2 cannot be reached (%3): %4</source>
-        <translation>يتعذر الوصول إلى %1:%2 (%3): %4</translation>
-    </message>
-    <message>
-        <source>%1:%2 cannot be reached (%3): its name does not resolve to an IPv4 address</source>
-        <translation>يتعذر الوصول إلى %1:%2 (%3): يتعذر تحليل اسمه إلى عنوان IPv4</translation>
-    </message>
-    <message>
         <source>%1:%2 does not respond (%3): check the firewall, and that the host is running</source>
         <translation>%1:%2 لا يستجيب (%3): تحقق من جدار الحماية ومن أن المضيف يعمل</translation>
     </message>
@@ -15795,10 +15791,6 @@ before: %2</source>
     <message>
         <source>install a suitable JDK, and set JAVA_HOME for this user, or javaHome in the plan</source>
         <translation>ثبّت JDK مناسبة، واضبط JAVA_HOME لهذا المستخدم أو javaHome في الخطة</translation>
-    </message>
-    <message>
-        <source>port %1 is in use by another program: %2 needs it</source>
-        <translation>المنفذ %1 يستخدمه برنامج آخر: وهو مطلوب من أجل %2</translation>
     </message>
     <message>
         <source>ps is missing: install procps. Otherwise the launcher may start a second server</source>
@@ -15875,6 +15867,26 @@ before: %2</source>
     <message>
         <source>root does not give %1 to %2, because another user can change that path: remove the empty folder, or change its owner yourself</source>
         <translation>لا يمنح root ملكية %1 إلى %2، لأن مستخدمًا آخر يمكنه تغيير هذا المسار: احذف المجلد الفارغ أو غيّر مالكه بنفسك</translation>
+    </message>
+    <message>
+        <source>%1 is the address of this node in the plan, but does not resolve on this host: add it to DNS or /etc/hosts</source>
+        <translation>%1 هو عنوان هذه العقدة في الخطة، لكن يتعذر تحليله على هذا المضيف: أضفه إلى DNS أو /etc/hosts</translation>
+    </message>
+    <message>
+        <source>%1:%2 cannot be reached (%3): %4. Check the address and the network</source>
+        <translation>يتعذر الوصول إلى %1:%2 (%3): %4. تحقق من العنوان والشبكة</translation>
+    </message>
+    <message>
+        <source>%1:%2 cannot be reached (%3): its name does not resolve to an IPv4 address. Add it to DNS or /etc/hosts</source>
+        <translation>يتعذر الوصول إلى %1:%2 (%3): يتعذر تحليل اسمه إلى عنوان IPv4. أضفه إلى DNS أو /etc/hosts</translation>
+    </message>
+    <message>
+        <source>port %1 is in use by another program: %2 needs it. Stop that program, or choose another port in the plan</source>
+        <translation>المنفذ %1 يستخدمه برنامج آخر: وهو مطلوب من أجل %2. أوقف ذلك البرنامج أو اختر منفذًا آخر في الخطة</translation>
+    </message>
+    <message>
+        <source>the ports %1 are in use by other programs: stop them, or give this node another port offset in the plan</source>
+        <translation>المنافذ %1 تستخدمها برامج أخرى: أوقفها أو امنح هذه العقدة إزاحة منافذ أخرى في الخطة</translation>
     </message>
 </context>
 <context>

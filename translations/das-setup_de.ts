@@ -11522,6 +11522,14 @@
         <source>Remove the nodes of the other cluster from the plan. To set one up anew instead, stop its server and move its installation folder away</source>
         <translation>Entfernen Sie die Knoten des anderen Clusters aus dem Plan. Um einen stattdessen neu einzurichten, stoppen Sie seinen Server und verschieben Sie seinen Installationsordner</translation>
     </message>
+    <message>
+        <source>This deployment and the earlier ones were merged, and cannot be undone.</source>
+        <translation>Diese Bereitstellung und die früheren wurden zusammengeführt und lassen sich nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Nothing was undone, because only the last five deployments can be undone, and %1 has merged the earlier ones. Deploy an earlier plan instead</source>
+        <translation>Es wurde nichts rückgängig gemacht, weil das nur für die letzten fünf Bereitstellungen möglich ist und %1 die früheren zusammengeführt hat. Stellen Sie stattdessen einen früheren Plan bereit</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -12987,20 +12995,12 @@ vorher: %2</translation>
         <translation>Die bearbeiteten Fassungen bleiben in das-setup-backup erhalten.</translation>
     </message>
     <message>
-        <source>Each node keeps a backup of every deployment. An undo shows what it will do, and asks first. Repeat it to undo earlier deployments.</source>
-        <translation>Jeder Knoten behält eine Sicherung jeder Bereitstellung. Das Rückgängigmachen zeigt, was es tun wird, und fragt zuerst. Wiederholen Sie es für frühere Bereitstellungen.</translation>
-    </message>
-    <message>
         <source>The nodes were not asked yet</source>
         <translation>Die Knoten wurden noch nicht abgefragt</translation>
     </message>
     <message>
         <source>Enter the address and folder of each node first.</source>
         <translation>Geben Sie zuerst Adresse und Ordner jedes Knotens ein.</translation>
-    </message>
-    <message>
-        <source>Each node keeps a backup of every deployment. Reading the list connects over SSH and changes nothing.</source>
-        <translation>Jeder Knoten bewahrt von jeder Bereitstellung eine Sicherung auf. Das Lesen der Liste stellt eine SSH-Verbindung her und ändert nichts.</translation>
     </message>
     <message>
         <source>S&amp;ign in to the nodes</source>
@@ -13048,6 +13048,14 @@ vorher: %2</translation>
     <message>
         <source>The last undo is not finished</source>
         <translation>Das letzte Rückgängigmachen ist nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Each node keeps the backups of its last five deployments. An undo shows what it will do, and asks first. Repeat it to undo earlier deployments.</source>
+        <translation>Jeder Knoten behält die Sicherungen seiner letzten fünf Bereitstellungen. Das Rückgängigmachen zeigt, was es tun wird, und fragt zuerst. Wiederholen Sie es für frühere Bereitstellungen.</translation>
+    </message>
+    <message>
+        <source>Each node keeps the backups of its last five deployments. Reading the list connects over SSH and changes nothing.</source>
+        <translation>Jeder Knoten bewahrt die Sicherungen seiner letzten fünf Bereitstellungen auf. Das Lesen der Liste stellt eine SSH-Verbindung her und ändert nichts.</translation>
     </message>
 </context>
 <context>
@@ -15285,10 +15293,6 @@ vorher: %2</translation>
         <translation>%1 liegt auf einem schreibgeschützten Dateisystem: Machen Sie es beschreibbar</translation>
     </message>
     <message>
-        <source>%1 is the address of this node in the plan, but does not resolve on this host</source>
-        <translation>%1 ist im Plan die Adresse dieses Knotens, lässt sich aber auf diesem Host nicht auflösen</translation>
-    </message>
-    <message>
         <source>%1 is version %2, but the server needs %3</source>
         <translation>%1 hat die Version %2, aber der Server braucht %3</translation>
     </message>
@@ -15341,14 +15345,6 @@ vorher: %2</translation>
         <translation>%1/%2 würde den Server weiterhin in %3 starten: Stellen Sie über SSH oder mit einem Bundle bereit, denn dabei wird auch der Dienst geändert</translation>
     </message>
     <message>
-        <source>%1:%2 cannot be reached (%3): %4</source>
-        <translation>%1:%2 ist nicht erreichbar (%3): %4</translation>
-    </message>
-    <message>
-        <source>%1:%2 cannot be reached (%3): its name does not resolve to an IPv4 address</source>
-        <translation>%1:%2 ist nicht erreichbar (%3): Der Name lässt sich nicht zu einer IPv4-Adresse auflösen</translation>
-    </message>
-    <message>
         <source>%1:%2 does not respond (%3): check the firewall, and that the host is running</source>
         <translation>%1:%2 antwortet nicht (%3): Prüfen Sie die Firewall und ob der Host läuft</translation>
     </message>
@@ -15395,10 +15391,6 @@ vorher: %2</translation>
     <message>
         <source>install a suitable JDK, and set JAVA_HOME for this user, or javaHome in the plan</source>
         <translation>Installieren Sie ein passendes JDK, und setzen Sie JAVA_HOME für diesen Benutzer oder javaHome im Plan</translation>
-    </message>
-    <message>
-        <source>port %1 is in use by another program: %2 needs it</source>
-        <translation>Port %1 wird von einem anderen Programm verwendet: %2 braucht ihn</translation>
     </message>
     <message>
         <source>ps is missing: install procps. Otherwise the launcher may start a second server</source>
@@ -15475,6 +15467,26 @@ vorher: %2</translation>
     <message>
         <source>root does not give %1 to %2, because another user can change that path: remove the empty folder, or change its owner yourself</source>
         <translation>root übergibt %1 nicht an %2, weil ein anderer Benutzer diesen Pfad ändern kann: Entfernen Sie den leeren Ordner oder ändern Sie seinen Besitzer selbst</translation>
+    </message>
+    <message>
+        <source>%1 is the address of this node in the plan, but does not resolve on this host: add it to DNS or /etc/hosts</source>
+        <translation>%1 ist im Plan die Adresse dieses Knotens, lässt sich aber auf diesem Host nicht auflösen: Tragen Sie sie im DNS oder in /etc/hosts ein</translation>
+    </message>
+    <message>
+        <source>%1:%2 cannot be reached (%3): %4. Check the address and the network</source>
+        <translation>%1:%2 ist nicht erreichbar (%3): %4. Prüfen Sie die Adresse und das Netzwerk</translation>
+    </message>
+    <message>
+        <source>%1:%2 cannot be reached (%3): its name does not resolve to an IPv4 address. Add it to DNS or /etc/hosts</source>
+        <translation>%1:%2 ist nicht erreichbar (%3): Der Name lässt sich nicht zu einer IPv4-Adresse auflösen. Tragen Sie ihn im DNS oder in /etc/hosts ein</translation>
+    </message>
+    <message>
+        <source>port %1 is in use by another program: %2 needs it. Stop that program, or choose another port in the plan</source>
+        <translation>Port %1 wird von einem anderen Programm verwendet: %2 braucht ihn. Beenden Sie das Programm oder wählen Sie im Plan einen anderen Port</translation>
+    </message>
+    <message>
+        <source>the ports %1 are in use by other programs: stop them, or give this node another port offset in the plan</source>
+        <translation>Die Ports %1 werden von anderen Programmen verwendet: Beenden Sie diese oder geben Sie diesem Knoten im Plan einen anderen Port-Offset</translation>
     </message>
 </context>
 <context>

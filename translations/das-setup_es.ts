@@ -11522,6 +11522,14 @@
         <source>Remove the nodes of the other cluster from the plan. To set one up anew instead, stop its server and move its installation folder away</source>
         <translation>Quite del plan los nodos del otro clúster. Para configurar uno de nuevo, detenga su servidor y mueva su carpeta de instalación a otro lugar</translation>
     </message>
+    <message>
+        <source>This deployment and the earlier ones were merged, and cannot be undone.</source>
+        <translation>Este despliegue y los anteriores se fusionaron y no se pueden deshacer.</translation>
+    </message>
+    <message>
+        <source>Nothing was undone, because only the last five deployments can be undone, and %1 has merged the earlier ones. Deploy an earlier plan instead</source>
+        <translation>No se deshizo nada, porque solo se pueden deshacer los últimos cinco despliegues y %1 ha fusionado los anteriores. En su lugar, despliegue un plan anterior</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -12987,20 +12995,12 @@ antes: %2</translation>
         <translation>Las versiones editadas se conservan en das-setup-backup.</translation>
     </message>
     <message>
-        <source>Each node keeps a backup of every deployment. An undo shows what it will do, and asks first. Repeat it to undo earlier deployments.</source>
-        <translation>Cada nodo guarda una copia de seguridad de cada despliegue. Al deshacer, se muestra lo que ocurrirá y se pide confirmación. Repítalo para deshacer despliegues anteriores.</translation>
-    </message>
-    <message>
         <source>The nodes were not asked yet</source>
         <translation>Aún no se consultaron los nodos</translation>
     </message>
     <message>
         <source>Enter the address and folder of each node first.</source>
         <translation>Introduzca primero la dirección y la carpeta de cada nodo.</translation>
-    </message>
-    <message>
-        <source>Each node keeps a backup of every deployment. Reading the list connects over SSH and changes nothing.</source>
-        <translation>Cada nodo guarda una copia de seguridad de cada despliegue. La lista se lee por SSH, sin cambiar nada.</translation>
     </message>
     <message>
         <source>S&amp;ign in to the nodes</source>
@@ -13048,6 +13048,14 @@ antes: %2</translation>
     <message>
         <source>The last undo is not finished</source>
         <translation>La última reversión no ha terminado</translation>
+    </message>
+    <message>
+        <source>Each node keeps the backups of its last five deployments. An undo shows what it will do, and asks first. Repeat it to undo earlier deployments.</source>
+        <translation>Cada nodo guarda las copias de seguridad de sus últimos cinco despliegues. Al deshacer, se muestra lo que ocurrirá y se pide confirmación. Repítalo para deshacer despliegues anteriores.</translation>
+    </message>
+    <message>
+        <source>Each node keeps the backups of its last five deployments. Reading the list connects over SSH and changes nothing.</source>
+        <translation>Cada nodo guarda las copias de seguridad de sus últimos cinco despliegues. La lista se lee por SSH, sin cambiar nada.</translation>
     </message>
 </context>
 <context>
@@ -15285,10 +15293,6 @@ antes: %2</translation>
         <translation>%1 está en un sistema de archivos de solo lectura: permita la escritura</translation>
     </message>
     <message>
-        <source>%1 is the address of this node in the plan, but does not resolve on this host</source>
-        <translation>%1 es la dirección de este nodo en el plan, pero no se resuelve en este host</translation>
-    </message>
-    <message>
         <source>%1 is version %2, but the server needs %3</source>
         <translation>%1 es la versión %2, pero el servidor necesita %3</translation>
     </message>
@@ -15341,14 +15345,6 @@ antes: %2</translation>
         <translation>%1/%2 seguiría iniciando el servidor en %3: despliegue por SSH o con un paquete, que también cambian el servicio</translation>
     </message>
     <message>
-        <source>%1:%2 cannot be reached (%3): %4</source>
-        <translation>no se puede acceder a %1:%2 (%3): %4</translation>
-    </message>
-    <message>
-        <source>%1:%2 cannot be reached (%3): its name does not resolve to an IPv4 address</source>
-        <translation>no se puede acceder a %1:%2 (%3): su nombre no se resuelve como una dirección IPv4</translation>
-    </message>
-    <message>
         <source>%1:%2 does not respond (%3): check the firewall, and that the host is running</source>
         <translation>%1:%2 no responde (%3): compruebe el cortafuegos y que el host esté en ejecución</translation>
     </message>
@@ -15395,10 +15391,6 @@ antes: %2</translation>
     <message>
         <source>install a suitable JDK, and set JAVA_HOME for this user, or javaHome in the plan</source>
         <translation>instale un JDK adecuado y establezca JAVA_HOME para este usuario, o javaHome en el plan</translation>
-    </message>
-    <message>
-        <source>port %1 is in use by another program: %2 needs it</source>
-        <translation>otro programa usa el puerto %1: %2 lo necesita</translation>
     </message>
     <message>
         <source>ps is missing: install procps. Otherwise the launcher may start a second server</source>
@@ -15475,6 +15467,26 @@ antes: %2</translation>
     <message>
         <source>root does not give %1 to %2, because another user can change that path: remove the empty folder, or change its owner yourself</source>
         <translation>root no entrega %1 a %2, porque otro usuario puede cambiar esa ruta: elimine la carpeta vacía o cambie su propietario usted mismo</translation>
+    </message>
+    <message>
+        <source>%1 is the address of this node in the plan, but does not resolve on this host: add it to DNS or /etc/hosts</source>
+        <translation>%1 es la dirección de este nodo en el plan, pero no se resuelve en este host: añádala al DNS o a /etc/hosts</translation>
+    </message>
+    <message>
+        <source>%1:%2 cannot be reached (%3): %4. Check the address and the network</source>
+        <translation>no se puede acceder a %1:%2 (%3): %4. Compruebe la dirección y la red</translation>
+    </message>
+    <message>
+        <source>%1:%2 cannot be reached (%3): its name does not resolve to an IPv4 address. Add it to DNS or /etc/hosts</source>
+        <translation>no se puede acceder a %1:%2 (%3): su nombre no se resuelve como una dirección IPv4. Añádalo al DNS o a /etc/hosts</translation>
+    </message>
+    <message>
+        <source>port %1 is in use by another program: %2 needs it. Stop that program, or choose another port in the plan</source>
+        <translation>otro programa usa el puerto %1: %2 lo necesita. Detenga ese programa o elija otro puerto en el plan</translation>
+    </message>
+    <message>
+        <source>the ports %1 are in use by other programs: stop them, or give this node another port offset in the plan</source>
+        <translation>otros programas usan los puertos %1: deténgalos o asigne a este nodo otro desplazamiento de puertos en el plan</translation>
     </message>
 </context>
 <context>

@@ -11522,6 +11522,14 @@
         <source>Remove the nodes of the other cluster from the plan. To set one up anew instead, stop its server and move its installation folder away</source>
         <translation>Remova do plano os nós do outro cluster. Para configurar um deles de novo, pare seu servidor e mova sua pasta de instalação para outro lugar</translation>
     </message>
+    <message>
+        <source>This deployment and the earlier ones were merged, and cannot be undone.</source>
+        <translation>Esta implantação e as anteriores foram mescladas e não podem ser desfeitas.</translation>
+    </message>
+    <message>
+        <source>Nothing was undone, because only the last five deployments can be undone, and %1 has merged the earlier ones. Deploy an earlier plan instead</source>
+        <translation>Nada foi desfeito, porque só as últimas cinco implantações podem ser desfeitas e %1 mesclou as anteriores. Em vez disso, implante um plano anterior</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -12987,20 +12995,12 @@ antes: %2</translation>
         <translation>As versões editadas são mantidas em das-setup-backup.</translation>
     </message>
     <message>
-        <source>Each node keeps a backup of every deployment. An undo shows what it will do, and asks first. Repeat it to undo earlier deployments.</source>
-        <translation>Cada nó guarda um backup de cada implantação. Ao desfazer, o programa mostra o que fará e pergunta antes. Repita para desfazer implantações anteriores.</translation>
-    </message>
-    <message>
         <source>The nodes were not asked yet</source>
         <translation>Os nós ainda não foram consultados</translation>
     </message>
     <message>
         <source>Enter the address and folder of each node first.</source>
         <translation>Informe primeiro o endereço e a pasta de cada nó.</translation>
-    </message>
-    <message>
-        <source>Each node keeps a backup of every deployment. Reading the list connects over SSH and changes nothing.</source>
-        <translation>Cada nó mantém um backup de cada implantação. A leitura da lista é feita por SSH e não altera nada.</translation>
     </message>
     <message>
         <source>S&amp;ign in to the nodes</source>
@@ -13048,6 +13048,14 @@ antes: %2</translation>
     <message>
         <source>The last undo is not finished</source>
         <translation>A última reversão não foi concluída</translation>
+    </message>
+    <message>
+        <source>Each node keeps the backups of its last five deployments. An undo shows what it will do, and asks first. Repeat it to undo earlier deployments.</source>
+        <translation>Cada nó guarda os backups de suas últimas cinco implantações. Ao desfazer, o programa mostra o que fará e pergunta antes. Repita para desfazer implantações anteriores.</translation>
+    </message>
+    <message>
+        <source>Each node keeps the backups of its last five deployments. Reading the list connects over SSH and changes nothing.</source>
+        <translation>Cada nó mantém os backups de suas últimas cinco implantações. A leitura da lista é feita por SSH e não altera nada.</translation>
     </message>
 </context>
 <context>
@@ -15285,10 +15293,6 @@ antes: %2</translation>
         <translation>%1 está em um sistema de arquivos somente leitura: permita a gravação</translation>
     </message>
     <message>
-        <source>%1 is the address of this node in the plan, but does not resolve on this host</source>
-        <translation>%1 é o endereço deste nó no plano, mas não é resolvido neste host</translation>
-    </message>
-    <message>
         <source>%1 is version %2, but the server needs %3</source>
         <translation>%1 é a versão %2, mas o servidor precisa de %3</translation>
     </message>
@@ -15341,14 +15345,6 @@ antes: %2</translation>
         <translation>%1/%2 continuaria iniciando o servidor em %3: implante por SSH ou com um bundle, que também alteram o serviço</translation>
     </message>
     <message>
-        <source>%1:%2 cannot be reached (%3): %4</source>
-        <translation>não é possível acessar %1:%2 (%3): %4</translation>
-    </message>
-    <message>
-        <source>%1:%2 cannot be reached (%3): its name does not resolve to an IPv4 address</source>
-        <translation>não é possível acessar %1:%2 (%3): o nome não é resolvido como um endereço IPv4</translation>
-    </message>
-    <message>
         <source>%1:%2 does not respond (%3): check the firewall, and that the host is running</source>
         <translation>%1:%2 não responde (%3): verifique o firewall e se o host está em execução</translation>
     </message>
@@ -15395,10 +15391,6 @@ antes: %2</translation>
     <message>
         <source>install a suitable JDK, and set JAVA_HOME for this user, or javaHome in the plan</source>
         <translation>instale um JDK adequado e defina JAVA_HOME para este usuário, ou javaHome no plano</translation>
-    </message>
-    <message>
-        <source>port %1 is in use by another program: %2 needs it</source>
-        <translation>a porta %1 está em uso por outro programa: %2 precisa dela</translation>
     </message>
     <message>
         <source>ps is missing: install procps. Otherwise the launcher may start a second server</source>
@@ -15475,6 +15467,26 @@ antes: %2</translation>
     <message>
         <source>root does not give %1 to %2, because another user can change that path: remove the empty folder, or change its owner yourself</source>
         <translation>o root não entrega %1 a %2, porque outro usuário pode alterar esse caminho: remova a pasta vazia ou altere o proprietário dela você mesmo</translation>
+    </message>
+    <message>
+        <source>%1 is the address of this node in the plan, but does not resolve on this host: add it to DNS or /etc/hosts</source>
+        <translation>%1 é o endereço deste nó no plano, mas não é resolvido neste host: adicione-o ao DNS ou a /etc/hosts</translation>
+    </message>
+    <message>
+        <source>%1:%2 cannot be reached (%3): %4. Check the address and the network</source>
+        <translation>não é possível acessar %1:%2 (%3): %4. Verifique o endereço e a rede</translation>
+    </message>
+    <message>
+        <source>%1:%2 cannot be reached (%3): its name does not resolve to an IPv4 address. Add it to DNS or /etc/hosts</source>
+        <translation>não é possível acessar %1:%2 (%3): o nome não é resolvido como um endereço IPv4. Adicione-o ao DNS ou a /etc/hosts</translation>
+    </message>
+    <message>
+        <source>port %1 is in use by another program: %2 needs it. Stop that program, or choose another port in the plan</source>
+        <translation>a porta %1 está em uso por outro programa: %2 precisa dela. Encerre esse programa ou escolha outra porta no plano</translation>
+    </message>
+    <message>
+        <source>the ports %1 are in use by other programs: stop them, or give this node another port offset in the plan</source>
+        <translation>as portas %1 estão em uso por outros programas: encerre-os ou dê a este nó outro deslocamento de portas no plano</translation>
     </message>
 </context>
 <context>

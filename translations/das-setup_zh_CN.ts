@@ -11484,6 +11484,14 @@
         <source>Remove the nodes of the other cluster from the plan. To set one up anew instead, stop its server and move its installation folder away</source>
         <translation>请从方案中移除另一个集群的节点。如需重新设置某个节点，请停止其服务器并移走其安装文件夹</translation>
     </message>
+    <message>
+        <source>This deployment and the earlier ones were merged, and cannot be undone.</source>
+        <translation>此次部署及更早的部署已合并，无法撤销。</translation>
+    </message>
+    <message>
+        <source>Nothing was undone, because only the last five deployments can be undone, and %1 has merged the earlier ones. Deploy an earlier plan instead</source>
+        <translation>未撤销任何内容，因为只能撤销最近五次部署，而 %1 已合并更早的部署。请改为部署较早的方案</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -12928,20 +12936,12 @@ before: %2</source>
         <translation>编辑过的版本保留在 das-setup-backup 中。</translation>
     </message>
     <message>
-        <source>Each node keeps a backup of every deployment. An undo shows what it will do, and asks first. Repeat it to undo earlier deployments.</source>
-        <translation>每个节点都会保留每次部署的备份。撤销前会显示将执行的操作并请求确认。重复此操作可撤销更早的部署。</translation>
-    </message>
-    <message>
         <source>The nodes were not asked yet</source>
         <translation>尚未查询节点</translation>
     </message>
     <message>
         <source>Enter the address and folder of each node first.</source>
         <translation>请先输入每个节点的地址和目录。</translation>
-    </message>
-    <message>
-        <source>Each node keeps a backup of every deployment. Reading the list connects over SSH and changes nothing.</source>
-        <translation>每个节点都会为每次部署保留备份。读取列表时会通过 SSH 连接，不做任何更改。</translation>
     </message>
     <message>
         <source>S&amp;ign in to the nodes</source>
@@ -12988,6 +12988,14 @@ before: %2</source>
     <message>
         <source>The last undo is not finished</source>
         <translation>上一次撤销尚未完成</translation>
+    </message>
+    <message>
+        <source>Each node keeps the backups of its last five deployments. An undo shows what it will do, and asks first. Repeat it to undo earlier deployments.</source>
+        <translation>每个节点都会保留最近五次部署的备份。撤销前会显示将执行的操作并请求确认。重复此操作可撤销更早的部署。</translation>
+    </message>
+    <message>
+        <source>Each node keeps the backups of its last five deployments. Reading the list connects over SSH and changes nothing.</source>
+        <translation>每个节点都会保留最近五次部署的备份。读取列表时会通过 SSH 连接，不做任何更改。</translation>
     </message>
 </context>
 <context>
@@ -15185,10 +15193,6 @@ before: %2</source>
         <translation>%1 位于只读文件系统上：请使其可写</translation>
     </message>
     <message>
-        <source>%1 is the address of this node in the plan, but does not resolve on this host</source>
-        <translation>%1 是此节点在方案中的地址，但在此主机上无法解析</translation>
-    </message>
-    <message>
         <source>%1 is version %2, but the server needs %3</source>
         <translation>%1 的版本是 %2，但服务器需要 %3</translation>
     </message>
@@ -15241,14 +15245,6 @@ before: %2</source>
         <translation>%1/%2 仍会启动 %3 中的服务器：请通过 SSH 或节点包部署，这两种方式也会更改服务</translation>
     </message>
     <message>
-        <source>%1:%2 cannot be reached (%3): %4</source>
-        <translation>无法访问 %1:%2（%3）：%4</translation>
-    </message>
-    <message>
-        <source>%1:%2 cannot be reached (%3): its name does not resolve to an IPv4 address</source>
-        <translation>无法访问 %1:%2（%3）：其名称无法解析为 IPv4 地址</translation>
-    </message>
-    <message>
         <source>%1:%2 does not respond (%3): check the firewall, and that the host is running</source>
         <translation>%1:%2 没有响应（%3）：请检查防火墙以及该主机是否在运行</translation>
     </message>
@@ -15295,10 +15291,6 @@ before: %2</source>
     <message>
         <source>install a suitable JDK, and set JAVA_HOME for this user, or javaHome in the plan</source>
         <translation>请安装合适的 JDK，并为此用户设置 JAVA_HOME，或在方案中设置 javaHome</translation>
-    </message>
-    <message>
-        <source>port %1 is in use by another program: %2 needs it</source>
-        <translation>端口 %1 已被其他程序占用：%2 需要该端口</translation>
     </message>
     <message>
         <source>ps is missing: install procps. Otherwise the launcher may start a second server</source>
@@ -15375,6 +15367,26 @@ before: %2</source>
     <message>
         <source>root does not give %1 to %2, because another user can change that path: remove the empty folder, or change its owner yourself</source>
         <translation>root 不会将 %1 交给 %2，因为其他用户可以更改该路径：请删除该空目录，或自行更改其所有者</translation>
+    </message>
+    <message>
+        <source>%1 is the address of this node in the plan, but does not resolve on this host: add it to DNS or /etc/hosts</source>
+        <translation>%1 是此节点在方案中的地址，但在此主机上无法解析：请将其添加到 DNS 或 /etc/hosts</translation>
+    </message>
+    <message>
+        <source>%1:%2 cannot be reached (%3): %4. Check the address and the network</source>
+        <translation>无法访问 %1:%2（%3）：%4。请检查地址和网络</translation>
+    </message>
+    <message>
+        <source>%1:%2 cannot be reached (%3): its name does not resolve to an IPv4 address. Add it to DNS or /etc/hosts</source>
+        <translation>无法访问 %1:%2（%3）：其名称无法解析为 IPv4 地址。请将其添加到 DNS 或 /etc/hosts</translation>
+    </message>
+    <message>
+        <source>port %1 is in use by another program: %2 needs it. Stop that program, or choose another port in the plan</source>
+        <translation>端口 %1 已被其他程序占用：%2 需要该端口。请停止该程序，或在方案中选择其他端口</translation>
+    </message>
+    <message>
+        <source>the ports %1 are in use by other programs: stop them, or give this node another port offset in the plan</source>
+        <translation>端口 %1 已被其他程序占用：请停止这些程序，或在方案中为此节点设置其他端口偏移量</translation>
     </message>
 </context>
 <context>
