@@ -1,5 +1,5 @@
-"""Measures the CPU seconds of a first deployment, of a second one that has nothing to do, of "status", and of "deploy --local".
-Run it as root.
+"""Measures the CPU seconds of a first deployment, of a second one that has nothing to do, of "status", and of "deploy --local", also
+after many changes. Run it as root.
 
 The hosts are simulated by tests/hosts/lab.py, and their servers use no CPU. Each program gets new hosts and
 a sample plan that it has written itself. The host checks are off and the host keys are known. CPU time, unlike elapsed time,
@@ -11,9 +11,11 @@ import itertools
 import json
 import os
 import pathlib
+import resource
 import signal
 import subprocess
 import sys
+import tempfile
 import time
 
 sys.dont_write_bytecode = True
@@ -27,6 +29,9 @@ LOG_PATH = 'repository/logs/wso2carbon.log'
 LOG_LINE = b'TID: [-1234] [] [2026-01-01 12:00:00,000]  INFO {org.example} -  An ordinary line of a busy server {org.example}\n'
 SMALL_LOG_TASK = 'a minute of `status --watch`, 1 MB of log'
 LARGE_LOG_TASK = 'a minute of `status --watch`, 100 MB of log'
+SECOND_CHANGE_TASK = 'the second change of one folder'
+LATE_CHANGE_TASK = 'the 50th change of one folder'
+REPETITION_COUNT = 5  # A short task is measured several times, and the median counts.
 
 
 def cpu_seconds(is_on_hosts):
@@ -78,17 +83,46 @@ def deploy(computer, plan):
         sys.exit(f'{result.stdout}\nThe deployment with {computer.program} has failed.')
 
 
-def measure_local_deployment(computer, plan):
-    """Returns the CPU seconds of a first deployment into one folder for each host. The product is unpacked there already."""
-    content = json.loads(plan.read_text())
-    lab.run('unzip', '-q', next(plan.parent.glob('*-sample.zip')), '-d', computer.work / 'pack')
-    for node in content['nodes']:
-        node['home'] = str(computer.work / f'local-{node["id"]}')
-        lab.run('cp', '-a', next((computer.work / 'pack').iterdir()), node['home'])
-    local_plan = plan.with_name('local.dasplan')
-    local_plan.write_text(json.dumps(content))
-    lab.run('cp', '-p', plan.with_suffix('.secrets.json'), local_plan.with_suffix('.secrets.json'))
-    return cpu_seconds_of(lambda: lab.run(computer.program, 'deploy', '--local', local_plan, env=computer.environment))
+def median_of(measure_once):
+    return sorted((measure_once() for _ in range(REPETITION_COUNT)), key=sum)[REPETITION_COUNT // 2]
+
+
+class LocalFolders:
+    """A copy of a plan with `count` nodes, whose folders are on this computer. The product is unpacked there already."""
+
+    def __init__(self, computer, plan, count):
+        self.computer = computer
+        self.folder = pathlib.Path(tempfile.mkdtemp(dir=computer.work))
+        self.plan = plan.with_name('local.dasplan')
+        self.content = json.loads(plan.read_text())
+        del self.content['nodes'][count:]
+        lab.run('unzip', '-q', next(plan.parent.glob('*-sample.zip')), '-d', self.folder / 'pack')
+        for node in self.content['nodes']:
+            node['home'] = str(self.folder / node['id'])
+            lab.run('cp', '-a', next((self.folder / 'pack').iterdir()), node['home'])
+        lab.run('cp', '-p', plan.with_suffix('.secrets.json'), self.plan.with_suffix('.secrets.json'))
+
+    def deploy(self, database_user='alice'):
+        """Returns the CPU seconds of a deployment. Another `database_user` changes the datasources."""
+        self.content['connections']['main']['user'] = database_user
+        self.plan.write_text(json.dumps(self.content))
+        before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
+        lab.run(self.computer.program, 'deploy', '--local', self.plan, env=self.computer.environment, stderr=subprocess.STDOUT)
+        return [sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before, 0]
+
+
+def measure_changes(computer, plan):
+    """Returns the CPU seconds of the second change of one folder, and those of its changes around the 50th."""
+    users = (f'user{number}' for number in itertools.count())
+    old_folder = LocalFolders(computer, plan, 1)
+    for _ in range(50 - REPETITION_COUNT // 2):
+        old_folder.deploy(next(users))
+    second, late = [], []
+    for _ in range(REPETITION_COUNT):  # The two alternate, so that other load on this computer affects both alike.
+        new_folder = LocalFolders(computer, plan, 1)
+        second.append([new_folder.deploy(next(users)) for _ in range(3)][-1])
+        late.append(old_folder.deploy(next(users)))
+    return {SECOND_CHANGE_TASK: median_of(second.pop), LATE_CHANGE_TASK: median_of(late.pop)}
 
 
 def require_running_nodes(computer, status_json):
@@ -138,7 +172,8 @@ def measure(program, host_count):
     plan = computer.write_plan('alice')
     results = {task: cpu_seconds_of(lambda: deploy(computer, plan)) for task in ('first deployment', 'nothing to do')}
     results['`status`'] = cpu_seconds_of(lambda: require_running_nodes(computer, computer.run_setup('status', plan, '--json').stdout))
-    results['`deploy --local`'] = measure_local_deployment(computer, plan)
+    results['`deploy --local`'] = median_of(lambda: LocalFolders(computer, plan, host_count).deploy())
+    results.update(measure_changes(computer, plan))
     if host_count <= MAX_WATCHED_HOSTS:
         results[SMALL_LOG_TASK] = measure_watch(computer, plan, extend_logs(computer, megabytes=1))
         results[LARGE_LOG_TASK] = measure_watch(computer, plan, extend_logs(computer, megabytes=100))
@@ -179,6 +214,9 @@ def main():
     references = measure_in_new_process(arguments.baseline, arguments.hosts) if arguments.baseline else {}
     references[LARGE_LOG_TASK] = results.get(SMALL_LOG_TASK)
     print_table(results, references, arguments.hosts)
+    for program, seconds in ((arguments.program, results), (arguments.baseline, references)):
+        if program:
+            print(f'\nWith {program}, the 50th change costs {sum(seconds[LATE_CHANGE_TASK]) / sum(seconds[SECOND_CHANGE_TASK]):.2f} times the second.')
 
 
 if __name__ == '__main__':
