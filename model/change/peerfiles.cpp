@@ -82,8 +82,11 @@ bool isCopiedFromTemplateNode(const ProductProfile &profile, const QString &path
 /// (facts: files, own files of a node).
 QStringList generatedBundlePaths(const ProductProfile &profile, const PackSource &files)
 {
-    QStringList names{u"com.typesafe.config.config"_s, u"hadoop-client.config"_s,
-                      u"org.wso2.carbon.logging.propfile"_s};
+    QStringList names{u"org.wso2.carbon.logging.propfile"_s};
+    for (const QString &jar : files.fileNames(profile.osgiBundleFolder)) {
+        if (jar.endsWith(".config_1.0.0.jar"_L1))
+            names.append(jar.section(u'_', 0, -2));
+    }
     for (const QString &jar : files.fileNames(profile.driverFolder))
         names.append(jar.section(u'.', 0, -2).replace(u'-', u'_'));
     QStringList paths;

@@ -172,8 +172,9 @@ class TestSnapshots : public QObject {
                    "backup");
         createFile(home(templateNodeId) + u"/repository/components/patches/patch0042/a.jar"_s,
                    "patched");
-        for (const QString &jar : {u"lib/own-udf.jar"_s, u"dropins/own_udf_1.0.0.jar"_s,
-                                   u"dropins/own_bundle_1.0.0.jar"_s})
+        for (const QString &jar :
+             {u"lib/own-udf.jar"_s, u"dropins/own_udf_1.0.0.jar"_s,
+              u"dropins/own.config_1.0.0.jar"_s, u"dropins/own_bundle_1.0.0.jar"_s})
             createFile(home(templateNodeId) + u"/repository/components/"_s + jar, "classes");
         createFile(home(templateNodeId) + kUserStoreXml, "<UserStoreManager/>");
         const QString registryXml = home(templateNodeId) + kConfFolder + u"registry.xml"_s;
