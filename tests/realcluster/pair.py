@@ -263,8 +263,13 @@ class DeployedPair(SmallCluster):
     def undo_all_deployments(self):
         # The servers also stop when a later deployment is undone that has started them.
         for _ in range(12):
-            if any(host.home.exists() for host in self.pair):
-                self.deploy('--accept', 'remove-cluster', command='undo')
+            if not any(host.home.exists() for host in self.pair):
+                break
+            outcome = self.try_das_setup(*self.deploy_arguments('undo'), '--accept', 'remove-cluster')
+            if 'only the last five deployments' in outcome.output:
+                self.restore_merged_backups()
+                return
+            expect('the undo succeeds', outcome.exit_code == 0, outcome)
         expect('no server runs', not self.servers(), self.servers())
         for host in self.pair:
             remaining_paths = [path for path in (host.root / 'opt').iterdir() if path.name != 'java']
@@ -274,6 +279,13 @@ class DeployedPair(SmallCluster):
             expect('its hosts file is restored', hosts_file == INITIAL_HOSTS_FILE, hosts_file)
 
     # The following methods are helpers that the scenario's steps call.
+
+    def restore_merged_backups(self):
+        """Restores the original files as the guide says, after the undo has stopped at the merged backups."""
+        self.deploy(command='stop')
+        for host in self.pair:
+            host.run(f'su -s /bin/sh {SERVER_USER} -c "sh {DEFAULT_HOME}/das-setup/node.sh undo --to -"')
+            self.expect_original_files(host.home)
 
     def expect_original_files(self, home):
         changed = changed_files(self.pack, home)
