@@ -19,7 +19,8 @@ enum class BundlePasswords : quint8 {
     Placeholders, ///< The script reads the passwords from its standard input, and inserts them.
 };
 
-/// What can happen to a node's installation folder. An inspection can rule these cases out.
+/// Lists the special cases that a command may meet in a node's installation folder. Each case needs
+/// further files of node.sh, which are not sent if an inspection has ruled the case out.
 struct FolderOutlook {
     bool mayLackProduct = true;
     bool mayMove = true; ///< True if the node may move to another folder, or back from it.

@@ -1,5 +1,5 @@
-# What "install" adds for a bundle. DAS Setup creates a bundle without asking the node, so the bundle decides here whether this is the
-# right node, and whether a file was edited. It also talks to the administrator.
+# The steps of "install" that only a bundle needs. DAS Setup creates a bundle without asking the node, so these functions decide on the
+# node whether the bundle is the right one, and whether a file was edited. They also ask and inform the administrator.
 
 is_accepted() { # RISK
     case " $accepted_risks " in

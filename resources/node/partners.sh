@@ -1,4 +1,5 @@
-# What a start or a stop does for the other nodes of the cluster. Only DAS Setup knows them, and so only it uses these functions.
+# The steps of a start or a stop that concern other nodes: waiting for a partner, and handing over index shards. Only DAS Setup knows
+# the state of the other nodes, so a bundle does not have this file.
 
 # Succeeds if one of the servers of --partners has closed its cluster port.
 has_partner_ended() {

@@ -95,8 +95,8 @@ private slots:
         QCOMPARE(test::firstDifference(productFiles(), originalFiles), QString());
     }
 
-    /// The restored folder has the record of an older change of the password, and the other one has
-    /// that of the newer change only in its merged backup.
+    /// node1 is restored to a state with the second password. node2 has the third password, and
+    /// records that change only in its merged backup. node1 must still get the third password.
     void merged_deployments_still_count_for_passwords_and_settings()
     {
         m_pair->plan.cluster.loadBalancerHostName = u"balancer.example.com"_s;
