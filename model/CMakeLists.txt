@@ -28,7 +28,6 @@ set(sources
     plan/sparklinks.cpp
     plan/sshvalues.cpp
     plan/storedplan.cpp
-    document/ciphertext.cpp
     document/jsonedit.cpp
     document/planedit.cpp
     document/propertiesedit.cpp
@@ -73,6 +72,7 @@ set(sources
     pack/partialhome.cpp
     pack/snapshot.cpp
     pack/unpack.cpp
+    pack/vaultinspection.cpp
     pack/ziparchive.cpp
     pack/zippack.cpp
     node/nodeagreement.cpp
@@ -82,7 +82,6 @@ set(sources
     change/adminpassword.cpp
     change/baseline.cpp
     change/changecalculator.cpp
-    change/cipheraliases.cpp
     change/clusterkey.cpp
     change/computechanges.cpp
     change/fileeditor.cpp
@@ -96,6 +95,7 @@ set(sources
     change/planpaths.cpp
     change/secretchoice.cpp
     change/settingeffects.cpp
+    change/vaultnotes.cpp
     change/withdrawal.cpp
     rules/clusterrules.cpp
     rules/connectionrules.cpp
@@ -274,7 +274,6 @@ set(DAS_MODEL_FOLDERS ${folders} PARENT_SCOPE)
 target_link_libraries(das_support PRIVATE das_translations)
 target_link_libraries(das_profile PRIVATE das_resources Qt6::Xml)
 target_link_libraries(das_pack PUBLIC PkgConfig::LIBZIP PRIVATE PkgConfig::LIBARCHIVE)
-target_link_libraries(das_change PRIVATE pugixml::pugixml)
 target_link_libraries(das_bundle PRIVATE yaml-cpp)
 target_link_libraries(das_network PRIVATE Qt6::Network)
 target_link_libraries(das_cluster PRIVATE Qt6::Network Qt6::Xml PkgConfig::SQLITE3)

@@ -7,6 +7,7 @@
 #include "change/changecalculator.h"
 #include "change/computechanges.h"
 #include "change/linediff.h"
+#include "pack/vaultinspection.h"
 #include "plan/databases.h"
 #include "plan/sshvalues.h"
 #include "support/fileio.h"
@@ -210,10 +211,11 @@ Result<> checkSshDeploymentSupport(const ClusterPlan &plan)
                         .arg(plan.nodes.first().id));
     if (!plan.cluster.usesSecureVault)
         return {};
-    return fail(Text::tr(
-        "cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for "
-        "the keystore "
-        "password on each host; create bundles and follow the runbook, or turn Secure Vault off"));
+    return fail(
+        Text::tr("cluster/secureVault: a deployment over SSH does not support Secure Vault, "
+                 "which asks for the keystore password on each host. If the nodes have a "
+                 "vault, create bundles, or run `das-setup deploy --local` on each host.") +
+        u' ' + secureVaultSetupAdvice());
 }
 
 Result<ExportResult> writeAnsible(const DeploymentInput &input, const QString &folder,

@@ -2,7 +2,6 @@
 
 #include "bundle/nodebundles.h"
 #include "bundle/snapshotscript.h"
-#include "change/adminpassword.h"
 #include "change/clusterkey.h"
 #include "change/peerfiles.h"
 #include "document/xmlpath.h"
@@ -335,14 +334,11 @@ QString keptNameOf(const FileEditRules &file, const EditOp &edit)
 }
 
 /// Returns the table of keep.sh, which is empty if the node keeps no secret.
-QString keptValuesTable(const ProductProfile &profile, const ChangeSet &changes, bool usesVault)
+QString keptValuesTable(const ProductProfile &profile, const ChangeSet &changes)
 {
     QMap<QString, QStringList> namesBySecretAndPath;
     for (const FileEditRules &file : profile.files) {
         for (const EditRule &rule : file.edits) {
-            // With Secure Vault, the node only compares the secrets, for which one place is enough.
-            if (usesVault && rule.op.id != kAdminPasswordRuleId)
-                continue;
             if (const QString secret = keptSecretOf(rule.op, changes); !secret.isEmpty())
                 namesBySecretAndPath[secret + u' ' + file.path].append(keptNameOf(file, rule.op));
         }
@@ -415,7 +411,7 @@ QMap<QString, QByteArray> NodeScripts::bundleFiles(const NodePlan &node,
                     u" bundle merge databases restart status"_s;
     if (changes.startsFromSnapshot)
         names += kFillParts;
-    if (!keptValuesTable(m_profile, changes, m_plan.cluster.usesSecureVault).isEmpty())
+    if (!keptValuesTable(m_profile, changes).isEmpty())
         names += u" keep"_s;
     if (m_passwords == BundlePasswords::Placeholders) // The playbook also unpacks the product.
         names += u" passwords pack"_s;
@@ -560,7 +556,6 @@ QString NodeScripts::hostSettings(const QString &part, const NodePlan &node) con
 QString NodeScripts::changeSettings(const QString &part, const NodePlan &node,
                                     const ChangeSet &changes) const
 {
-    const bool usesVault = m_plan.cluster.usesSecureVault;
     if (part == "databases"_L1)
         return shellAssignment("planned_databases"_L1, plannedDatabaseTable(m_plan, node));
     if (part == "move"_L1)
@@ -572,8 +567,7 @@ QString NodeScripts::changeSettings(const QString &part, const NodePlan &node,
                                             fileHashesIgnoringPasswords(changes.files)) +
                jarFolderVariable(m_profile) + missingJarsShellFunction(m_profile, m_plan, changes);
     if (part == "keep"_L1)
-        return shellAssignment("kept_values"_L1, keptValuesTable(m_profile, changes, usesVault)) +
-               shellFlagAssignment("uses_vault"_L1, usesVault);
+        return shellAssignment("kept_values"_L1, keptValuesTable(m_profile, changes));
     if (part == "secrets"_L1)
         return secretMaskingShellVariables();
     if (part == "fill"_L1)

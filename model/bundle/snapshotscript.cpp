@@ -2,6 +2,7 @@
 
 #include "change/peerfiles.h"
 #include "document/xmlpath.h"
+#include "pack/vaultinspection.h"
 #include "profile/poolsettings.h"
 #include "profile/profilecatalog.h"
 #include "support/shellquote.h"
@@ -147,6 +148,7 @@ QStringList snapshotFilePatterns(const ProductProfile &profile)
         profile.traits.indexNodeIdPaths;
     paths.append(profile.configuration + u"/datasources/*-datasources.xml"_s);
     paths.append(userStoreFolder(profile) + u"/*.xml"_s);
+    paths.append(vaultFilePath(profile));
     for (const EditRule &place : profile.settingRules)
         paths.append(place.path);
     return paths;

@@ -23,10 +23,6 @@ QString secureVaultEncryptionText(const ProductProfile &profile, const ClusterPl
                                                    plan.security.keystore.isEmpty()
                                                        ? u"originally `wso2carbon`"_s
                                                        : u"the secret `keystore.password`"_s);
-    const QStringList files = filesWithPlainPasswords(profile, plan);
-    if (!files.isEmpty())
-        text += u"\nOn analyzers, the passwords in `%1` stay plain text: Spark cannot read Secure "
-                "Vault in this version.\n"_s.arg(files.join(u"` and `"_s));
     return text;
 }
 

@@ -12,13 +12,12 @@ namespace das {
 
 namespace {
 
-/// Returns true if a client in the server signs in to localhost as the administrator, with a
-/// password that is not in Secure Vault. The arguments are the IDs of the client's settings.
+/// Returns true if a client in the server signs in to localhost as the administrator. The
+/// arguments are the IDs of the client's settings.
 bool signsInAsAdministrator(PackFiles &files, const QString &urlId, const QString &userId,
                             const QString &passwordId)
 {
-    const ConfigValue password = files.value(passwordId);
-    return password.exists && password.alias.isEmpty() &&
+    return files.value(passwordId).exists &&
            files.value(userId).text == files.value(u"admin.name"_s).text &&
            QUrl(files.value(urlId).text.trimmed()).host() == "localhost"_L1;
 }
@@ -36,7 +35,6 @@ AdministratorInfo readAdministrator(PackFiles &files, const ProductProfile &prof
         plan.source.isEmpty() ? !editedFiles.isEmpty()
                               : editedFiles.contains(profile.configuration + u"/user-mgt.xml"_s);
     return {.belongsToExistingCluster = isPartOfExistingCluster,
-            .isInVault = !files.value(kAdminPasswordRuleId).alias.isEmpty(),
             .isUsedByDataApi = signsInAsAdministrator(files, u"dataApiUrl"_s, u"dataApiUser"_s,
                                                       u"dataApi.password"_s),
             .isUsedByBpmnDashboards =

@@ -6,6 +6,7 @@
 #include "change/withdrawal.h"
 #include "node/nodeagreement.h"
 #include "pack/packinspection.h"
+#include "pack/vaultinspection.h"
 #include "plan/storedplan.h"
 #include "support/text.h"
 
@@ -20,6 +21,23 @@ namespace {
 bool hasOriginalSettings(const PackSource &files, const ProductProfile &profile)
 {
     return PackFiles(files, profile).editedFiles().isEmpty();
+}
+
+bool hasVault(const NodeFiles &files, const ProductProfile &profile)
+{
+    PackFiles settings(files.current(), profile);
+    return hasSecureVault(profile, settings);
+}
+
+/// Fails if the plan describes a Secure Vault that `files` lack. `name` says whose files they are.
+Result<> checkPlannedVaultExists(const DeploymentInput &input, const NodeFiles &files,
+                                 const QString &name)
+{
+    if (!input.plan.cluster.usesSecureVault || hasVault(files, *input.profile))
+        return {};
+    return failAtPlanSetting(
+        u"cluster/secureVault"_s,
+        {Text::tr("%1 has no Secure Vault").arg(name) + u". "_s + secureVaultSetupAdvice()});
 }
 
 /// Returns the changes that `calculator` computes for `node` with the passwords that it needs.
@@ -192,15 +210,17 @@ Result<ChangeSet> ChangeCalculator::chooseStartAndCompute(const Baseline &baseli
     const bool isPack = baseline.kind == BaselineKind::Pack;
     return (isPack ? openPack() : openBaseline(baseline, m_profile))
         .and_then([&](const NodeFiles &files) {
-            if (!isPack &&
-                !(files.backups().isEmpty() && hasOriginalSettings(files.current(), m_profile)))
+            if (isPack ||
+                (files.backups().isEmpty() && hasOriginalSettings(files.current(), m_profile)))
+                return changesOfNewNode(baseline, files);
+            return checkPlannedVaultExists(m_input, files, baseline.node.id).and_then([&] {
                 return withMissedPasswords(
                     m_input, baseline.missedPasswords, [&](const DeploymentInput &input) {
                         return changesFromOwnFiles(input, baseline.node, files,
                                                    {.isNew = baseline.belongsToOtherCluster,
                                                     .isManaged = isManaged(files)});
                     });
-            return changesOfNewNode(baseline, files);
+            });
         });
 }
 
@@ -240,6 +260,16 @@ Result<ChangeSet> ChangeCalculator::changesWithoutCopies(const Baseline &baselin
                                                          const NodeFiles &files, const Member *peer)
 {
     const NodePlan &node = baseline.node;
+    if (peer != nullptr && hasVault(peer->files, m_profile) && !hasVault(files, m_profile))
+        return fail(Text::tr("%1 would start from the product pack, and lack the cluster's Secure "
+                             "Vault. For a new node, choose the node whose settings it takes "
+                             "(\"like\"). For the bundle of an existing node, import its snapshot")
+                        .arg(node.id));
+    if (const Result<> vaultCheck = checkPlannedVaultExists(
+            m_input, files,
+            baseline.kind == BaselineKind::Pack ? Text::tr("The product pack") : node.id);
+        !vaultCheck)
+        return tl::unexpected(vaultCheck.error());
     Result<ChangeSet> changes =
         baseline.kind == BaselineKind::Pack
             ? changesWithPasswords(*m_packCalculator, m_input, node,
@@ -288,6 +318,9 @@ Result<ChangeSet> ChangeCalculator::changesFromPeer(const NodePlan &node, const 
                                                     const Member &peer)
 {
     const NodePlan &peerNode = peer.baseline.node;
+    if (const Result<> vaultCheck = checkPlannedVaultExists(m_input, peer.files, peerNode.id);
+        !vaultCheck)
+        return tl::unexpected(vaultCheck.error());
     const Result<NodeFiles> peerFiles = peer.baseline.sentFilesWithSecrets
                                             ? NodeFiles::read(peer.baseline.sentFilesWithSecrets)
                                             : peer.files;
@@ -427,7 +460,6 @@ Result<> forEachNode(ChangeCalculator &calculator, const QList<Baseline> &baseli
 bool doBundlesKeepKey(const DeploymentInput &input)
 {
     return hasKeystoreFile(input.plan) && !input.replacesKey &&
-           !input.plan.cluster.usesSecureVault &&
            std::ranges::any_of(input.plan.nodes, &QString::isEmpty, &NodePlan::snapshot);
 }
 

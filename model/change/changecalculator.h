@@ -28,7 +28,8 @@ public:
     }
 
     /// Returns the changes for one node. Fails if its files cannot be opened or belong to another
-    /// product, or if NodeChangeCalculator::changesFor() fails. Except in a preview, it also fails
+    /// product, if the node would lack the Secure Vault of the plan or of its peers, or if
+    /// NodeChangeCalculator::changesFor() fails. Except in a preview, it also fails
     /// if a password is missing or the changes have a refusal reason.
     Result<ChangeSet> changesFor(const Baseline &baseline);
 

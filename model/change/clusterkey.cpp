@@ -1,6 +1,7 @@
 #include "change/clusterkey.h"
 
 #include "pack/packfiles.h"
+#include "pack/vaultinspection.h"
 #include "support/fileio.h"
 #include "support/text.h"
 
@@ -86,21 +87,33 @@ Result<> addCertificateToTruststore(const ProductProfile &profile, const PackSou
     return {};
 }
 
+/// Fails if the node has an encrypted vault that `key` could not open in place of the node's
+/// keystore. The vault needs the same key, alias and password (facts: vault, new key).
 Result<> checkVaultKeyIsUnchanged(const ProductProfile &profile, const PackSource &pack,
-                                  PackFiles &files, const ServerCertificate &certificate)
+                                  PackFiles &files, const ClusterKey &key, const QString &password)
 {
     if (!isVaultEncrypted(profile, files))
         return {};
-    const std::optional<ServerCertificate> installed =
-        inspectInstalledKeystore(pack, profile, files).inspection.certificate;
-    if (installed && installed->publicKey == certificate.publicKey)
+    const KeystoreInspectionResult installed =
+        inspectInstalledKeystore(pack, profile, files).inspection;
+    const QByteArray bytes =
+        bytesOrEmpty(pack, relativeKeystorePath(profile, files.value(u"keystore.location"_s).text));
+    // A snapshot lacks the checksum with which a password is verified.
+    const bool mayHaveSamePassword = password.isEmpty() ||
+                                     password.startsWith(kPasswordPlaceholderPrefix) ||
+                                     installed.isPkcs12 || isStrippedOfPrivateKeys(bytes) ||
+                                     isJksPasswordCorrect(bytes, password);
+    if (installed.certificate &&
+        installed.certificate->publicKey == key.inspection.certificate->publicKey &&
+        installed.alias.compare(key.inspection.alias, Qt::CaseInsensitive) == 0 &&
+        mayHaveSamePassword)
         return {};
     return failAtPlanSetting(
         kKeystoreSettingPath,
-        {Text::tr("Secure Vault has encrypted these passwords with the node's current key, and a "
-                  "different key cannot decrypt them. Enter them here as plain text in square "
-                  "brackets, with the new keystore password. Then deploy, and encrypt them again"),
-         pack.describe(profile.configuration + u"/security/cipher-text.properties"_s)});
+        {Text::tr("Secure Vault needs the node's current key, with its alias and password. To "
+                  "replace them, first enter all passwords here as plain text in square brackets, "
+                  "with the new keystore password. Then deploy, and run ciphertool.sh again"),
+         pack.describe(vaultFilePath(profile))});
 }
 
 } // namespace
@@ -114,12 +127,8 @@ Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const Secrets &secret
     const QString password = secrets.value(kKeystorePasswordName);
     const KeystoreInspectionResult inspection = inspectKeystoreCached(
         *bytes, password.startsWith(kPasswordPlaceholderPrefix) ? QString() : password);
-    QList<KeystoreProblem> keystoreProblems = findKeystoreProblems(inspection);
-    if (const std::optional<KeystoreProblem> vaultKeyProblem =
-            findSecureVaultKeyProblem(inspection);
-        vaultKeyProblem && plan.cluster.usesSecureVault)
-        keystoreProblems.append(*vaultKeyProblem);
-    if (!keystoreProblems.isEmpty())
+    if (const QList<KeystoreProblem> keystoreProblems = findKeystoreProblems(inspection);
+        !keystoreProblems.isEmpty())
         return failAtPlanSetting(kKeystoreSettingPath, {keystoreProblems.first().text(), path});
     return ClusterKey{*bytes, inspection};
 }
@@ -205,8 +214,8 @@ Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
     changes.certificatePem = key.inspection.certificate->toPem();
     PackFiles files(pack, profile);
     if (!isInstalled) {
-        if (Result<> vaultKeyCheck =
-                checkVaultKeyIsUnchanged(profile, pack, files, *key.inspection.certificate);
+        if (Result<> vaultKeyCheck = checkVaultKeyIsUnchanged(profile, pack, files, key,
+                                                              secrets.value(kKeystorePasswordName));
             !vaultKeyCheck)
             return vaultKeyCheck;
         if (!files.value(u"keystore.password"_s).alias.isEmpty())

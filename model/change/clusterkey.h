@@ -25,8 +25,7 @@ struct ClusterKey {
 };
 
 /// Reads the keystore file that `plan` names. The plan must have one. Fails if the file is
-/// unreadable, if its password in `secrets` is wrong, or if a server or Secure Vault could not use
-/// it.
+/// unreadable, if its password in `secrets` is wrong, or if a server could not use it.
 Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const Secrets &secrets);
 
 /// Returns the paths of the keystore and of the truststore that a deployment changes in a product

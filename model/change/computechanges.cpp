@@ -1,7 +1,6 @@
 #include "change/computechanges.h"
 
 #include "change/adminpassword.h"
-#include "change/cipheraliases.h"
 #include "change/leftbehind.h"
 #include "document/secretvalues.h"
 #include "pack/home.h"
@@ -147,6 +146,7 @@ Result<> checkAdminPassword(const TemplateVariables &templateVariables,
 
 /// Returns the keys of the databases whose user or server the plan changes, and for which no
 /// password is written. Any change of a JDBC URL that contains a password needs a password too.
+/// A password in Secure Vault moves to another server with its user.
 QStringList databasesLackingPassword(const TemplateVariables &templateVariables,
                                      const InstalledSettings &installedSettings)
 {
@@ -157,7 +157,7 @@ QStringList databasesLackingPassword(const TemplateVariables &templateVariables,
         if (templateVariables.satisfies(u"%1.isPlanned !%1.hasPassword"_s.arg(key)) &&
             datasource.variable.isEmpty() &&
             (datasource.user != templateVariables.texts.value(key + u".user"_s) ||
-             !isSameServer(datasource.url, url) ||
+             (datasource.alias.isEmpty() && !isSameServer(datasource.url, url)) ||
              (url != datasource.url &&
               readJdbcUrl(datasource.url).value_or(DatabaseUrl()).urlContainedPassword)))
             keys.append(key);
@@ -194,7 +194,7 @@ Result<> checkNoDatasourceConflicts(const TemplateVariables &templateVariables,
         QStringList variableSuffixesToCompare{u".url"_s, u".user"_s};
         if (templateVariables.satisfies(
                 u"%1.hasPassword %2.hasPassword"_s.arg(databaseKey, previousDatabaseKey)))
-            variableSuffixesToCompare.append(u".plainPassword"_s);
+            variableSuffixesToCompare.append(u".password"_s);
         for (const QString &suffix : std::as_const(variableSuffixesToCompare)) {
             if (templateVariables.texts.value(databaseKey + suffix) !=
                 templateVariables.texts.value(previousDatabaseKey + suffix))
@@ -288,6 +288,9 @@ Result<> NodeChangeCalculator::readInstalledSettings()
     m_installedSettings->administrator.belongsToExistingCluster &= !m_origin.isManaged;
     m_hasOwnAdminPassword = customAdminPassword(files).has_value();
     m_subversionAccount = readSubversionAccount(files);
+    // Like that of a database, a password in Secure Vault moves to another server with its user.
+    if (m_subversionAccount && !files.value(u"sync.password"_s).alias.isEmpty())
+        m_subversionAccount->url = m_plan.deploymentSync.url;
     m_builderWithoutSecrets.emplace(m_profile, m_plan, m_noSecrets, *m_installedSettings);
     return {};
 }
@@ -328,7 +331,9 @@ Result<ChangeSet> NodeChangeCalculator::applyEdits(const NodePlan &node)
     ChangeSet changes;
     changes.nodeId = node.id;
     changes.isNew = m_origin.isNew;
-    for (const FileEdits &file : applicableEdits(templateVariables)) {
+    QList<FileEdits> edits = applicableEdits(templateVariables);
+    const QStringList refusedAliases = removeVaultedPasswords(node, edits);
+    for (const FileEdits &file : std::as_const(edits)) {
         if (const Result<> applyResult = applyEditsToFile(file, roleSystemProperties, changes);
             !applyResult)
             return tl::unexpected(applyResult.error());
@@ -343,13 +348,12 @@ Result<ChangeSet> NodeChangeCalculator::applyEdits(const NodePlan &node)
     changes.files.append(*m_jarsToCopy);
     if (const Result<> addResult = addKeystoreChanges(changes); !addResult)
         return tl::unexpected(addResult.error());
-    if (m_plan.cluster.usesSecureVault && m_installedSettings->areVaultPasswordsEncrypted) {
-        addPlainTextSecretsNote(m_profile, m_pack, changes);
-    } else if (m_plan.cluster.usesSecureVault) {
-        if (const Result<> vaultResult = addPasswordsToVault(m_profile, m_pack, changes);
-            !vaultResult)
-            return tl::unexpected(vaultResult.error());
-    }
+    if (!refusedAliases.isEmpty())
+        changes.refusalReason =
+            Text::tr("%1 has these passwords in Secure Vault, where DAS Setup cannot change or "
+                     "compare them: %2. Change them, and any new user, on the node, and run "
+                     "ciphertool.sh. Then deploy without passing these passwords")
+                .arg(node.id, refusedAliases.join(u", "_s));
     if (!m_origin.isNew && !changes.files.isEmpty())
         changes.effects = compareSettings(m_profile, m_pack, withChanges(m_pack, changes.files));
     changes.notes +=
@@ -396,6 +400,51 @@ QList<FileEdits> NodeChangeCalculator::applicableEdits(const TemplateVariables &
             applicableFileEdits.append(std::move(file));
     }
     return applicableFileEdits;
+}
+
+/// Returns true if a datasource of `node` needs its password, and none of those that do has it in
+/// Secure Vault. That is the case if the plan adds a datasource.
+bool NodeChangeCalculator::needsOnlyPlainDatabasePasswords(const NodePlan &node)
+{
+    const QStringList neededNames = neededPasswordNames(node).value_or(QStringList());
+    bool needsPassword = false;
+    for (const auto &[key, datasource] :
+         m_installedSettings->datasourcesByDatabaseKey.asKeyValueRange()) {
+        if (!neededNames.contains(databasePasswordName(key)))
+            continue;
+        if (!datasource.alias.isEmpty())
+            return false;
+        needsPassword = true;
+    }
+    return needsPassword;
+}
+
+/// Removes the edits that write a password into an element with a Secure Vault alias, where the
+/// server would ignore it. Returns the aliases whose passwords were meant to change. A password
+/// that was only given because another datasource needs it is not meant to change.
+QStringList NodeChangeCalculator::removeVaultedPasswords(const NodePlan &node,
+                                                         QList<FileEdits> &files)
+{
+    QStringList aliases;
+    QStringList datasourceAliases;
+    PackFiles installedFiles(m_pack, m_profile);
+    for (FileEdits &file : files) {
+        if (file.kind != DocumentKind::Xml || std::ranges::none_of(file.ops, &EditOp::secret) ||
+            !bytesOrEmpty(m_pack, file.path).contains(":secretAlias"))
+            continue;
+        const ConfigElement root{&installedFiles.document(file.path, file.kind)};
+        QStringList &found =
+            file.path.endsWith("-datasources.xml"_L1) ? datasourceAliases : aliases;
+        file.ops.removeIf([&](const EditOp &op) {
+            const QString alias = op.secret ? root.value(op.location).alias : QString();
+            if (!alias.isEmpty() && !found.contains(alias))
+                found.append(alias);
+            return !alias.isEmpty();
+        });
+    }
+    return datasourceAliases.isEmpty() || (!m_origin.isNew && needsOnlyPlainDatabasePasswords(node))
+               ? aliases
+               : aliases + datasourceAliases;
 }
 
 Result<> NodeChangeCalculator::addKeystoreChanges(ChangeSet &changes)
@@ -445,12 +494,6 @@ Result<> NodeChangeCalculator::applyEditsToFile(const FileEdits &file,
         nodeChanges.files.append({file.path, cachedFile.originalFile.bytes, editResult->bytes,
                                   cachedFile.permissionsAfter(file), cachedFile.isNew, false,
                                   editResult->changes});
-    if (editResult->skippedEncryptedPasswordCount > 0)
-        nodeChanges.notes.append(
-            Text::tr("%1 contains %2 encrypted passwords, which are not changed. To "
-                     "change one, run ciphertool.sh -Dchange")
-                .arg(file.path)
-                .arg(editResult->skippedEncryptedPasswordCount));
     return {};
 }
 

@@ -47,8 +47,8 @@ public:
     /// the files that change. A password that `secrets` lacks stays as it is.
     ///
     /// Fails if a required file is missing or unreadable, if an edit cannot be applied, if a
-    /// password is missing or unsupported, if the plan's keystore is unusable, or if the Secure
-    /// Vault configuration is inconsistent.
+    /// password is missing or unsupported, or if the plan's keystore is unusable. A password in
+    /// Secure Vault is never written. If it would have to change, the result has a refusal reason.
     Result<ChangeSet> changesFor(const NodePlan &node, const Secrets &secrets);
 
 private:
@@ -71,6 +71,8 @@ private:
     Result<ChangeSet> applyEdits(const NodePlan &node);
     Result<> prepareKeystoreEdits(TemplateVariables &templateVariables);
     QList<FileEdits> applicableEdits(const TemplateVariables &templateVariables);
+    bool needsOnlyPlainDatabasePasswords(const NodePlan &node);
+    QStringList removeVaultedPasswords(const NodePlan &node, QList<FileEdits> &files);
     Result<> addKeystoreChanges(ChangeSet &changes);
     Result<> applyEditsToFile(const FileEdits &file, const QStringList &roleSystemProperties,
                               ChangeSet &nodeChanges);

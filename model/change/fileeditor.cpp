@@ -1,8 +1,6 @@
 #include "change/fileeditor.h"
 
-#include "document/ciphertext.h"
 #include "document/secretvalues.h"
-#include "profile/templatevariables.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -67,7 +65,7 @@ EditOp withoutValue(EditOp op)
 
 FileEditor::FileEditor(DocumentKind kind, const SourceText &originalText)
     : m_documentKind(kind),
-      m_fileAfterEachEdit{{originalText, {}, 0}}
+      m_fileAfterEachEdit{{originalText, {}}}
 {
 }
 
@@ -90,8 +88,7 @@ Result<FileEditResult> FileEditor::apply(const QList<EditOp> &ops)
     const PartlyEditedFile &fileAfterLastEdit = m_fileAfterEachEdit.back();
     QList<ChangeWithFileOffset> changes = fileAfterLastEdit.changes;
     std::ranges::stable_sort(changes, {}, &ChangeWithFileOffset::offset);
-    FileEditResult result{
-        fileAfterLastEdit.source.bytes(), {}, fileAfterLastEdit.skippedEncryptedPasswordCount};
+    FileEditResult result{fileAfterLastEdit.source.bytes(), {}};
     const QStringView text = fileAfterLastEdit.source.text();
     int line = 1;
     qsizetype previousOffset = 0;
@@ -109,18 +106,11 @@ Result<FileEditResult> FileEditor::apply(const QList<EditOp> &ops)
 Result<FileEditor::PartlyEditedFile> FileEditor::applyEdit(PartlyEditedFile state,
                                                            const EditOp &op) const
 {
-    if (const Result<> vaultCheckResult = checkPasswordNotOverriddenByVault(state.source, op);
-        !vaultCheckResult)
-        return tl::unexpected(vaultCheckResult.error());
     const Result<QList<TextEdit>> edits = planEdit(m_documentKind, state.source, op);
     if (!edits)
         return tl::unexpected(edits.error());
-    if (edits->isEmpty()) {
-        const bool keepsEncryptedPassword =
-            m_documentKind == DocumentKind::CipherText && isEncrypted(state.source, op.location);
-        state.skippedEncryptedPasswordCount += keepsEncryptedPassword ? 1 : 0;
+    if (edits->isEmpty())
         return state;
-    }
     Change change{op.id,
                   0,
                   {},
@@ -140,25 +130,6 @@ Result<FileEditor::PartlyEditedFile> FileEditor::applyEdit(PartlyEditedFile stat
         positionedChange.offset = offsetAfterEdits(positionedChange.offset, *edits);
     state.changes.append({change, firstNonSpaceOffset(edits->first())});
     return state;
-}
-
-/// Fails if `op` writes a password into an XML element that has a Secure Vault alias. The server
-/// would ignore the new password and keep using the one in the vault (facts: vault, spark).
-Result<> FileEditor::checkPasswordNotOverriddenByVault(const SourceText &source,
-                                                       const EditOp &op) const
-{
-    if (!op.secret || m_documentKind != DocumentKind::Xml || op.verb != EditVerb::Set ||
-        op.value == kVaultPasswordPlaceholder)
-        return {};
-    EditOp opForReadingVaultAlias = op;
-    opForReadingVaultAlias.location += u"/@svns:secretAlias"_s;
-    const Result<QString> vaultAlias = currentValue(m_documentKind, source, opForReadingVaultAlias);
-    if (!vaultAlias || vaultAlias->isEmpty())
-        return {};
-    return fail(Text::tr("%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup "
-                         "undo --force`, or remove svns:secretAlias")
-                    .arg(op.location, *vaultAlias),
-                source.file());
 }
 
 } // namespace das

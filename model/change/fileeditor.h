@@ -12,8 +12,6 @@ namespace das {
 struct FileEditResult {
     QByteArray bytes;
     QList<Change> changes; ///< The edited values, sorted by line number.
-    /// The number of passwords that were not changed because they are already encrypted.
-    int skippedEncryptedPasswordCount = 0;
 };
 
 /// Returns `op` as Change::edit has it, so that no password is passed on.
@@ -25,9 +23,7 @@ class FileEditor {
 public:
     FileEditor(DocumentKind kind, const SourceText &originalText);
 
-    /// Returns the original file with `ops` applied in order.
-    ///
-    /// Fails if an edit cannot be applied, or if it sets a password that Secure Vault overrides.
+    /// Returns the original file with `ops` applied in order. Fails if an edit cannot be applied.
     Result<FileEditResult> apply(const QList<EditOp> &ops);
 
 private:
@@ -42,11 +38,9 @@ private:
     struct PartlyEditedFile {
         SourceText source;
         QList<ChangeWithFileOffset> changes;
-        int skippedEncryptedPasswordCount = 0;
     };
 
     Result<PartlyEditedFile> applyEdit(PartlyEditedFile state, const EditOp &op) const;
-    Result<> checkPasswordNotOverriddenByVault(const SourceText &source, const EditOp &op) const;
 
     DocumentKind m_documentKind;
     /// The edits that the previous call of apply() applied successfully.

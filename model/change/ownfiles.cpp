@@ -2,9 +2,9 @@
 
 #include "change/adminpassword.h"
 #include "change/secretchoice.h"
+#include "change/vaultnotes.h"
 #include "change/withdrawal.h"
 #include "pack/home.h"
-#include "pack/keystoreinspection.h"
 #include "pack/partialhome.h"
 #include "plan/databases.h"
 #include "plan/storedplan.h"
@@ -174,17 +174,6 @@ Result<ChosenSecrets> OwnFilesComparison::choosePasswords() const
     Result<QStringList> neededNames =
         NodeChangeCalculator(m_profile, plan, m_files.current(), m_origin)
             .neededPasswordNames(m_node);
-    if (neededNames && m_storedPlan && m_storedPlan->cluster.usesSecureVault &&
-        !plan.cluster.usesSecureVault) {
-        PackFiles settings(m_files.current(), m_profile);
-        if (isVaultEncrypted(m_profile, settings))
-            return fail(Text::tr("Secure Vault has encrypted the passwords of %1, so it cannot be "
-                                 "turned off. Turn it on again, or run `das-setup undo --force`")
-                            .arg(m_node.id));
-        *neededNames += databasePasswordNames(plan) + perDatabasePasswordNames(plan);
-        if (plan.deploymentSync.kind == DeploymentSyncKind::Svn)
-            neededNames->append(kSvnPasswordName);
-    }
     // The passwords of another cluster are neither kept nor used.
     if (neededNames && m_origin.isNew && !m_files.backups().isEmpty())
         *neededNames += missingRequiredPasswordNames(plan, {});
@@ -219,6 +208,7 @@ Result<ChangeSet> OwnFilesComparison::changesWith(const ChosenSecrets &secrets) 
     if (m_storedPlan && changes->refusalReason.isEmpty())
         changes->refusalReason = reasonToKeepDatabase(m_input, *m_storedPlan, after);
     describePasswordChanges(*changes);
+    changes->notes += secureVaultNotes(m_profile, m_input.plan, m_files.current(), *changes);
     for (const FileChange &file : std::as_const(changes->files)) {
         if (overwritesEdit(file, files, m_profile, m_origin.isManaged))
             changes->overwrittenPaths.append(file.path);

@@ -304,6 +304,11 @@ Result<Snapshot> filesToCopyFromPeer(const ProductProfile &profile, const Cluste
     removeUncopiedFiles(*files, profile, plan, peer, node);
     replaceTemplateNodeAddresses(*files, plan, peer, node);
     replaceTemplateNodeAddresses(*files, plan, installedPeer, node);
+    // Secure Vault names its keystore by an absolute path (facts: vault, ciphertool.sh).
+    if (const auto vaultSettings =
+            files->files.find(profile.configuration + u"/security/secret-conf.properties"_s);
+        vaultSettings != files->files.end() && !peer.home.isEmpty() && !node.home.isEmpty())
+        vaultSettings->replace('=' + peer.home.toUtf8() + '/', '=' + node.home.toUtf8() + '/');
     return files;
 }
 

@@ -51,8 +51,9 @@ Secrets passwordsInFiles(const DeploymentInput &input, const NodePlan &node, con
     Secrets passwords;
     QStringList uncertainNames;
     const auto add = [&](const QString &name, const ConfigValue &value) {
-        const QString password = comparablePassword(
-            readPassword(value, files, *input.profile).value_or(QString()), pack);
+        if (!value.alias.isEmpty())
+            return;
+        const QString password = comparablePassword(value.exists ? value.text : QString(), pack);
         if (password.isEmpty() || passwords.value(name, password) != password)
             uncertainNames.append(name);
         passwords.insert(name, password);

@@ -1,6 +1,5 @@
 #include "change/settingeffects.h"
 
-#include "document/ciphertext.h"
 #include "pack/home.h"
 #include "pack/snapshot.h"
 #include "plan/databases.h"
@@ -13,31 +12,27 @@ namespace {
 
 /// One version of a node's files.
 struct FileVersion {
-    FileVersion(const PackSource &pack, const ProductProfile &productProfile)
-        : profile(productProfile),
-          files(pack, profile),
+    FileVersion(const PackSource &pack, const ProductProfile &profile)
+        : files(pack, profile),
           home(readHome(files, profile))
     {
     }
 
-    std::optional<QString> password(const ConfigValue &value)
-    {
-        return readPassword(value, files, profile);
-    }
     /// Returns the age in days from which events are deleted, or 0 if purging is off.
     int retentionDays()
     {
         return home.names.isEventPurgingEnabled ? files.value(u"purging.days"_s).text.toInt() : 0;
     }
 
-    const ProductProfile &profile;
     PackFiles files;
     Home home;
 };
 
-bool differ(const std::optional<QString> &before, const std::optional<QString> &after)
+/// Returns true if both passwords are known and differ. A password in Secure Vault is unknown.
+bool differ(const ConfigValue &before, const ConfigValue &after)
 {
-    return before && after && before != after;
+    return before.exists && after.exists && before.alias.isEmpty() && after.alias.isEmpty() &&
+           before.text != after.text;
 }
 
 bool leadsToServer(const InstalledDatasource &datasource)
@@ -62,7 +57,7 @@ void compareDatasources(FileVersion &before, FileVersion &after, const PackSourc
             !matchesMaskedText(databaseNameOf(*previous), databaseNameOf(next)))
             effects.usesNewDatabase = true;
         if (previous == nullptr || !leadsToServer(*previous) ||
-            !differ(before.password(previous->password), after.password(next.password)))
+            !differ(previous->password, next.password))
             continue;
         effects.changedPasswordNames.append(kDatabasePasswordName);
         if (previous->url == next.url && previous->user == next.user)
@@ -82,23 +77,6 @@ std::optional<Account> readSubversionAccount(PackFiles &files)
     if (files.value(u"sync.enabled"_s).text.trimmed() != "true"_L1)
         return std::nullopt;
     return Account{files.value(u"sync.url"_s).text, files.value(u"sync.user"_s).text};
-}
-
-std::optional<QString> readPassword(const ConfigValue &value, PackFiles &files,
-                                    const ProductProfile &profile)
-{
-    if (value.alias.isEmpty())
-        return value.exists ? std::optional(value.text) : std::nullopt;
-    const SourceText &vault =
-        files
-            .document(profile.configuration + u"/security/cipher-text.properties"_s,
-                      DocumentKind::CipherText, true)
-            .source;
-    EditOp entry;
-    entry.location = value.alias;
-    const QString password = currentCipherText(vault, entry).value_or(QString());
-    return password.isEmpty() || isEncrypted(vault, value.alias) ? std::nullopt
-                                                                 : std::optional(password);
 }
 
 bool matchesMaskedText(const QString &text, const QString &other)
@@ -139,8 +117,7 @@ SettingEffects compareSettings(const ProductProfile &profile, const PackSource &
                                next.home.isClustered && !previous.home.isClustered};
     compareDatasources(previous, next, after, effects);
     const auto comparePassword = [&](QLatin1StringView name, const QString &settingId) {
-        if (differ(previous.password(previous.files.value(settingId)),
-                   next.password(next.files.value(settingId))))
+        if (differ(previous.files.value(settingId), next.files.value(settingId)))
             effects.changedPasswordNames.append(name);
     };
     if (readSubversionAccount(previous.files) && readSubversionAccount(next.files))

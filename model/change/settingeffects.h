@@ -22,10 +22,6 @@ struct Account {
 /// Returns the account of the deployment synchronizer, or std::nullopt if it is turned off.
 std::optional<Account> readSubversionAccount(PackFiles &files);
 
-/// Returns the password `value`, even if it is an entry of Secure Vault that is not encrypted yet.
-std::optional<QString> readPassword(const ConfigValue &value, PackFiles &files,
-                                    const ProductProfile &profile);
-
 /// Returns true if `text` becomes `other` when its placeholders are filled in with suitable text.
 bool matchesMaskedText(const QString &text, const QString &other);
 

@@ -5,7 +5,6 @@
 #include "change/settingeffects.h"
 #include "document/secretvalues.h"
 #include "pack/home.h"
-#include "pack/keystoreinspection.h"
 #include "plan/databases.h"
 #include "plan/storedplan.h"
 #include "support/text.h"
@@ -73,7 +72,6 @@ private:
     const ProductProfile &m_profile;
     const NodeFiles &m_files;
     InstalledSettings m_originalSettings;
-    bool m_isVaultEncrypted = false;
     QList<FileEdits> m_plannedEdits;
     QList<FileChange> m_changes;
 };
@@ -87,8 +85,6 @@ Withdrawal::Withdrawal(const ProductProfile &profile, const NodeFiles &files)
     m_originalSettings = readHome(originalFiles, profile).names;
     // With its host name, an imported node would get none of the load balancer's edits.
     m_originalSettings.hostName = u"-"_s;
-    PackFiles currentFiles(files.current(), profile);
-    m_isVaultEncrypted = isVaultEncrypted(profile, currentFiles);
 }
 
 QList<FileEdits> Withdrawal::editsOf(const ClusterPlan &plan, const NodePlan &node) const
@@ -163,10 +159,6 @@ bool Withdrawal::isStillToWithdraw(const EditOp &op, const FileEdits &file,
 Result<> Withdrawal::withdrawFile(const QList<EarlierEdits> &history, qsizetype step,
                                   const FileEdits &file)
 {
-    // An entry in plain text would keep an encrypted vault from opening (facts: vault,
-    // ciphertool.sh).
-    if (file.kind == DocumentKind::CipherText && m_isVaultEncrypted)
-        return {};
     const qsizetype backupIndex = history[step].backupIndex;
     const bool isLastPlan = step == history.size() - 1 && backupIndex >= 0;
     bool isWithdrawn = false;
@@ -209,6 +201,13 @@ Result<> Withdrawal::restore(const EditOp &op, const FileEdits &file, qsizetype 
             .and_then([&source](const QList<TextEdit> &edits) { return source->withEdits(edits); });
     if (!restored || restored->text() == source->text())
         return restored.map([](const SourceText & /*unchangedFile*/) {});
+    // ciphertool.sh fails on an alias that no element has (facts: vault, ciphertool.sh).
+    if (entryText(file.kind, *source, op).contains(":secretAlias"_L1))
+        return fail(Text::tr("%1 leaves the plan, but has a password in Secure Vault. First remove "
+                             "its alias here, in cipher-tool.properties and in "
+                             "cipher-text.properties")
+                        .arg(entryName(op)),
+                    source->file());
 
     if (change == m_changes.end()) {
         const int mode = m_files.current().read(file.path)->value().mode &

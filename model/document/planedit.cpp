@@ -1,6 +1,5 @@
 #include "document/planedit.h"
 
-#include "document/ciphertext.h"
 #include "document/jsonedit.h"
 #include "document/propertiesedit.h"
 #include "document/shelledit.h"
@@ -28,7 +27,6 @@ constexpr std::array kFileFormatHandlers{
     FileFormatHandler{decodeProperties, planPropertiesEdit, currentPropertiesValue,
                       findPropertiesEntry},
     FileFormatHandler{decodeShell, planShellEdit, currentShellValue, findShellEntry},
-    FileFormatHandler{decodeProperties, planCipherTextEdit, currentCipherText, findPropertiesEntry},
     FileFormatHandler{decodeJsonDocument, planJsonEdit, currentJsonValue, findJsonEntry},
 };
 

@@ -19,7 +19,7 @@
 namespace das {
 
 /// The file format, which determines how a file is decoded and edited.
-enum class DocumentKind : quint8 { Xml, Properties, Shell, CipherText, Json };
+enum class DocumentKind : quint8 { Xml, Properties, Shell, Json };
 
 /// The operation that an EditOp performs.
 enum class EditVerb : quint8 {

@@ -142,13 +142,6 @@ QString withPasswordsMasked(QStringView text, qsizetype begin, qsizetype end)
     return maskedText.sliced(beginInMaskedText);
 }
 
-bool isSecretName(const QString &name)
-{
-    static const QRegularExpression secretNameRegex(u"^[\\w.-]*"_s + kSecretNamePattern + u'$',
-                                                    QRegularExpression::CaseInsensitiveOption);
-    return secretNameRegex.match(name).hasMatch();
-}
-
 QStringList secretNamesIn(const QByteArray &fileContents)
 {
     static const QRegularExpression commentRegex(

@@ -21,9 +21,6 @@ QString withPasswordsMasked(const QString &text);
 /// line, which may lie inside a multi-line password.
 QString withPasswordsMasked(QStringView text, qsizetype begin, qsizetype end);
 
-/// Returns true if `name` is the name of a secret setting, such as "ConnectionPassword".
-bool isSecretName(const QString &name);
-
 /// Returns the names of the secrets in the file contents, using "URL" for a password inside a URL.
 /// Secrets in comments and the publicly known default passwords are ignored.
 QStringList secretNamesIn(const QByteArray &fileContents);

@@ -1,5 +1,6 @@
 #include "import/importedhome.h"
 
+#include "change/vaultnotes.h"
 #include "plan/planvalues.h"
 #include "support/text.h"
 
@@ -141,20 +142,23 @@ bool allNodesStoreEventsInInnoDb(const ImportState &state)
 }
 
 /// Detects whether the nodes use Secure Vault, and adds non-default connection pool sizes to the
-/// import summary. A node counts as using the vault if any datasource password has a vault alias.
+/// import summary. Warns of backups that have the vault's passwords in plain text.
 void importDatasourceSettings(ImportState &state)
 {
     NodeValues secureVaultSettingOfEachNode;
     QMap<QString, NodeValues> poolSizesByDatasource;
     for (const ImportedInstallation &home : std::as_const(state.homes)) {
-        ConfigValue secureVaultSetting{valueToText(false), home.datasources.value(0).place};
-        for (const InstalledDatasource &source : home.datasources) {
+        for (const InstalledDatasource &source : home.datasources)
             poolSizesByDatasource[source.name].append(
                 {&home, {source.maxPoolSize.text.trimmed(), source.maxPoolSize.place}});
-            if (!source.alias.isEmpty())
-                secureVaultSetting = {valueToText(true), source.place};
-        }
-        secureVaultSettingOfEachNode.append({&home, secureVaultSetting});
+        const bool hasVault = home.inspection.hasSecureVault;
+        secureVaultSettingOfEachNode.append(
+            {&home, {valueToText(hasVault), home.datasources.value(0).place}});
+        if (hasVault && doBackupsRevealVault(state.profile, *home.pack))
+            state.addIssue(home, {home.path},
+                           {u"import.vault.backups"_s,
+                            Text::tr("%1 has backups from before Secure Vault").arg(home.id),
+                            QString(), plainBackupsAdvice(), Severity::Warning});
     }
     importMajorityValue(state, u"cluster/secureVault"_s, secureVaultSettingOfEachNode,
                         u"import.vault.use"_s, Text::tr("the use of Secure Vault"));

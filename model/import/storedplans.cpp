@@ -243,6 +243,8 @@ bool adoptStoredPlan(ImportState &state)
             contradictedPlanIssue(Text::tr("The nodes have not all stored the same plan")));
         return false;
     }
+    // Only ciphertool.sh turns the vault on, so the stored plan does not show it.
+    plan.cluster.usesSecureVault = state.plan.cluster.usesSecureVault;
     // A plan without purging matches any files, but it must not hide that the nodes delete events.
     const bool hidesPurging =
         plan.eventStore.eventRetentionDays == 0 && state.plan.eventStore.eventRetentionDays > 0;

@@ -94,6 +94,11 @@ QString savedFilePath(const Backup &backup, const QString &path)
     return pathInBackup(backup.name, u"files/"_s + path);
 }
 
+QString writtenFilePath(const Backup &backup, const QString &path)
+{
+    return pathInBackup(backup.name, u"written/"_s + path);
+}
+
 Result<NodeFiles> NodeFiles::read(std::shared_ptr<const PackSource> files)
 {
     return readBackups(*files).map([&files](QList<Backup> backups) {
@@ -132,8 +137,7 @@ std::optional<QByteArray> NodeFiles::deployedVersionIfEdited(const QString &path
             continue;
         // A snapshot has this version only if the current one differs.
         const std::optional<PackFile> written =
-            m_files->read(pathInBackup(m_backups[i].name, u"written/"_s + path))
-                .value_or(std::nullopt);
+            m_files->read(writtenFilePath(m_backups[i], path)).value_or(std::nullopt);
         if (written && written->bytes != bytesOrEmpty(*m_files, path))
             return written->bytes;
         break;

@@ -27,6 +27,8 @@ QByteArray lastStoredPlan(const QList<Backup> &backups);
 /// Returns the path at which `backup` keeps the file `path` as it was before the deployment. Both
 /// paths are relative to the installation folder.
 QString savedFilePath(const Backup &backup, const QString &path);
+/// Returns the path at which `backup` keeps the file `path` as the deployment has written it.
+QString writtenFilePath(const Backup &backup, const QString &path);
 
 /// The current files of a node, and the versions that they had before and after each deployment. A
 /// product pack is a node without deployments.

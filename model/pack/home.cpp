@@ -1,6 +1,5 @@
 #include "pack/home.h"
 
-#include "document/ciphertext.h"
 #include "plan/databases.h"
 #include "profile/poolsettings.h"
 
@@ -363,11 +362,6 @@ Home readHome(PackFiles &files, const ProductProfile &profile)
     home.names.proxyPort = files.value(u"balancer.port"_s).text;
     home.names.commitsToSubversion = files.value(u"sync.enabled"_s).text.trimmed() == "true"_L1 &&
                                      files.value(u"sync.autoCommit"_s).text.trimmed() == "true"_L1;
-    home.names.hasSvnVaultAlias = files.value(u"vault.sync"_s).exists;
-    const QString cipherTextPath = profile.configuration + u"/security/cipher-text.properties"_s;
-    const ConfigDocument &cipherTextFile =
-        files.document(cipherTextPath, DocumentKind::CipherText, true);
-    home.names.areVaultPasswordsEncrypted = isEncrypted(cipherTextFile.source);
     return home;
 }
 

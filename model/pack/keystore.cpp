@@ -119,7 +119,6 @@ constexpr quint8 kDerBooleanTag = 0x01;
 constexpr quint8 kCertificateVersionTag = 0xA0;
 // The next three constants identify the X.509 certificate extensions for key usage (2.5.29.15),
 // subject alternative names (2.5.29.17) and basic constraints (2.5.29.19) in DER encoding.
-constexpr QByteArrayView kKeyUsageExtensionOid = "\x55\x1D\x0F";
 constexpr QByteArrayView kAlternativeNamesExtensionOid = "\x55\x1D\x11";
 constexpr QByteArrayView kBasicConstraintsExtensionOid = "\x55\x1D\x13";
 
@@ -136,13 +135,8 @@ bool isDerTrue(const DerValue &value)
     return value.tag == kDerBooleanTag && value.content.startsWith('\xFF');
 }
 
-struct CertificateExtension {
-    bool isCritical = false;
-    QByteArrayView content;
-};
-
-/// Returns the extension `id` of a certificate. Its content is empty if there is no such extension.
-CertificateExtension findCertificateExtension(QByteArrayView der, QByteArrayView id)
+/// Returns the content of the extension `id` of a certificate, which is empty if there is none.
+QByteArrayView findCertificateExtension(QByteArrayView der, QByteArrayView id)
 {
     constexpr quint8 kExtensionsTag = 0xA3;
     DerValue field;
@@ -157,15 +151,13 @@ CertificateExtension findCertificateExtension(QByteArrayView der, QByteArrayView
         BinaryReader value((criticalFlagOrValue.tag == kDerBooleanTag ? readDerValue(extension)
                                                                       : criticalFlagOrValue)
                                .content);
-        return {isDerTrue(criticalFlagOrValue), readDerValue(value).content};
+        return readDerValue(value).content;
     }
     return {};
 }
 
 std::optional<ServerCertificate> parseDerCertificate(QByteArrayView der)
 {
-    constexpr quint8 kDataEnciphermentBit = 0x10;
-    static const QByteArray rsaAlgorithmId = QByteArray::fromHex("06092a864886f70d010101");
     BinaryReader fields = certificateFieldReader(der);
     if (readDerValue(fields).tag == kCertificateVersionTag)
         readDerValue(fields); // Skip the serial number.
@@ -180,13 +172,8 @@ std::optional<ServerCertificate> parseDerCertificate(QByteArrayView der)
     certificate.isWso2Default =
         certificate.subject.contains("WSO2") && certificate.subject.contains("localhost");
     certificate.publicKey = readDerValue(fields).content.toByteArray();
-    BinaryReader publicKey(certificate.publicKey);
-    certificate.hasRsaKey = readDerValue(publicKey).content.startsWith(rsaAlgorithmId);
     certificate.names =
-        parseAlternativeNames(findCertificateExtension(der, kAlternativeNamesExtensionOid).content);
-    if (const CertificateExtension keyUsage = findCertificateExtension(der, kKeyUsageExtensionOid);
-        keyUsage.isCritical && keyUsage.content.size() > 1)
-        certificate.allowsEncryption = (quint8(keyUsage.content[1]) & kDataEnciphermentBit) != 0;
+        parseAlternativeNames(findCertificateExtension(der, kAlternativeNamesExtensionOid));
     return certificate.expiryTime.isValid() ? std::optional(certificate) : std::nullopt;
 }
 
@@ -197,7 +184,7 @@ bool mayIssueCertificates(const ServerCertificate &certificate)
 {
     BinaryReader fields = certificateFieldReader(certificate.der);
     BinaryReader basicConstraintsReader(
-        findCertificateExtension(certificate.der, kBasicConstraintsExtensionOid).content);
+        findCertificateExtension(certificate.der, kBasicConstraintsExtensionOid));
     return readDerValue(fields).tag != kCertificateVersionTag ||
            isDerTrue(readDerValue(basicConstraintsReader));
 }

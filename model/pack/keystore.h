@@ -33,11 +33,6 @@ struct ServerCertificate {
     QByteArray publicKey = {};
     /// The host names and IPv4 addresses among the subject alternative names, in lower case.
     QStringList names = {};
-    bool hasRsaKey = true;
-    /// True if the certificate's key may be used to encrypt data, which WSO2's password store
-    /// (Secure Vault) requires. A certificate forbids this with a critical key usage extension that
-    /// lacks the dataEncipherment flag (facts: vault, key for the vault).
-    bool allowsEncryption = true;
 
     bool isSelfSigned() const { return subject == issuer; }
     /// Returns true if the certificate covers the host `name`, literally or through a wildcard.

@@ -1,6 +1,5 @@
 #include "pack/keystoreinspection.h"
 
-#include "document/ciphertext.h"
 #include "pack/keytool.h"
 #include "pack/packfiles.h"
 #include "pack/snapshot.h"
@@ -189,30 +188,13 @@ QList<KeystoreProblem> findKeystoreProblems(const KeystoreInspectionResult &insp
     return defects;
 }
 
-std::optional<KeystoreProblem> findSecureVaultKeyProblem(const KeystoreInspectionResult &inspection)
-{
-    if (inspection.certificate && !inspection.certificate->hasRsaKey)
-        return KeystoreProblem{
-            Text::tr("Secure Vault needs an RSA key, and the keystore has none"),
-            Text::tr("EC and DSA keys cannot encrypt, so ciphertool.sh fails."),
-            Text::tr("Use a keystore with an RSA key, or turn Secure Vault off")};
-    if (inspection.certificate && !inspection.certificate->allowsEncryption)
-        return KeystoreProblem{
-            Text::tr("The key usage of the certificate does not let Secure Vault encrypt"),
-            Text::tr("ciphertool.sh fails with \"Wrong key usage\"."),
-            Text::tr("Request a certificate whose key usage includes dataEncipherment. Otherwise "
-                     "turn Secure Vault off, or set it up by hand with a separate key")};
-    return std::nullopt;
-}
-
 InstalledKeystore inspectInstalledKeystore(const PackSource &pack, const ProductProfile &profile,
                                            PackFiles &files)
 {
     const QString location = files.value(u"keystore.location"_s).text;
     InstalledKeystore installedKeystore{
         .configFilesWithDifferentKeystore =
-            configFilesUsingDifferentKeystore(profile, files, location),
-        .isVaultEncrypted = isVaultEncrypted(profile, files)};
+            configFilesUsingDifferentKeystore(profile, files, location)};
     const std::optional<PackFile> keystore = readKeystoreAt(pack, profile, location);
     if (!keystore)
         return installedKeystore;
@@ -227,12 +209,6 @@ InstalledKeystore inspectInstalledKeystore(const PackSource &pack, const Product
     installedKeystore.isCertificateMissingFromTruststore =
         truststoreEntries && certificate && !isTrustedBy(*certificate, *truststoreEntries);
     return installedKeystore;
-}
-
-bool isVaultEncrypted(const ProductProfile &profile, PackFiles &files)
-{
-    const QString path = profile.configuration + u"/security/cipher-text.properties"_s;
-    return isEncrypted(files.document(path, DocumentKind::CipherText, true).source);
 }
 
 QString relativeKeystorePath(const ProductProfile &profile, const QString &location)

@@ -64,10 +64,6 @@ struct KeystoreProblem {
 /// Returns the problems of a keystore that would stop a server from starting, or make it present
 /// the wrong certificate.
 QList<KeystoreProblem> findKeystoreProblems(const KeystoreInspectionResult &inspection);
-/// Returns the reason why Secure Vault cannot encrypt passwords with the keystore's key, or nullopt
-/// if it can.
-std::optional<KeystoreProblem>
-findSecureVaultKeyProblem(const KeystoreInspectionResult &inspection);
 
 /// Describes the keystore of an installation folder, and whether the configuration files and the
 /// truststore match it.
@@ -78,7 +74,6 @@ struct InstalledKeystore {
     QStringList configFilesWithDifferentKeystore = {};
     /// True if the truststore was read and does not accept the server's own certificate.
     bool isCertificateMissingFromTruststore = false;
-    bool isVaultEncrypted = false;
 
     bool operator==(const InstalledKeystore &) const = default;
 };
@@ -88,10 +83,6 @@ struct InstalledKeystore {
 /// folder.
 InstalledKeystore inspectInstalledKeystore(const PackSource &pack, const ProductProfile &profile,
                                            PackFiles &files);
-
-/// Returns true if passwords in the installation folder are encrypted in WSO2's Secure Vault, as
-/// happens when WSO2's script ciphertool.sh is run.
-bool isVaultEncrypted(const ProductProfile &profile, PackFiles &files);
 
 /// The path of the keystore that DAS Setup installs on each node, in the form that WSO2's
 /// configuration files use. WSO2's default keystore has the same path.

@@ -4,6 +4,7 @@
 #include "pack/packfiles.h"
 #include "pack/packproduct.h"
 #include "pack/snapshot.h"
+#include "pack/vaultinspection.h"
 #include "profile/poolsettings.h"
 #include "profile/profilecatalog.h"
 #include "support/process.h"
@@ -195,6 +196,7 @@ PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfi
         inspection.mountsConfigRegistry &&
         configRegistryInstanceId == files.value(u"registry.governance.instance"_s).text;
     inspectCredentials(pack, profile, files, inspection);
+    inspection.hasSecureVault = hasSecureVault(profile, files);
     for (const QString &name : pack.fileNames(profile.driverFolder)) {
         if (const DatabaseType *type = databaseTypeOfJar(name))
             inspection.driverJarByDatabaseType.insert(type->name, name);

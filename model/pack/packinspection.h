@@ -98,6 +98,7 @@ struct PackInspectionResult {
     bool hasDefaultAdminPassword = false;
     /// True if the keystore still has the default password.
     bool hasDefaultKeystorePassword = false;
+    bool hasSecureVault = false;
     InstalledKeystore keystore;
     /// The file names of the JDBC drivers in the driver folder, keyed by DatabaseType::name.
     QMap<QString, QString> driverJarByDatabaseType;

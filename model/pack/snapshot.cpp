@@ -115,21 +115,6 @@ std::optional<Snapshot> parseSnapshot(const QByteArray &bytes, qsizetype &offset
     return std::nullopt;
 }
 
-/// Returns `password` escaped for cipher-text.properties, the Java properties file in which WSO2
-/// expects each unencrypted password in the form "alias=[password]".
-QByteArray escapedForCipherTextFile(const QString &password)
-{
-    EditOp op;
-    op.location = u"a"_s;
-    op.value = u'[' + password + u']';
-    const Result<SourceText> editedText =
-        decodeDocument(DocumentKind::Properties, "a=b", {}).and_then([&op](const SourceText &text) {
-            return planEdit(DocumentKind::Properties, text, op)
-                .and_then([&text](const QList<TextEdit> &edits) { return text.withEdits(edits); });
-        });
-    return editedText ? editedText->bytes().sliced(3).chopped(1) : QByteArray();
-}
-
 /// Returns the ways in which a configuration file could spell the passwords in `secrets`. For
 /// example, "a&b" may be written as "a&amp;b". `bytes` is the content of the file.
 QList<QByteArray> encodedPasswordVariants(const QByteArray &bytes, const Secrets &secrets)
@@ -141,7 +126,6 @@ QList<QByteArray> encodedPasswordVariants(const QByteArray &bytes, const Secrets
             xml ? escapedXmlText(*xml, password).value_or(password) : password;
         for (const QString &text : {xmlEscapedPassword, password.toHtmlEscaped(), password})
             encodedPasswords << text.toUtf8() << text.toLatin1();
-        encodedPasswords.append(escapedForCipherTextFile(password));
     }
     return encodedPasswords;
 }

@@ -224,7 +224,8 @@ struct ClusterSettings {
     /// these nodes the well-known members. With std::nullopt, all nodes are well-known members.
     std::optional<Role> wellKnownMembers;
     Membership membership = Membership::WellKnownAddresses;
-    /// True if passwords are stored encrypted in WSO2's Secure Vault (facts: vault, secure vault).
+    /// True if the nodes already have WSO2's Secure Vault (facts: vault, secure vault). It never
+    /// turns a vault on or off. A deployment leaves a vault intact even if this is false.
     bool usesSecureVault = false;
     /// The host name of a load balancer through which dashboard users reach the cluster, such as
     /// "das.example.com". Empty if there is no load balancer.

@@ -348,10 +348,7 @@ constexpr Setting kClusterSettings[]{
     {.key = "secureVault"_L1,
      .accessor = kStructMemberAccessor<&ClusterSettings::usesSecureVault>,
      .presence = OmittedIfDefault,
-     .label = QT_TRANSLATE_NOOP("das", "Encrypt passwords (Secure &Vault)"),
-     .help =
-         QT_TRANSLATE_NOOP("das", "Configuration files then contain aliases instead of passwords. "
-                                  "Run ciphertool.sh on each node before its first start.")},
+     .title = QT_TRANSLATE_NOOP("das", "Secure Vault")},
     {.key = "publicName"_L1,
      .accessor = kStructMemberAccessor<&ClusterSettings::loadBalancerHostName>,
      .presence = OmittedIfDefault,

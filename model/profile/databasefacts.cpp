@@ -43,19 +43,6 @@ QList<NodeDatabaseSettings> nodeDatabaseSettings(const ClusterPlan &plan, const 
     return databases;
 }
 
-/// Returns the name of the template flag, such as "vault.isOn", that says whether a database's
-/// password is stored in Secure Vault.
-///
-/// The databases that Spark uses have separate flags, because Spark usually cannot read Secure
-/// Vault. Those databases are recognised by how their tables are created (`tables`).
-QString secureVaultFlagName(TableCreationMethod tables)
-{
-    if (tables == TableCreationMethod::CreatedAtRuntime || tables == TableCreationMethod::Manual)
-        return u"vault.coversStores"_s;
-    return tables == TableCreationMethod::ScheduledSparkScripts ? u"vault.coversStatistics"_s
-                                                                : u"vault.isOn"_s;
-}
-
 /// Returns the JDBC URL to write to the datasource.
 ///
 /// The existing URL is kept if it is equivalent to the planned URL and contains no password that
@@ -96,9 +83,7 @@ std::optional<QString> passwordToWrite(const NodeDatabaseSettings &nodeDatabase,
     return password || !isUserChanged || &connection != &plan.connection() ? password : QString();
 }
 
-/// Adds the template variables for a datasource's password. A password is moved into Secure Vault
-/// only if the vault is not yet encrypted, because a plain-text entry in an encrypted vault
-/// prevents the server from starting (facts: vault, ciphertool.sh).
+/// Adds the template variables for a datasource's password.
 void addPasswordVariables(TemplateVariables &variables, const NodeDatabaseSettings &nodeDatabase,
                           const DatasourceInfo &datasource, std::optional<QString> password)
 {
@@ -108,21 +93,8 @@ void addPasswordVariables(TemplateVariables &variables, const NodeDatabaseSettin
     // startup (facts: files, values).
     if (!datasource.variable.isEmpty())
         password.reset();
-    const bool hasVaultAlias = !datasource.alias.isEmpty();
-    const bool needsNewVaultAlias =
-        !hasVaultAlias && datasource.variable.isEmpty() &&
-        variables.satisfies(secureVaultFlagName(nodeDatabase.tables) + u" !vault.isEncrypted"_s);
-    const bool isPasswordInVault =
-        needsNewVaultAlias || (hasVaultAlias && variables.satisfies(u"vault.isOn"_s));
-    variables.texts[nodeDatabase.key + u".alias"_s] =
-        hasVaultAlias ? datasource.alias
-                      : u"Datasources.%1.Configuration.Password"_s.arg(datasource.name);
-    variables.texts[nodeDatabase.key + u".password"_s] =
-        isPasswordInVault ? kVaultPasswordPlaceholder : password.value_or(QString());
-    variables.texts[nodeDatabase.key + u".plainPassword"_s] = password.value_or(QString());
+    variables.texts[nodeDatabase.key + u".password"_s] = password.value_or(QString());
     variables.flags[nodeDatabase.key + u".hasPassword"_s] = password.has_value();
-    variables.flags[nodeDatabase.key + u".getsAlias"_s] = needsNewVaultAlias;
-    variables.flags[nodeDatabase.key + u".isInVault"_s] = isPasswordInVault;
 }
 
 void addDatasourceVariables(TemplateVariables &variables, const NodeDatabaseSettings &nodeDatabase,
@@ -271,21 +243,6 @@ void addDatabaseVariables(TemplateVariables &variables, const ClusterPlan &plan,
     // Version 2.0 wrote deleting mounts, and a peer's mounts may be of that kind too.
     variables.flags[u"registry.hasMountKind"_s] =
         plan.registry.mount || installedSettings.isManaged || installedSettings.isCopyOfPeer;
-}
-
-QStringList filesWithPlainPasswords(const ProductProfile &profile, const ClusterPlan &plan)
-{
-    NodePlan exampleAnalyzerNode;
-    exampleAnalyzerNode.roles = Role::Analyzer;
-    const TemplateVariables variables = conditionFlagsFor(profile, plan, exampleAnalyzerNode);
-    QStringList files;
-    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
-        if (sharedDatabase.isNeededBy(plan) &&
-            !variables.satisfies(secureVaultFlagName(sharedDatabase.tables)) &&
-            !files.contains(sharedDatabase.datasourceFileIn(profile.id)))
-            files.append(sharedDatabase.datasourceFileIn(profile.id));
-    }
-    return files;
 }
 
 } // namespace das

@@ -43,7 +43,6 @@ struct AdministratorInfo {
     /// True if the node already belongs to a cluster. A deployment then keeps the administrator's
     /// password, unless the plan asks for a new one.
     bool belongsToExistingCluster = false;
-    bool isInVault = false; ///< True if user-mgt.xml has a Secure Vault alias for the password.
     /// True if analytics-data-config.xml contains the administrator's password, with which the node
     /// signs in to its own data API.
     bool isUsedByDataApi = false;
@@ -86,9 +85,6 @@ struct InstalledSettings {
     /// True if axis2.xml already defines how the node finds other cluster members: clustering is
     /// enabled, or a custom membership scheme is configured.
     bool isClusterMembershipConfigured = false;
-    /// True if ciphertool.sh has already encrypted the passwords in Secure Vault.
-    bool areVaultPasswordsEncrypted = false;
-    bool hasSvnVaultAlias = false;
     /// True if carbon.xml turns on the deployment synchronizer and its automatic commits.
     bool commitsToSubversion = false;
     AdministratorInfo administrator;

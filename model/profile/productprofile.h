@@ -124,14 +124,6 @@ struct ProductTraits {
     int portOffset = 0;
     /// The default maximum Java heap size (-Xmx) in the start script (facts: launcher, heap size).
     QString heapSize;
-    /// True if Spark's executors can read passwords from Secure Vault (facts: vault, spark).
-    bool sparkExecutorsCanReadVault = false;
-    /// True if the password of API Manager's statistics database may be stored in Secure Vault,
-    /// even in a version whose Spark executors cannot read the vault (facts: vault, spark).
-    bool canEncryptStatisticsDbPassword = false;
-    /// True if the product pack has the files that ciphertool.sh needs
-    /// (facts: vault, ciphertool.sh).
-    bool hasCipherTool = true;
     /// True if the product's Spark binds to the address in the environment variable SPARK_LOCAL_IP.
     /// This requires version 1.2.7 or later of WSO2's carbon-analytics component.
     bool readsSparkLocalIp = true;

@@ -17,8 +17,7 @@ namespace {
 
 constexpr std::array kDocumentKindKeywords{
     Keyword{DocumentKind::Xml, "xml"_L1}, Keyword{DocumentKind::Properties, "properties"_L1},
-    Keyword{DocumentKind::Shell, "shell"_L1}, Keyword{DocumentKind::CipherText, "cipher-text"_L1},
-    Keyword{DocumentKind::Json, "json"_L1}};
+    Keyword{DocumentKind::Shell, "shell"_L1}, Keyword{DocumentKind::Json, "json"_L1}};
 constexpr std::array kEditVerbKeywords{
     Keyword{EditVerb::Set, "set"_L1}, Keyword{EditVerb::Uncomment, "uncomment"_L1},
     Keyword{EditVerb::Ensure, "ensure"_L1}, Keyword{EditVerb::SetChildren, "set-children"_L1},
@@ -43,8 +42,7 @@ constexpr std::array kBooleanTraitAttributes{
     Keyword{&ProductTraits::hasMySqlStrictModeScript, "mysql57-script"_L1},
     Keyword{&ProductTraits::readsHazelcastXml, "hazelcast-xml"_L1},
     Keyword{&ProductTraits::portOffsetShiftsHaPorts, "ha-ports-follow-offset"_L1},
-    Keyword{&ProductTraits::supportsHaPersistence, "ha-persistence"_L1},
-    Keyword{&ProductTraits::sparkExecutorsCanReadVault, "executors-read-vault"_L1}};
+    Keyword{&ProductTraits::supportsHaPersistence, "ha-persistence"_L1}};
 /// Maps the text attributes of <traits> to the members of ProductTraits.
 constexpr std::array kTextTraitAttributes{
     Keyword{&ProductTraits::heapSize, "heap-size"_L1},
@@ -152,17 +150,12 @@ private:
             requiredAttributes.append(trait.word);
         for (const auto &trait : kTextTraitAttributes)
             requiredAttributes.append(trait.word);
-        m_xml.checkAttributes(
-            element, requiredAttributes,
-            {u"statistics-in-vault"_s, u"cipher-tool"_s, u"needs-java8"_s, u"spark-local-ip"_s});
+        m_xml.checkAttributes(element, requiredAttributes, {u"needs-java8"_s, u"spark-local-ip"_s});
         ProductTraits &traits = m_profile.traits;
         traits.portOffset = m_xml.readIntAttribute(element, u"port-offset"_s);
         traits.indexNodeIdPaths =
             element.attribute(u"node-id-files"_s).split(u' ', Qt::SkipEmptyParts);
-        traits.canEncryptStatisticsDbPassword =
-            m_xml.readBoolAttribute(element, u"statistics-in-vault"_s);
         traits.needsJava8 = m_xml.readBoolAttribute(element, u"needs-java8"_s);
-        traits.hasCipherTool = m_xml.readBoolAttribute(element, u"cipher-tool"_s, true);
         traits.readsSparkLocalIp = m_xml.readBoolAttribute(element, u"spark-local-ip"_s, true);
         for (const auto &trait : kBooleanTraitAttributes)
             traits.*trait.value = m_xml.readBoolAttribute(element, trait.word);
@@ -333,7 +326,7 @@ private:
         return id;
     }
 
-    /// Returns a condition attribute, such as when="vault.isOn". Records an error if the condition
+    /// Returns a condition attribute, such as when="sync.isSvn". Records an error if the condition
     /// names an unknown boolean template variable.
     QString readCondition(const QDomElement &element, const QString &attribute)
     {

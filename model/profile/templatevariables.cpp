@@ -86,7 +86,6 @@ void addInstallationVariables(TemplateVariables &variables,
         {u"node.hasOffsetOption"_s, installedSettings.launcherSetsPortOffset},
         {u"node.servesOwnBpmnDashboards"_s, installedSettings.servesOwnBpmnDashboards},
         {u"node.isInHa"_s, installedSettings.isHighAvailabilityWorker},
-        {u"vault.isEncrypted"_s, installedSettings.areVaultPasswordsEncrypted},
         {u"eventsWo.isOpen"_s,
          !installedSettings.recordStoresWithOwnDatabase.contains(u"EVENT_STORE_WO"_s)},
         {u"indexStaging.isOpen"_s,
@@ -141,18 +140,12 @@ void addJarListVariables(TemplateVariables &variables, const ClusterPlan &plan)
 }
 
 void addDeploymentSyncVariables(TemplateVariables &variables, const ClusterPlan &plan,
-                                const Secrets &secrets, const InstalledSettings &installedSettings)
+                                const Secrets &secrets)
 {
-    const bool isSvnPasswordInVault =
-        plan.cluster.usesSecureVault &&
-        (!installedSettings.areVaultPasswordsEncrypted || installedSettings.hasSvnVaultAlias);
     variables.texts[u"sync.enabled"_s] =
         valueToText(plan.deploymentSync.kind == DeploymentSyncKind::Svn);
-    variables.texts[u"svn.password"_s] =
-        isSvnPasswordInVault ? kVaultPasswordPlaceholder : secrets.value(kSvnPasswordName);
-    variables.texts[u"vault.svnPassword"_s] = secrets.value(kSvnPasswordName);
+    variables.texts[u"svn.password"_s] = secrets.value(kSvnPasswordName);
     variables.flags[u"svn.hasPassword"_s] = secrets.contains(kSvnPasswordName);
-    variables.flags[u"svn.isInVault"_s] = isSvnPasswordInVault;
 }
 
 /// Adds the template variables for the cluster's keystore. The keystore's location and key alias
@@ -172,7 +165,6 @@ void addAdministratorVariables(TemplateVariables &variables, const ClusterPlan &
     variables.flags[u"admin.setsPassword"_s] =
         secrets.contains(kAdminPasswordName) &&
         (plan.security.hasCustomAdminPassword || !administrator.belongsToExistingCluster);
-    variables.flags[u"admin.isInVault"_s] = administrator.isInVault;
     variables.flags[u"admin.isUsedByDataApi"_s] = administrator.isUsedByDataApi;
     variables.flags[u"admin.isUsedByBpmnDashboards"_s] = administrator.isUsedByBpmnDashboards;
 }
@@ -273,11 +265,6 @@ TemplateVariables conditionFlagsFor(const ProductProfile &profile, const Cluster
     const ProductTraits &traits = profile.traits;
     // Only analyzers read spark-defaults.conf (facts: spark, settings).
     const bool runsSpark = node.roles.testFlag(Role::Analyzer);
-    // In some product versions, Spark cannot read Secure Vault. Nodes that run Spark must then keep
-    // the passwords of the analytics databases in plain text (facts: vault, spark).
-    const bool usesSecureVault = plan.cluster.usesSecureVault;
-    const bool vaultHoldsAnalyticsPasswords =
-        usesSecureVault && (traits.sparkExecutorsCanReadVault || !runsSpark);
     return {.flags = {
                 {u"product.hasFileSystem"_s, traits.hasAnalyticsFileSystem},
                 {u"product.hasWriteOptimizedStore"_s, traits.hasWriteOptimizedStore},
@@ -297,11 +284,6 @@ TemplateVariables conditionFlagsFor(const ProductProfile &profile, const Cluster
                 {u"cluster.isMinimumHa"_s, plan.pattern == Pattern::MinimumHa},
                 {u"cluster.isWka"_s, plan.cluster.membership == Membership::WellKnownAddresses},
                 {u"sync.isSvn"_s, plan.deploymentSync.kind == DeploymentSyncKind::Svn},
-                {u"vault.isOn"_s, usesSecureVault},
-                {u"vault.coversStores"_s, vaultHoldsAnalyticsPasswords},
-                {u"vault.coversStatistics"_s,
-                 vaultHoldsAnalyticsPasswords ||
-                     (usesSecureVault && traits.canEncryptStatisticsDbPassword)},
             }};
 }
 
@@ -324,14 +306,9 @@ TemplateVariableBuilder::TemplateVariableBuilder(const ProductProfile &profile,
     addHdfsVariables(m_clusterWideVariables, plan.eventStore, installedSettings);
     addJarListVariables(m_clusterWideVariables, plan);
     addKeystoreVariables(m_clusterWideVariables, secrets);
-    addDeploymentSyncVariables(m_clusterWideVariables, plan, secrets, installedSettings);
+    addDeploymentSyncVariables(m_clusterWideVariables, plan, secrets);
     addAdministratorVariables(m_clusterWideVariables, plan, secrets,
                               installedSettings.administrator);
-    // The paths in Secure Vault's cipher-tool.properties are relative to the analytics server's
-    // folder. In Enterprise Integrator, the prefix "wso2/analytics/" must therefore be removed.
-    const QString folder = profile.analyticsFolder();
-    m_clusterWideVariables.texts[u"vault.configuration"_s] =
-        profile.configuration.mid(folder.isEmpty() ? 0 : folder.size() + 1);
     m_clusterWideVariables.texts[u"purging.days"_s] =
         QString::number(plan.eventStore.eventRetentionDays);
     m_clusterWideVariables.flags[u"purging.hasOwnTables"_s] =

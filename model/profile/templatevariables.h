@@ -9,10 +9,6 @@
 
 namespace das {
 
-/// The text that replaces a password in a configuration file when the password is stored in Secure
-/// Vault. ciphertool.sh writes the same text (facts: vault, aliases).
-inline const QString kVaultPasswordPlaceholder = u"password"_s;
-
 using TextMap = QMap<QString, QString>;
 
 /// The template variables that a product profile can use for one node.
@@ -80,15 +76,9 @@ QString fillPlaceholders(const QString &text, const TemplateVariables &variables
 /// editor for the file's format escapes them.
 QList<EditOp> expandEditRules(const FileEditRules &file, const TemplateVariables &variables);
 
-/// Adds the template variables for all datasources and registry mounts, such as "users.url". The
-/// "vault.*" variables must already be in `variables`, because they decide where passwords are
-/// stored.
+/// Adds the template variables for all datasources and registry mounts, such as "users.url".
 void addDatabaseVariables(TemplateVariables &variables, const ClusterPlan &plan,
                           const NodePlan &node, const Secrets &secrets,
                           const InstalledSettings &installedSettings);
-
-/// Returns the datasource files that must keep plain-text passwords on analyzer nodes, because
-/// Spark cannot decrypt passwords from Secure Vault (facts: vault, spark).
-QStringList filesWithPlainPasswords(const ProductProfile &profile, const ClusterPlan &plan);
 
 } // namespace das

@@ -107,39 +107,6 @@ void checkTooFewWellKnownMembers(const RuleInput &input, Issues &issues)
                 [](ClusterPlan &plan) { plan.cluster.wellKnownMembers.reset(); }});
 }
 
-void checkProductSupportsVault(const RuleInput &input, Issues &issues)
-{
-    if (input.plan.cluster.usesSecureVault && input.profile != nullptr &&
-        !input.profile->traits.hasCipherTool)
-        issues.add(
-            u"cluster/secureVault"_s,
-            Text::tr("%1 cannot use Secure Vault").arg(input.profile->title),
-            Text::tr("Its ciphertool.sh requires %1, which is missing in wso2/analytics/conf.")
-                .arg(u"cipher-standalone-config.properties"_s),
-            {Text::tr("Turn off Secure Vault"),
-             [](ClusterPlan &plan) { plan.cluster.usesSecureVault = false; }});
-}
-
-/// Reports the files on analyzer nodes whose passwords stay in plain text although Secure Vault is
-/// enabled. Spark cannot read encrypted passwords (facts: vault, spark).
-void checkPasswordsLeftUnencrypted(const RuleInput &input, Issues &issues)
-{
-    if (!input.plan.cluster.usesSecureVault || input.profile == nullptr ||
-        !input.profile->traits.hasCipherTool)
-        return;
-    QStringList names;
-    for (const NodePlan &node : input.plan.nodesWith(Role::Analyzer))
-        names.append(node.id);
-    if (names.isEmpty())
-        return;
-    for (const QString &file : filesWithPlainPasswords(*input.profile, input.plan))
-        issues.add(
-            u"cluster/secureVault"_s,
-            Text::tr("On %1, the passwords in %2 are not encrypted").arg(names.join(u", "_s), file),
-            Text::tr("In %1, Spark cannot read encrypted passwords.").arg(input.profile->title),
-            manualFix(Text::tr("Allow only the server's user to read that file")));
-}
-
 void checkTooManyWellKnownMembers(const RuleInput &input, Issues &issues)
 {
     constexpr qsizetype kLargeClusterNodeCount = 50;
@@ -431,8 +398,6 @@ constexpr Rule kClusterRules[] = {
     {"cluster.members.single", Severity::Warning, checkTooFewWellKnownMembers,
      "clustering, members"},
     {"cluster.members.many", Severity::Hint, checkTooManyWellKnownMembers, "clustering, members"},
-    {"cluster.vault.no-tool", Severity::Error, checkProductSupportsVault, "vault, ciphertool.sh"},
-    {"cluster.vault.executors", Severity::Hint, checkPasswordsLeftUnencrypted, "vault, spark"},
     {"cluster.role.missing", Severity::Error, checkMissingRoles, "clustering, roles"},
     {"node.roles.missing", Severity::Error, checkNodesWithoutRole, "clustering, roles"},
     {"pattern.fully-distributed.one-role", Severity::Error, checkOneRolePerNode,

@@ -50,14 +50,6 @@ KeystoreProblems findMissingKeystore(const RuleInput & /*input*/,
          Text::tr("Copy the file here, or run `das-setup keys --from-nodes`")}};
 }
 
-KeystoreProblems findSecureVaultKeyProblems(const RuleInput &input,
-                                            const KeystoreInspectionResult &inspectedKeystore)
-{
-    const std::optional<KeystoreProblem> problem = findSecureVaultKeyProblem(inspectedKeystore);
-    return problem && input.plan.cluster.usesSecureVault ? KeystoreProblems{*problem}
-                                                         : KeystoreProblems();
-}
-
 KeystoreProblems findKeystoreFormatProblems(const RuleInput & /*input*/,
                                             const KeystoreInspectionResult &inspectedKeystore)
 {
@@ -207,15 +199,6 @@ void checkInstalledKeystores(const RuleInput &input, Issues &issues)
     });
 }
 
-void checkInstalledVaultKeys(const RuleInput &input, Issues &issues)
-{
-    addKeystoreIssuesForNodes(input, issues, [&input](const PackInspectionResult &home) {
-        return home.keystore.isVaultEncrypted
-                   ? KeystoreProblems()
-                   : findSecureVaultKeyProblems(input, home.keystore.inspection);
-    });
-}
-
 void checkInstalledCertificates(const RuleInput &input, Issues &issues)
 {
     addKeystoreIssuesForNodes(input, issues, [&input](const PackInspectionResult &home) {
@@ -279,8 +262,6 @@ constexpr Rule kKeystoreRules[] = {
     {"keystore.pending", Severity::Error, checkKeyPairNotYetCreated, "vault, keystore"},
     {"keystore.unusable", Severity::Error, checkKeystoreOfPlan<findKeystoreStartupProblems>,
      "vault, own keystore"},
-    {"keystore.vault", Severity::Error, checkKeystoreOfPlan<findSecureVaultKeyProblems>,
-     "vault, key for the vault"},
     {"keystore.missing", Severity::Warning, checkKeystoreOfPlan<findMissingKeystore>,
      "vault, own keystore"},
     {"keystore.format", Severity::Warning, checkKeystoreOfPlan<findKeystoreFormatProblems>,
@@ -294,7 +275,6 @@ constexpr Rule kKeystoreRules[] = {
     {"pack.key", Severity::Warning, checkDefaultPrivateKey, "vault, keystore"},
     {"pack.key-password", Severity::Hint, checkDefaultKeystorePassword, "vault, keystore"},
     {"pack.keystore", Severity::Warning, checkInstalledKeystores, "vault, own keystore"},
-    {"pack.vault-key", Severity::Error, checkInstalledVaultKeys, "vault, key for the vault"},
     {"pack.certificate", Severity::Warning, checkInstalledCertificates, "vault, keystore"},
 };
 

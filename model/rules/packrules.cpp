@@ -1,3 +1,4 @@
+#include "pack/vaultinspection.h"
 #include "plan/databases.h"
 #include "plan/databaseservers.h"
 #include "profile/profilecatalog.h"
@@ -251,6 +252,30 @@ void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
     }
 }
 
+/// Reports a plan that describes a Secure Vault which its nodes do not have. A new node needs none
+/// yet if it can copy that of another node.
+void checkMissingSecureVault(const RuleInput &input, Issues &issues)
+{
+    if (!input.plan.cluster.usesSecureVault)
+        return;
+    const std::vector<InspectedProductFiles> packs = allInspectedProductFiles(input);
+    const bool isVaultKnown = std::ranges::any_of(
+        packs, [](const InspectedProductFiles &pack) { return pack.contents.hasSecureVault; });
+    for (const InspectedProductFiles &pack : packs) {
+        const bool isConfiguredNode =
+            pack.isInstallationFolder() && !pack.contents.editedFiles.isEmpty();
+        if (pack.contents.hasSecureVault || (isVaultKnown && !isConfiguredNode))
+            continue;
+        issues.add(u"cluster/secureVault"_s,
+                   Text::tr("%1 has no Secure Vault").arg(pack.name) + u". "_s +
+                       secureVaultSetupAdvice(),
+                   {}, {Text::tr("Remove Secure Vault from the plan"), [](ClusterPlan &plan) {
+                            plan.cluster.usesSecureVault = false;
+                        }});
+        return;
+    }
+}
+
 /// Reports a two-node cluster that has a quorum enabled. The quorum relies on a third server to
 /// prevent split brain. DAS Setup does not configure that server, so the user must update it by
 /// hand if the cluster domain or a node address changes (facts: clustering, split brain).
@@ -501,6 +526,7 @@ constexpr Rule kPackRules[] = {
     {"pack.unusable", Severity::Error, checkUnusableProductPack, "versions, product packs"},
     {"pack.product", Severity::Error, checkPackMatchesProduct, "versions, product packs"},
     {"pack.incomplete", Severity::Error, checkIncompleteProductPack, "versions, product packs"},
+    {"pack.vault", Severity::Error, checkMissingSecureVault, "vault, secure vault"},
     {"pack.home", Severity::Warning, checkProductIsInstalled, "versions, product packs"},
     {"pack.node-id", Severity::Warning, checkDuplicateIndexNodeIds, "event store, node id"},
     {"pack.pid", Severity::Warning, checkForServerPidFile, "launcher, process id"},

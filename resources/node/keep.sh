@@ -3,8 +3,6 @@
 #
 # `kept_values` has a line "SECRET PATH NAMES" for each file that contains such a secret. SECRET is "password" or "key". NAMES is a
 # regular expression for the XML elements and attributes that contain it, or - for a file that is kept as a whole.
-#
-# With `uses_vault`, the secrets are also in the vault, where they cannot be kept. The bundle is then refused if it has other ones.
 
 # The input of this program is the node's file, the text "<\001<" and the bundle's file. It prints the bundle's file with the node's
 # values. Both files come from the same original, so the values occur in the same order. The program fails if their number differs.
@@ -67,12 +65,8 @@ VALUES
 
 # Tells the administrator once that the node keeps `kept_secret`. For the key, note_kept_key does that at the end of the command.
 note_kept_secret() {
-    [ "$uses_vault$kept_secret" != 1key ] ||
-        refuse "$node has another key than this bundle. Create the bundle with the cluster's keystore, or with --accept key-change. Nothing was changed in $home"
-    [ "$uses_vault" = 0 ] ||
-        refuse "$node has another administrator's password than this bundle. Create the bundle with the right one in DAS_SETUP_ADMIN_PASSWORD. Nothing was changed in $home"
     case ${noted_secrets:-} in
-    *"$kept_secret"*) return ;;
+    *"$kept_secret"*) return 0 ;;
     esac
     noted_secrets="${noted_secrets:-} $kept_secret"
     if [ "$kept_secret" = key ]; then

@@ -216,21 +216,13 @@ function mask_key(key,    size) {
 function mask_cipher_text(value,    size) {
     if (match(value, /^\[.*\]/)) {
         size = RLENGTH
-        value = "[" mask_cipher_password(substr(value, 2, size - 2)) substr(value, size, 1) mask(substr(value, size + 1))
+        value = "[" mask_value(substr(value, 2, size - 2)) substr(value, size, 1) mask(substr(value, size + 1))
     } else if ((size = index(value, "[")) > 0) {
         value = mask(substr(value, 1, size - 1)) "[" mask(substr(value, size + 1))
     } else {
         value = mask(value)
     }
     return value
-}
-
-function mask_cipher_password(text,    count) {
-    count = secret_count
-    text = mask_value(text)
-    if (secret_count > count)
-        is_password[secret_count] = 1
-    return text
 }
 
 function mask_property(line,    start, key, separator, is_vault) {
@@ -241,7 +233,7 @@ function mask_property(line,    start, key, separator, is_vault) {
     line = substr(line, length(key) + 1)
     separator = match(line, /^[ \t]*[=:]?[ \t]*/) ? substr(line, 1, RLENGTH) : ""
     line = substr(line, length(separator) + 1)
-    is_vault = path ~ /cipher-(text|tool)\.properties$/
+    is_vault = path ~ /cipher-text\.properties$/
     if (start ~ /[#!]/) {
         if (("key " key) in rules || (is_vault && separator ~ /=/ && key ~ /^[A-Za-z0-9_.-]+\.[A-Za-z]*Password$/))
             return start key separator mask_words(line, 0)
@@ -255,9 +247,7 @@ function mask_property(line,    start, key, separator, is_vault) {
         return start (("key " key) in rules ? mask_allowed(line) : mask_value(line))
     }
     start = start keep_if(line != "" || separator ~ /=/, key) separator
-    if (path ~ /cipher-text/)
-        return start (key ~ /AdminUser\.Password$/ && line == "[admin]" ? line : mask_cipher_text(line))
-    return start keep_if(line ~ /^[A-Za-z0-9_.\/-]+\.[a-z]+\/[]A-Za-z0-9_.:\/@=\047"* [-]+(, *(true|false))?[ \t]*$/, line)
+    return start (key ~ /AdminUser\.Password$/ && line == "[admin]" ? line : mask_cipher_text(line))
 }
 
 # Masks one word of the server start script, which is an argument of the java command or a variable assignment. Harmless words,

@@ -48,16 +48,6 @@ snapshot_paths() {
         [ $# = 0 ] || find -H "$@" -type f -o -type l' "$home" "$1"
 }
 
-# Prints the paths of the XML files that take passwords from Secure Vault, according to cipher-tool.properties.
-snapshot_aliased_files() {
-    case $configuration in
-    */analytics/conf) server=${configuration%conf} ;;
-    *) server= ;;
-    esac
-    as_owner cat -- "$home/$configuration/security/cipher-tool.properties" 2>/dev/null |
-        sed -n "s|^[^#=:]*[=:] */*\([A-Za-z][A-Za-z0-9/_-]*\.xml\)//.*|$server\1|p"
-}
-
 # The input of this program has a line "SIZE PATH" for each file. The size tells whether the last line of the file has a line break.
 # shellcheck disable=SC2016 # The quoted text is an awk program.
 snapshot_program='
@@ -94,7 +84,7 @@ snapshot_mask_files() { # MODE
 # Prints a salted hash of each password in the files PATHS that a deployment may write, as "digest PLACEHOLDER SHA256". DAS Setup uses
 # it to detect whether a password would change. The salt and the password are never arguments of a process, so `ps` cannot show them.
 snapshot_print_digests() { # PATHS
-    printf '%s\n' "$1" | grep -v '^das-setup-backup/[^/]*/files/' | grep -E -e '-datasources\.xml$' -e '/cipher-text\.properties$' \
+    printf '%s\n' "$1" | grep -v '^das-setup-backup/[^/]*/files/' | grep -E -e '-datasources\.xml$' \
         -e '/(carbon|axis2|catalina-server|data-bridge-config|identity|user-mgt|analytics-data-config|bps-analytics)\.xml$' |
         snapshot_mask_files passwords | while IFS= read -r entry; do
         if [ "${entry% *}" != "${password:-}" ]; then # Most passwords occur several times in a row.
@@ -193,7 +183,7 @@ snapshot_saved_paths() { # PATHS
 snapshot_print() {
     patterns=$snapshot_files
     [ "$secrets" = kept ] || patterns="$patterns $snapshot_folders"
-    { names=$(snapshot_paths "$snapshot_listed") && sent_paths=$(snapshot_paths "$patterns $(snapshot_aliased_files)"); } || snapshot_exit_denied "a folder in $home"
+    { names=$(snapshot_paths "$snapshot_listed") && sent_paths=$(snapshot_paths "$patterns"); } || snapshot_exit_denied "a folder in $home"
     applications=$(snapshot_list_applications)
     [ "$secrets" = kept ] || sent_paths=$(printf '%s\n' "$sent_paths" && printf '%s\n' "$applications" | cut -d ' ' -f 2- | grep -v -E '/server/(web|jaggery)apps/')
     printf 'das-setup-snapshot 1\nhost %s\nhome %s\nsecrets %s\n' "$(uname -n)" "$home" "$secrets"

@@ -8,7 +8,7 @@
             machine-learner="false" task-server-count="false" mysql57-script="false"
             hazelcast-xml="false" ha-ports-follow-offset="false" port-offset="0" heap-size="1024m"
             spark-master="local" ha-persistence="false" single-mode="SingleNode"
-            node-id-files="" executors-read-vault="false" spark-local-ip="false"
+            node-id-files="" spark-local-ip="false"
             user-data-source="WSO2_DAS_UM" registry-data-source="WSO2_DAS_REG"/>
     <use part="platform"/>
     <use part="purged-tables-das"/>

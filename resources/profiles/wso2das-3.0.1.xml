@@ -9,7 +9,7 @@
             hazelcast-xml="false" ha-ports-follow-offset="false" port-offset="0" heap-size="1024m"
             spark-master="local" ha-persistence="false" single-mode="SingleNode"
             node-id-files="repository/conf/analytics/my-node-id.dat"
-            executors-read-vault="false" spark-local-ip="false"
+            spark-local-ip="false"
             user-data-source="WSO2_DAS_UM" registry-data-source="WSO2_DAS_REG"/>
     <use part="platform"/>
     <use part="purged-tables-das"/>

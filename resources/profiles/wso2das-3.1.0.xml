@@ -9,7 +9,6 @@
             hazelcast-xml="true" ha-ports-follow-offset="true" port-offset="0" heap-size="2048m"
             spark-master="carbon" ha-persistence="true" single-mode=""
             node-id-files="repository/conf/analytics/my-node-id.dat"
-            executors-read-vault="false"
             user-data-source="WSO2_DAS_UM" registry-data-source="WSO2_DAS_REG"/>
     <use part="platform"/>
     <use part="spark-dispatcher"/>

@@ -10,7 +10,6 @@
             hazelcast-xml="true" ha-ports-follow-offset="true" port-offset="0" heap-size="2048m"
             spark-master="carbon" ha-persistence="true" single-mode="Single"
             node-id-files="repository/datamy-node-id.dat repository/conf/analytics/my-node-id.dat"
-            executors-read-vault="true"
             user-data-source="WSO2_DAS_UM" registry-data-source="WSO2_DAS_REG"/>
     <use part="platform"/>
     <use part="spark-dispatcher"/>

@@ -9,7 +9,6 @@
             hazelcast-xml="true" ha-ports-follow-offset="true" port-offset="1" heap-size="2048m"
             spark-master="carbon" ha-persistence="true" single-mode="Single"
             node-id-files="wso2/analytics/repository/data/my-node-id.dat wso2/analytics/conf/analytics/my-node-id.dat"
-            executors-read-vault="true"
             user-data-source="WSO2UM_DB" registry-data-source="WSO2REG_DB"/>
     <use part="platform"/>
     <use part="spark-dispatcher"/>

@@ -44,7 +44,6 @@ private slots:
         QFETCH(QString, product);
         qputenv(kAdminPasswordVariable, kPassword);
         LocalPair pair(product);
-        pair.plan.cluster.usesSecureVault = profileById(product)->traits.hasCipherTool;
         const CliRun diff = pair.run(u"diff"_s);
         QVERIFY2(diff.exitCode == ExitIssuesFound, diff.err.constData());
         const CliRun deployment = pair.deploy();
@@ -56,13 +55,8 @@ private slots:
             pair.file(u"analytics/analytics-data-config.xml"_s);
         QVERIFY(analyticsDataConfigXml.isEmpty() ||
                 analyticsDataConfigXml.contains(kPasswordElement));
-        const QByteArray vaultProperties = pair.file(u"security/cipher-text.properties"_s);
-        QCOMPARE(vaultProperties.contains("AdminUser.Password=[" + kPassword),
-                 pair.plan.cluster.usesSecureVault);
         const bool hasBpmnDashboards = !pair.file(kBpmnXml).isEmpty();
         QCOMPARE(pair.file(kBpmnXml).contains(kPasswordElement), hasBpmnDashboards);
-        QCOMPARE(vaultProperties.contains("PC.Analytics.Password=[" + kPassword),
-                 hasBpmnDashboards);
         QVERIFY(!QFileInfo::exists(pair.path(u"pair.secrets.json"_s)));
     }
 
@@ -198,26 +192,6 @@ private slots:
         QCOMPARE(pair.deploy().exitCode, int(ExitDone));
         QVERIFY(pair.file(kUserManagementXml).contains(kPasswordElement));
         QCOMPARE(pair.file(sparkFile), sparkSettings);
-    }
-
-    void encrypted_password_stays_in_the_vault()
-    {
-        LocalPair pair;
-        pair.plan.cluster.usesSecureVault = true;
-        pair.plan.security.hasCustomAdminPassword = true;
-        qputenv(kAdminPasswordVariable, kPassword);
-        QCOMPARE(pair.deploy().exitCode, int(ExitDone));
-        // Simulate the encryption of the passwords by WSO2's ciphertool.sh.
-        pair.edit(u"security/cipher-text.properties"_s, uR"(=\[[^\n]*\])"_s, u"=Y2lwaGVy"_s);
-        pair.edit(kUserManagementXml, u"<UserManager>"_s,
-                  u"<UserManager xmlns:svns=\"http://org.wso2.securevault/configuration\">"_s);
-        pair.edit(
-            kUserManagementXml, QString::fromUtf8(kPasswordElement),
-            uR"(<Password svns:secretAlias="UserManager.AdminUser.Password">password</Password>)"_s);
-        const CliRun deployment = pair.deploy();
-        QVERIFY2(deployment.exitCode == ExitDone, deployment.err.constData());
-        QVERIFY(!pair.file(kUserManagementXml).contains(kPassword));
-        QVERIFY(!pair.file(u"security/cipher-text.properties"_s).contains(kPassword));
     }
 
     void exported_playbook_takes_the_password_from_its_vault()

@@ -64,18 +64,6 @@ private slots:
         QCOMPARE(zipCount, 7);
     }
 
-    void ansible_export_refuses_a_plan_with_secure_vault()
-    {
-        QByteArray plan = readFile(path(u"sample/sample.dasplan"_s)).value();
-        plan.replace("\"cluster\": {", "\"cluster\": { \"secureVault\": true,");
-        QVERIFY_OK(writeFile(path(u"sample/vault.dasplan"_s), plan, kPublicFileMode));
-        const CliRun refusedRun = runCliCommand(
-            {u"ansible"_s, path(u"sample/vault.dasplan"_s), u"--out"_s, path(u"vaulted"_s)});
-        QCOMPARE(refusedRun.exitCode, int(ExitUsage));
-        QVERIFY2(refusedRun.err.contains("cluster/secureVault"), refusedRun.err.constData());
-        QVERIFY(!QFileInfo::exists(path(u"vaulted"_s)));
-    }
-
     void invalid_ansible_command_writes_no_files()
     {
         test::samplePlanWithHomes(m_folder.path()); // The product pack of this plan does not exist.

@@ -1,6 +1,7 @@
 #include "bundle/nodescript.h"
 #include "cli/cli.h"
 #include "pack/keystoreinspection.h"
+#include "pack/keytool.h"
 #include "pack/snapshot.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
@@ -409,8 +410,6 @@ private slots:
         addRow("two.jks", "error keystore.unusable The keystore contains several private keys");
         addRow("keypass.jks", "error keystore.unusable The key password differs");
         addRow("trust.jks", "error keystore.unusable");
-        addRow("usage.jks", "error keystore.vault The key usage");
-        addRow("stock.jks", "error keystore.vault Secure Vault needs an RSA key");
         addRow("stock.jks", "warning pack.key The nodes will have WSO2's default private key");
         addRow("issued.jks", "warning keystore.names The certificate lacks these names: node1");
     }
@@ -419,7 +418,6 @@ private slots:
     {
         QFETCH(QString, name);
         QFETCH(QString, issue);
-        m_plan.cluster.usesSecureVault = true;
         useKeystore(name);
         QVERIFY2(keystoreIssuesText().contains(issue), qPrintable(keystoreIssuesText()));
     }
@@ -461,7 +459,6 @@ private slots:
         addRow("two.jks", "das", "several private keys");
         addRow("keypass.jks", "das", "key password differs");
         addRow("usage.jks", "das", "The truststore lacks the server's own certificate");
-        addRow("usage.jks", "das", "error pack.vault-key");
     }
 
     void check_reads_the_keystores_of_the_nodes()
@@ -474,7 +471,6 @@ private slots:
         replaceInFile(home() + kCarbonXml, "wso2carbon.jks", "own.jks");
         replaceInFile(home() + kCarbonXml, "<KeyAlias>wso2carbon", "<KeyAlias>" + alias.toUtf8());
         replaceInFile(home() + kCarbonXml, "\n<Password>wso2carbon", "\n<Password>" + kPassword);
-        m_plan.cluster.usesSecureVault = true;
         savePlan();
         QVERIFY2(keystoreIssuesText().contains(issue), qPrintable(keystoreIssuesText()));
     }
@@ -551,17 +547,8 @@ private slots:
                  serverCertificate(oldKeystore, kDefaultKeyAlias)->publicKey);
     }
 
-    void bundle_is_refused_if_the_node_cannot_keep_its_key_data()
-    {
-        QTest::addColumn<bool>("usesVault");
-        QTest::addColumn<QString>("message");
-        QTest::newRow("Secure Vault") << true << u"has another key than this bundle"_s;
-        QTest::newRow("withdrawn setting") << false << u"has a setting that the plan lacks"_s;
-    }
     void bundle_is_refused_if_the_node_cannot_keep_its_key()
     {
-        QFETCH(const bool, usesVault);
-        QFETCH(const QString, message);
         m_plan.spark.symbolicLink = path(u"link"_s);
         m_plan.cluster.loadBalancerHostName = u"das.example.com"_s;
         useKeystore(u"own.jks"_s);
@@ -569,10 +556,10 @@ private slots:
         const test::FolderSnapshot deployedFiles = test::snapshotTree(home());
         m_plan.security.keystore.clear();
         m_plan.cluster.loadBalancerHostName.clear();
-        m_plan.cluster.usesSecureVault = usesVault;
         savePlan();
         const CliRun installation = installBundle();
-        QVERIFY2(installation.exitCode == 2 && installation.err.contains(message.toUtf8()),
+        QVERIFY2(installation.exitCode == 2 &&
+                     installation.err.contains("has a setting that the plan lacks"),
                  installation.err.constData());
         QCOMPARE(test::firstDifference(test::snapshotTree(home()), deployedFiles), QString());
     }
@@ -734,24 +721,12 @@ private slots:
 
     void encrypted_secure_vault_allows_certificate_renewal_but_not_a_new_key()
     {
-        const QString cipherTextPropertiesPath =
-            u"/repository/conf/security/cipher-text.properties"_s;
-        const QByteArray alias = "Carbon.Security.KeyStore.Password=";
-        for (const NodePlan &node : std::as_const(m_plan.nodes)) {
-            const QString cipherToolFile =
-                node.home + u"/repository/conf/security/cipher-tool.properties"_s;
-            createFile(cipherToolFile,
-                       fileContent(cipherToolFile) + alias +
-                           "repository/conf/carbon.xml//Server/Security/KeyStore/Password,false\n");
-        }
-        m_plan.cluster.usesSecureVault = true;
         useKeystore(u"own.jks"_s);
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
-        QVERIFY(
-            fileContent(home() + cipherTextPropertiesPath).contains(alias + '[' + kPassword + ']'));
         // Encrypt the keystore password as WSO2's ciphertool.sh would: store cipher text, and make
         // carbon.xml refer to it by its Secure Vault alias.
-        replaceInFile(home() + cipherTextPropertiesPath, '[' + kPassword + ']', "ZW5jcnlwdGVk");
+        createFile(home() + u"/repository/conf/security/cipher-text.properties"_s,
+                   "Carbon.Security.KeyStore.Password=ZW5jcnlwdGVk\n");
         replaceInFile(
             home() + kCarbonXml, "<Password>" + kPassword,
             "<Password xmlns:svns=\"a\" svns:secretAlias=\"Carbon.Security.KeyStore.Password\">"
@@ -760,11 +735,21 @@ private slots:
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
         QCOMPARE(fileContent(home() + kKeystore), fileContent(path(u"own.jks"_s)));
         QVERIFY(fileContent(home() + kCarbonXml).contains("\">password<"));
+        const QByteArray installedKeystore = fileContent(home() + kKeystore);
+        const auto verifyRefusal = [&] {
+            const CliRun refusedRun = run(u"deploy --local --accept key-change"_s);
+            QVERIFY2(refusedRun.err.contains("Secure Vault needs the node's current key"),
+                     refusedRun.err.constData());
+            QCOMPARE(fileContent(home() + kKeystore), installedKeystore);
+        };
+        QCOMPARE(QProcess::execute(findKeytool().value(),
+                                   {u"-changealias"_s, u"-alias"_s, u"das"_s, u"-destalias"_s,
+                                    u"other"_s, u"-keystore"_s, path(u"own.jks"_s), u"-storepass"_s,
+                                    QString::fromUtf8(kPassword)}),
+                 0);
+        verifyRefusal();
         useKeystore(u"issued.jks"_s);
-        const CliRun refusedRun = run(u"deploy --local"_s);
-        QVERIFY2(refusedRun.err.contains("different key cannot decrypt"),
-                 refusedRun.err.constData());
-        QCOMPARE(fileContent(home() + kKeystore), fileContent(path(u"own.jks"_s)));
+        verifyRefusal();
     }
 
     void no_original_file_keeps_the_default_keystore_password_data()

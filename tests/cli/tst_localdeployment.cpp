@@ -331,21 +331,6 @@ private slots:
                  int(ExitUsage));
     }
 
-    void secure_vault_can_be_switched_off_again()
-    {
-        const QByteArray planWithoutVault = readFile(planFile()).value();
-        QCOMPARE(runDeploy().exitCode, int(ExitDone));
-        const test::FolderSnapshot snapshotWithoutVault = installedContents();
-        m_plan.cluster.usesSecureVault = true;
-        QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
-        QCOMPARE(runDeploy().exitCode, int(ExitDone));
-        QVERIFY(!test::firstDifference(installedContents(), snapshotWithoutVault).isEmpty());
-        QVERIFY_OK(writeFile(planFile(), planWithoutVault, kPublicFileMode));
-        const CliRun run = runDeploy();
-        QVERIFY2(run.exitCode == ExitDone, run.err.constData());
-        QCOMPARE(test::firstDifference(installedContents(), snapshotWithoutVault), QString());
-    }
-
     void no_node_is_restored_if_one_backup_is_damaged()
     {
         QCOMPARE(runDeploy().exitCode, int(ExitDone));

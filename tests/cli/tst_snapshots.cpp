@@ -368,7 +368,6 @@ private slots:
                                  "org.wso2.carbon.bootstrap.Bootstrap Zz # Qq",
                                  "export COMPONENTS_REPO=/a; PIN=Qq"})
             addCase("bin/wso2server.sh", text);
-        addCase("repository/conf/security/cipher-tool.properties", "# Qq\n#A.Password=Zz\nB=Qq");
         for (const char *text :
              {"{\"oauth\": {\"password\": \"Qq\\\"Zz\", \"list\": [\"Qq\", {\"port\": \"Zz\"}]}}",
               "{\"host\": {\"hostname\": \"a:Qq@b\",\r\n \"port\": Zz}}", "{\"Qq Zz\": 1}",
@@ -428,11 +427,6 @@ private slots:
             QVERIFY2(snapshotRun.exitCode == 0, snapshotRun.err.constData());
             const Snapshot snapshot = readSnapshots(snapshotRun.out, {}).value().value(0);
             QCOMPARE_GT(snapshot.files.size(), 10);
-            // The snapshot must contain each file that a Secure Vault alias refers to.
-            const QStringList paths = snapshot.files.keys();
-            const QByteArray aliases = snapshot.files[paths.filter(u"cipher-tool"_s).value(0)];
-            QCOMPARE(paths.filter(u"analytics-data-config.xml"_s).size(),
-                     aliases.contains("analytics-data-config.xml"));
             for (auto [name, bytes] : snapshot.files.asKeyValueRange()) {
                 QByteArray contentWithDefaultPasswords = bytes;
                 for (const QString &placeholder : secretPlaceholdersIn(bytes))
@@ -683,39 +677,6 @@ private slots:
         }
     }
 
-    void secure_vault_refuses_a_snapshot_without_passwords()
-    {
-        simulateManualSetup();
-        const QString userMgtXmlPath = home(u"receiver1"_s) + kConfFolder + u"user-mgt.xml"_s;
-        createFile(userMgtXmlPath, readFile(userMgtXmlPath)
-                                       .value()
-                                       .replace(">admin</Password>", ">Own-Secret</Password>"));
-        importSnapshots();
-        m_plan.cluster.usesSecureVault = true;
-        savePlan();
-        const CliRun run = runCliCommand({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
-        QVERIFY2(run.err.contains("needs passwords that its snapshot lacks"), run.err.constData());
-        QVERIFY(!QFile::exists(path(u"zips"_s)));
-    }
-
-    void diff_reports_no_changes_for_an_imported_cluster_with_secure_vault()
-    {
-        simulateManualSetup();
-        m_plan.cluster.usesSecureVault = true;
-        savePlan();
-        QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile()}).exitCode, int(ExitDone));
-        // Replace the passwords with cipher text, as ciphertool.sh does.
-        const QString encryptCommand =
-            uR"(sed -i 's/=\[.*/=Zm9v/' $0/*/repository/conf/security/cipher-text.*)"_s;
-        QCOMPARE(runShell({u"-c"_s, encryptCommand, path(u"homes"_s)}).exitCode, 0);
-        importSnapshots();
-        QVERIFY(m_plan.cluster.usesSecureVault);
-        qunsetenv(kDatabasePasswordVariable);
-        qunsetenv(kSvnPasswordVariable);
-        const CliRun diff = runCliCommand({u"diff"_s, planFile()});
-        QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
-    }
-
     void new_node_copies_settings_from_an_unmasked_snapshot_of_its_template_node()
     {
         simulateManualSetup();
@@ -948,19 +909,11 @@ private slots:
         QCOMPARE(fillInSecretsRun.out + fillInSecretsRun.err, QByteArray());
     }
 
-    void salted_hashes_in_a_snapshot_reveal_whether_a_password_changes_data()
-    {
-        QTest::addColumn<bool>("usesVault");
-        QTest::newRow("plain-text password") << false;
-        QTest::newRow("Secure Vault") << true;
-    }
     void salted_hashes_in_a_snapshot_reveal_whether_a_password_changes()
     {
-        QFETCH(const bool, usesVault);
         const QString password = u"a<&\\ \u00e4\u20ac>"_s;
         qputenv(kDatabasePasswordVariable, password.toUtf8());
         simulateManualSetup();
-        m_plan.cluster.usesSecureVault = usesVault;
         savePlan();
         QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile()}).exitCode, int(ExitDone));
         createFile(path(u"snapshot.sh"_s),

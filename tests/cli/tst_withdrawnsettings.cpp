@@ -229,25 +229,6 @@ private slots:
         QVERIFY(m_pair->file(kLauncherFile, u"node2"_s).contains("-Xmx4g"));
     }
 
-    void bundle_with_secure_vault_does_not_replace_the_administrators_password()
-    {
-        m_pair->plan.security.hasCustomAdminPassword = true;
-        DAS_RUN_STEP(deploy());
-        const QByteArray users = m_pair->file(u"user-mgt.xml"_s);
-        m_pair->plan.security.hasCustomAdminPassword = false;
-        m_pair->plan.cluster.usesSecureVault = true;
-        const QString secretsFile = m_pair->path(u"pair.secrets.json"_s);
-        QVERIFY(QFile::rename(secretsFile, secretsFile + u'~'));
-        // The colleague's computer does not have the installation folders either.
-        for (NodePlan &node : m_pair->plan.nodes)
-            node.localFolder = m_pair->path(u"missing-"_s + node.id);
-        QCOMPARE(installBundle(u"node1"_s), 2);
-        QVERIFY(QFile::rename(secretsFile + u'~', secretsFile));
-        m_pair->plan.security.hasCustomAdminPassword = true;
-        QCOMPARE(installBundle(u"node1"_s), 0);
-        QCOMPARE(m_pair->file(u"user-mgt.xml"_s), users);
-    }
-
     void bundle_from_a_snapshot_restores_masked_text_from_the_backup()
     {
         const QByteArray original = m_pair->file(u"carbon.xml"_s);
@@ -352,17 +333,6 @@ private slots:
         const test::CliRun undo = m_pair->run(u"undo"_s, {u"--local"_s});
         QVERIFY2(undo.exitCode == ExitDone && !undo.err.contains("password changes"),
                  undo.err.constData());
-
-        m_pair->plan.cluster.usesSecureVault = true;
-        QVERIFY(!saysPasswordChanges());
-        DAS_RUN_STEP(deploy());
-        m_pair->plan.cluster.usesSecureVault = false;
-        QVERIFY(!saysPasswordChanges());
-        qunsetenv(kDatabasePasswordVariable);
-        DAS_RUN_STEP(deploy());
-        QCOMPARE(m_pair->file(u"datasources/master-datasources.xml"_s)
-                     .count("<password>mysql-Passw0rd<"),
-                 4);
 
         qputenv(kDatabasePasswordVariable, "password");
         QVERIFY(saysPasswordChanges());

@@ -89,20 +89,6 @@ private slots:
         QCOMPARE(notes().size(), 1);
     }
 
-    void encrypted_vault_gets_a_note_instead_of_a_plain_password()
-    {
-        InMemoryHomes homes = twoNodeHomes();
-        homes.edited[0]->files.insert(u"repository/conf/security/cipher-text.properties"_s,
-                                      "Carbon.Security.KeyStore.Password=Y2lwaGVy\n");
-        homes.plan.cluster.usesSecureVault = true;
-        const Result<ChangeSet> changes = homes.changes(0);
-        QVERIFY_OK(changes);
-        for (const FileChange &file : changes->files)
-            QVERIFY2(!file.path.contains("cipher"_L1) && !file.after.contains("secretAlias=\"Data"),
-                     qPrintable(file.path));
-        QCOMPARE(changes->notes.filter(u"metrics-datasources.xml: password"_s).size(), 1);
-    }
-
     void user_store_left_on_the_old_server_is_reported()
     {
         InMemoryHomes homes = twoNodeHomes();

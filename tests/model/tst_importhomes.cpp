@@ -395,21 +395,14 @@ private slots:
     void secure_vault_use_is_detected()
     {
         ClusterPlan plan = sevenNodePlan();
-        plan.cluster.usesSecureVault = true;
         InMemoryHomes homes(plan);
+        homes.replaceOnAllNodes(kMetricsDatasources, u"<password>[^<]*"_s,
+                                u"<password svns:secretAlias=\"Metrics\">password"_s);
+        plan.cluster.usesSecureVault = true;
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         QCOMPARE(planToJson(imported->plan), planToJson(test::asImported(plan)));
-        // The local registry is an embedded H2 database here, and the plan does not manage its
-        // password. The import must therefore accept that this password is not in Secure Vault.
-        homes.replaceOnAllNodes(kMasterDatasources,
-                                u" svns:secretAlias=\"Datasources.WSO2_CARBON_DB[^\"]*\""_s,
-                                QString());
-        const auto importWithH2Registry = importHomes(homes.opened);
-        QVERIFY_OK(importWithH2Registry);
-        QVERIFY(importWithH2Registry->plan.cluster.usesSecureVault);
-        QVERIFY(!issueIdsAndKeys(*importWithH2Registry)
-                     .contains(u"import.vault.use cluster/secureVault"_s));
+        QVERIFY(!issueIdsAndKeys(*imported).contains(u"import.vault.use cluster/secureVault"_s));
         for (const auto &[path, bytes] :
              QMap(homes.edited[kReceiver1Index]->files).asKeyValueRange())
             homes.edited[kReceiver1Index]->files[path] =

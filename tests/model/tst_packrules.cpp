@@ -463,16 +463,16 @@ QList<Trace> tracesOfEarlierUse()
                defaultKeystore.hasDefaultKeystorePassword = true;
                addInspectionForNode(plan, packs, 2).hasDefaultKeystorePassword = true;
            });
-    addRow("keystores with defects",
-           {u"error pack.vault-key nodes/1/home"_s, u"warning pack.keystore nodes/0/home"_s,
-            u"hint cluster.vault.executors cluster/secureVault"_s},
-           u"RSA key"_s, [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
-               plan.cluster.usesSecureVault = true;
+    addRow("keystore with a defect", {u"warning pack.keystore nodes/0/home"_s}, u"truststore"_s,
+           [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
                addInspectionForNode(plan, packs, 0).keystore.isCertificateMissingFromTruststore =
                    true;
-               addInspectionForNode(plan, packs, 1).keystore.inspection.certificate =
-                   ServerCertificate{.expiryTime = QDateTime::currentDateTimeUtc().addYears(1),
-                                     .hasRsaKey = false};
+           });
+    addRow("configured node without the planned vault", {u"error pack.vault cluster/secureVault"_s},
+           u"intake2"_s, [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
+               plan.cluster.usesSecureVault = true;
+               addInspectionForNode(plan, packs, 0).hasSecureVault = true;
+               addInspectionForNode(plan, packs, 1).editedFiles.append(u"carbon.xml"_s);
            });
     addRow(
         "expiring certificates",

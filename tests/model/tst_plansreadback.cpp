@@ -167,7 +167,6 @@ const QList<PlanVariant> &planVariants()
              for (NodePlan &node : plan.nodes)
                  node.hostName = node.managementHostName = plan.cluster.loadBalancerHostName;
          }},
-        {"Secure Vault", [](ClusterPlan &plan) { plan.cluster.usesSecureVault = true; }},
     };
     return variants;
 }

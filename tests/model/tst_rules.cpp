@@ -197,10 +197,6 @@ QList<Mistake> mistakes()
         plan.nodes.removeIf([](const NodePlan &node) { return !node.roles; });
         plan.pattern = Pattern::Custom;
     });
-    addRow("error cluster.vault.no-tool cluster/secureVault", [](ClusterPlan &plan) {
-        plan.product = u"wso2ei-6.0.0"_s;
-        switchToMinimumHa(plan).cluster.usesSecureVault = true;
-    });
     addRow("error cluster.public-name.invalid cluster/publicName", [](ClusterPlan &plan) {
         plan.cluster.loadBalancerHostName = u"https://das.example.com/portal"_s;
     });
@@ -217,8 +213,6 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.eventStore.eventRetentionDays = 1; });
     addRow("hint purging.all-tables eventStore/keepDays",
            [](ClusterPlan &plan) { plan.eventStore.eventRetentionDays = 30; });
-    addRow("hint cluster.vault.executors cluster/secureVault",
-           [](ClusterPlan &plan) { plan.cluster.usesSecureVault = true; });
     addRow("hint cluster.members.many nodes", [](ClusterPlan &plan) {
         for (int i = 1; i <= 50; ++i) {
             NodePlan node = plan.nodes.last();

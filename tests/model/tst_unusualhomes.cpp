@@ -64,8 +64,6 @@ void addDatasource(InMemoryHomes &homes, const QString &conf, const QString &dat
 /// custom alias.
 void addVaultWithCustomAlias(InMemoryHomes &homes, const QString &conf)
 {
-    if (!homes.opened.profile->traits.hasCipherTool)
-        return;
     for (const QString &file : {kMasterDatasources, kAnalyticsDatasources})
         homes.replaceOnAllNodes(conf + file, uR"((<username>root</username>\s*<password)>[^<]*)"_s,
                                 uR"(\1 svns:secretAlias="Own">password)"_s);

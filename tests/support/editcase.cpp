@@ -15,8 +15,7 @@ namespace {
 const QMap<QString, DocumentKind> kDocumentKindByName{{u"xml"_s, DocumentKind::Xml},
                                                       {u"properties"_s, DocumentKind::Properties},
                                                       {u"shell"_s, DocumentKind::Shell},
-                                                      {u"json"_s, DocumentKind::Json},
-                                                      {u"cipher-text"_s, DocumentKind::CipherText}};
+                                                      {u"json"_s, DocumentKind::Json}};
 const QMap<QString, EditVerb> kEditVerbByName{{u"set"_s, EditVerb::Set},
                                               {u"uncomment"_s, EditVerb::Uncomment},
                                               {u"ensure"_s, EditVerb::Ensure},

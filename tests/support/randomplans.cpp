@@ -239,7 +239,6 @@ void randomizeClusterSettings(ClusterPlan &plan, const ProductProfile &profile,
                               RandomChooser &chooser)
 {
     plan.cluster.domain = chooser.pickOneOf({u"wso2.das.domain"_s, u"a&b <c>"_s, u"orders"_s});
-    plan.cluster.usesSecureVault = chooser.isTrueOneTimeIn(3);
     if (chooser.isTrueOneTimeIn(3))
         plan.deploymentSync = DeploymentSyncPlan();
     else

@@ -168,8 +168,6 @@ void StandInPack::copySamplePack()
         if (path.startsWith(folder))
             m_files.insert(configurationFolder() + u'/' + path.mid(folder.size()), bytes);
     }
-    replace(file(u"security/cipher-tool.properties"_s), "repository/conf/",
-            m_isEnterpriseIntegrator ? "conf/" : "repository/conf/");
     const QByteArray name = productDisplayName(m_productId);
     // The real API Manager Analytics 2.2.0 has the version 2.1.1.SNAPSHOT in its version.txt.
     if (m_productId == u"wso2am-analytics-2.2.0"_s) {

@@ -60,17 +60,6 @@ private slots:
         QVERIFY(!driver.session().plan().eventProcessor.persistsState);
     }
 
-    void secure_vault_checkbox_changes_the_plan()
-    {
-        test::WizardDriver driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        showAdvancedRows(driver);
-        auto *box = driver.find<QCheckBox>(u"secureVaultCheck"_s);
-        QVERIFY(box->isVisible());
-        QVERIFY(!box->isChecked());
-        QTest::keyClick(box, Qt::Key_Space);
-        QVERIFY(driver.session().plan().cluster.usesSecureVault);
-    }
-
     void public_host_name_field_changes_the_plan()
     {
         test::WizardDriver driver(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));

@@ -248,11 +248,6 @@ void NodesPage::addAdvancedFields()
                                                 u"persistenceCheck"_s);
     m_eventProcessorPersistenceRow->setExplanation(
         tr("Receivers in HA mode resume their queries after a restart."));
-
-    row = m_form->addAdvancedRow();
-    row->addCheckBox(u"cluster/secureVault"_s, u"secureVaultCheck"_s);
-    row->setExplanation(tr("Encrypts the passwords in configuration files. Each start requires the "
-                           "keystore password."));
 }
 
 void NodesPage::openPastePopover(const QList<QStringList> &cells)

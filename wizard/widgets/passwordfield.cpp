@@ -19,7 +19,7 @@ namespace {
 QString helpForPassword(const QString &name)
 {
     if (name == kSvnPasswordName)
-        return PasswordField::tr("Sets SvnPassword in carbon.xml or in Secure Vault. It is not "
+        return PasswordField::tr("Sets SvnPassword in carbon.xml. It is not "
                                  "saved in the plan. Press Ctrl+E to show it.");
     if (name == kAdminPasswordName)
         return PasswordField::tr("Sets the password of AdminUser in user-mgt.xml. Press Ctrl+E to "
@@ -27,7 +27,7 @@ QString helpForPassword(const QString &name)
     if (name == kKeystorePasswordName)
         return PasswordField::tr("The password of the keystore and of its key. It is not saved in "
                                  "the plan. Press Ctrl+E to show it.");
-    return PasswordField::tr("The password in every datasource, or in Secure Vault. It is not "
+    return PasswordField::tr("The password in every datasource. It is not "
                              "saved in the plan. Press Ctrl+E to show it.");
 }
 

@@ -10,15 +10,4 @@
              when="admin.setsPassword admin.isUsedByBpmnDashboards" effect="next-start"
              why="The BPMN dashboards sign in as the administrator"/>
     </file>
-    <file path="${product.configuration}/security/cipher-tool.properties" kind="properties"
-          when="vault.isOn !vault.isEncrypted admin.setsPassword admin.isUsedByBpmnDashboards">
-        <uncomment id="vault.tool.bpmn" at="PC.Analytics.Password"
-                   value="${vault.configuration}/bps-analytics.xml//BPSAnalytics/AnalyticServer/Password,false"
-                   effect="next-start" why="The location of the password, for ciphertool.sh"/>
-    </file>
-    <file path="${product.configuration}/security/cipher-text.properties" kind="cipher-text"
-          when="vault.isOn !vault.isEncrypted admin.setsPassword admin.isUsedByBpmnDashboards">
-        <uncomment id="vault.text.bpmn" subject="admin-password" at="PC.Analytics.Password" value="${admin.password}" secret="true"
-                   effect="next-start" why="The password, before ciphertool.sh encrypts it"/>
-    </file>
 </part>

@@ -15,18 +15,5 @@
              value="${geolocation.validationQuery}" when="geolocation.needsQuery" why="Test query for this type of database"/>
         <uncomment id="geolocationDb.pool" for-each="geolocation.poolSettings" at="/datasources-configuration/datasources/datasource[name='${geolocation.source}']/definition/configuration/${item.name}"
              value="${item.value}" when="!geolocation.isImported" why="The pool replaces connections that a failure of the database has broken"/>
-        <set id="vault.geolocation.namespace" at="/datasources-configuration/@xmlns:svns" value="http://org.wso2.securevault/configuration"
-             when="geolocation.getsAlias" why="Declares the prefix of the aliases"/>
-        <set id="vault.geolocationDb" at="/datasources-configuration/datasources/datasource[name='${geolocation.source}']/definition/configuration/password/@svns:secretAlias"
-             value="${geolocation.alias}" when="geolocation.getsAlias" why="The password's alias in Secure Vault"/>
-    </file>
-    <file path="${product.configuration}/security/cipher-tool.properties" kind="properties" when="vault.coversStores geolocation.isPlanned">
-        <uncomment id="vault.tool.geolocationDb" at="${geolocation.alias}"
-                   value="${vault.configuration}/datasources/geolocation-datasources.xml//datasources-configuration/datasources/datasource[name='${geolocation.source}']/definition[@type='RDBMS']/configuration/password,false"
-                   when="geolocation.getsAlias" why="The location of the password, for ciphertool.sh"/>
-    </file>
-    <file path="${product.configuration}/security/cipher-text.properties" kind="cipher-text" when="vault.coversStores geolocation.isPlanned">
-        <uncomment id="vault.text.geolocationDb" at="${geolocation.alias}"
-                   value="${geolocation.plainPassword}" secret="true" when="geolocation.isInVault geolocation.hasPassword" why="The password, before ciphertool.sh encrypts it"/>
     </file>
 </part>

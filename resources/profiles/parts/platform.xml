@@ -15,6 +15,5 @@
     <use part="heap-size"/>
     <use part="jars"/>
     <use part="keystore"/>
-    <use part="secure-vault"/>
     <use part="read-only"/>
 </part>

@@ -39,18 +39,5 @@
              value="${statistics.validationQuery}" when="statistics.needsQuery" why="Test query for this type of database"/>
         <uncomment id="statisticsDb.pool" for-each="statistics.poolSettings" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/${item.name}"
              value="${item.value}" when="!statistics.isImported" why="The pool replaces connections that a failure of the database has broken"/>
-        <set id="vault.statistics.namespace" at="/datasources-configuration/@xmlns:svns" value="http://org.wso2.securevault/configuration"
-             when="statistics.getsAlias" why="Declares the prefix of the aliases"/>
-        <set id="vault.statisticsDb" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/password/@svns:secretAlias"
-             value="${statistics.alias}" when="statistics.getsAlias" why="The password's alias in Secure Vault"/>
-    </file>
-    <file path="${product.configuration}/security/cipher-tool.properties" kind="properties" when="vault.coversStatistics statistics.isPlanned">
-        <uncomment id="vault.tool.statisticsDb" at="${statistics.alias}"
-                   value="${vault.configuration}/datasources/${product.statisticsFile}//datasources-configuration/datasources/datasource[name='${statistics.source}']/definition[@type='RDBMS']/configuration/password,false"
-                   when="statistics.getsAlias" why="The location of the password, for ciphertool.sh"/>
-    </file>
-    <file path="${product.configuration}/security/cipher-text.properties" kind="cipher-text" when="vault.coversStatistics statistics.isPlanned">
-        <uncomment id="vault.text.statisticsDb" at="${statistics.alias}"
-                   value="${statistics.plainPassword}" secret="true" when="statistics.isInVault statistics.hasPassword" why="The password, before ciphertool.sh encrypts it"/>
     </file>
 </part>
