@@ -176,10 +176,10 @@ private slots:
         const auto [exitCode, output] =
             runCommand(u"cmake"_s, {u"-G"_s, u"Ninja"_s, u"-S"_s, test::projectRootFolder(),
                                     u"-B"_s, build.path(), u"-DCMAKE_DISABLE_FIND_PACKAGE_Qt6=ON"_s,
-                                    u"-DCMAKE_DISABLE_FIND_PACKAGE_pugixml=ON"_s});
+                                    u"-DCMAKE_DISABLE_FIND_PACKAGE_RapidJSON=ON"_s});
         QCOMPARE(exitCode, 1);
         const QString list = output.section("development files:"_L1, 1);
-        QVERIFY2(list.contains("Qt 6.4 or later"_L1) && list.contains("pugixml"_L1),
+        QVERIFY2(list.contains("Qt 6.4 or later"_L1) && list.contains("RapidJSON"_L1),
                  qPrintable(output));
         QVERIFY2(!list.contains("libzip"_L1), qPrintable(output));
     }
