@@ -104,8 +104,7 @@ QList<Baseline> folderBaselines(const DeploymentInput &input)
         const NodePlan node = baseline.node;
         const QString folder =
             baseline.kind == BaselineKind::Folder ? baseline.path : node.folderOnThisComputer();
-        const bool needsPack =
-            node.snapshot.isEmpty() && QFileInfo(input.source).isFile() && isMissingOrEmpty(folder);
+        const bool needsPack = node.snapshot.isEmpty() && isMissingOrEmpty(folder);
         baseline =
             needsPack ? Baseline{node, input.source} : Baseline{node, folder, BaselineKind::Folder};
     }

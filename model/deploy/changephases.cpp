@@ -7,6 +7,8 @@
 #include "support/fileio.h"
 #include "support/text.h"
 
+#include <QFileInfo>
+
 #include <algorithm>
 
 namespace das {
@@ -68,17 +70,24 @@ Result<> createDatabases(DeploymentRun &run)
     return {};
 }
 
+Result<> preparePack(DeploymentRun &run)
+{
+    bool isNeeded = false;
+    QStringList localFolders;
+    for (const QString &node : run.nodeIds()) {
+        isNeeded = isNeeded || run.state.find(node)->needsProductUnpacked;
+        if (run.request.isLocal)
+            localFolders.append(run.input.plan.node(node)->folderOnThisComputer());
+    }
+    if (!isNeeded || !QFileInfo::exists(run.input.source))
+        return {};
+    return checkPackFolderCanBeCopied(run.input.source, *run.input.profile, localFolders)
+        .and_then([&run] { return packAsTarArchive(run.input.source); })
+        .map([&run](const InputStream &pack) { run.pack = pack; });
+}
+
 Result<> changeNodes(DeploymentRun &run)
 {
-    const auto needsPack = [&run](const NodeState &node) {
-        return node.needsProductUnpacked && run.comparison.pending.contains(node.node);
-    };
-    if (std::ranges::any_of(run.state.nodes, needsPack)) {
-        const Result<InputStream> pack = packAsTarArchive(run.input.source);
-        if (!pack)
-            return tl::unexpected(pack.error());
-        run.pack = *pack;
-    }
     runBatches(run);
     run.hasMadeAllChanges =
         !run.schedule.batches.isEmpty() && run.result.status == DeploymentResult::Status::Done;

@@ -26,10 +26,10 @@ constexpr const char *kUpdatingSnapshots = QT_TRANSLATE_NOOP("das", "Updating th
 
 QList<Phase> dryRunPhases()
 {
-    return {{kInspecting, inspectNodes},  {kInspecting, inspectFormerNodes},
-            {kComparing, compareFiles},   {kComparing, scheduleChanges},
-            {kCheckingHosts, checkHosts}, {kCheckingHosts, checkFirewalls},
-            {kReviewing, reviewChanges}};
+    return {{kInspecting, inspectNodes},      {kInspecting, inspectFormerNodes},
+            {kComparing, compareFiles},       {kComparing, scheduleChanges},
+            {kCheckingHosts, preparePack},    {kCheckingHosts, checkHosts},
+            {kCheckingHosts, checkFirewalls}, {kReviewing, reviewChanges}};
 }
 
 QList<Phase> deploymentPhases()
@@ -67,7 +67,8 @@ QList<Phase> folderDryRunPhases()
 {
     return {{kInspecting, inspectFolders}, {kInspecting, recoverInterruptedFolders},
             {kComparing, compareFiles},    {kComparing, scheduleFolderChanges},
-            {kComparing, checkFolders},    {kReviewing, reviewChanges}};
+            {kComparing, preparePack},     {kComparing, checkFolders},
+            {kReviewing, reviewChanges}};
 }
 
 QList<Phase> folderDeploymentPhases()
@@ -95,7 +96,9 @@ QList<Phase> phasesOf(const RunRequest &request)
 {
     switch (request.kind) {
     case DeploymentKind::Check:
-        return {{kInspecting, inspectNodes}, {kCheckingHosts, checkHosts}};
+        return {{kInspecting, inspectNodes},
+                {kCheckingHosts, preparePack},
+                {kCheckingHosts, checkHosts}};
     case DeploymentKind::Compare:
         if (request.isLocal)
             return {{kInspecting, inspectFolders},

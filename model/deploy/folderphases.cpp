@@ -138,7 +138,7 @@ Result<> scheduleFolderChanges(DeploymentRun &run)
         const NodeState &state = *run.state.find(node);
         PendingChanges &pending = run.comparison.pending[node];
         pending.changesStoredPlan = pending.missed || pending.cloneOrigin;
-        if (state.needsProductUnpacked && !QFileInfo(run.input.source).isFile())
+        if (state.needsProductUnpacked && !QFileInfo::exists(run.input.source))
             run.fail(node,
                      {Text::tr("%1 does not contain the product").arg(folderOfNode(run, node)),
                       Text::tr("Unpack the product pack there, or choose its zip")});

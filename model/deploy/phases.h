@@ -25,6 +25,9 @@ Result<> requireUnmergedBackups(DeploymentRun &run);
 Result<> readFilesToRestore(DeploymentRun &run);
 /// Reads the state of the nodes, and derives the cluster's history from it.
 Result<> readHistory(DeploymentRun &run);
+/// Sets DeploymentRun::pack if a node needs the product and the product pack exists. Fails if that
+/// pack cannot be copied into an installation folder.
+Result<> preparePack(DeploymentRun &run);
 /// Checks that each host can carry out its scheduled actions, and changes nothing.
 Result<> checkHosts(DeploymentRun &run);
 /// Finds the receivers whose hosts can close the event ports, if the user consents to that. The

@@ -71,12 +71,12 @@ void addFormerMembersToAgreement(DeploymentRun &run)
 }
 
 /// Marks `node` as failed if its server could not start after the deployment, because the product
-/// zip or the JDBC driver is missing.
+/// pack or the JDBC driver is missing.
 void checkPrerequisites(DeploymentRun &run, const NodePlan &node,
                         const QStringList &productPackJarNames)
 {
     const NodeState &state = *run.state.find(node.id);
-    if (state.needsProductUnpacked && !QFileInfo(run.input.source).isFile())
+    if (state.needsProductUnpacked && !run.pack)
         return run.fail(node.id, {Text::tr("%1 does not contain the product").arg(node.home),
                                   Text::tr("Unpack the product pack there, or choose its zip")});
     if (state.isRunning() || !run.comparison.pending.value(node.id).changes.peerId.isEmpty() ||
@@ -104,9 +104,8 @@ NodeCommandLine hostCheckCommand(const DeploymentRun &run, const QString &node)
 {
     const NodeState &state = *run.state.find(node);
     qint64 requiredFreeMegabytes = kFreeMegabytesForServer;
-    // The unpacked product needs more space than its zip, but less than twice as much.
-    if (state.needsProductUnpacked)
-        requiredFreeMegabytes += 2 * QFileInfo(run.input.source).size() / kBytesPerMegabyte;
+    if (state.needsProductUnpacked && run.pack)
+        requiredFreeMegabytes += run.pack->size / kBytesPerMegabyte;
     QStringList arguments{u"check"_s, u"--message-keys"_s, u"--free-megabytes"_s,
                           QString::number(requiredFreeMegabytes)};
     // Skip the check of the host's prerequisites if the user has turned it off. A deployment also

@@ -6,13 +6,23 @@
 
 namespace das {
 
-/// Returns the product pack `zip` as a tar archive without the zip's top folder, because hosts have
-/// tar but often no unzip. The zip is converted while the stream is sent.
+struct ProductProfile;
+
+/// Returns the product pack `source`, which is a zip or a folder, as a tar archive without the
+/// pack's top folder, because hosts have tar but often no unzip. The pack is read while the stream
+/// is sent. The backups that an undone deployment has left in a folder are omitted.
 ///
 /// bin/version.txt is the last entry, so that the receiver can tell a complete archive from one
-/// that was cut off between two entries. Fails if the zip cannot be opened or is not a product
-/// pack. Damaged contents make the stream fail when it is sent.
-Result<InputStream> packAsTarArchive(const QString &zip);
+/// that was cut off between two entries. Fails if `source` cannot be opened, is not a product pack
+/// or contains a symbolic link. A file that is damaged, or whose size has changed since this call,
+/// makes the stream fail when it is sent.
+Result<InputStream> packAsTarArchive(const QString &source);
+
+/// Fails if `source` is a folder that must not be copied into new installation folders: if a server
+/// has run in it, if it was deployed as a node, or if it is or contains one of `targets`, the
+/// folders on this computer that the deployment changes. Succeeds for anything but a folder.
+Result<> checkPackFolderCanBeCopied(const QString &source, const ProductProfile &profile,
+                                    const QStringList &targets);
 
 /// Returns a tar archive of `files`, which maps each name to its contents. Only their owner may
 /// read the files. The same input always gives the same bytes.

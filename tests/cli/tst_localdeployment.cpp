@@ -142,7 +142,7 @@ private slots:
         QVERIFY(QDir(home(u"dashboard"_s)).removeRecursively());
         const CliRun run = runDeploy();
         QCOMPARE(run.exitCode, int(ExitFailure));
-        QVERIFY2(run.err.contains("dashboard"), run.err.constData());
+        QVERIFY2(run.err.contains("wso2das-3.0.0.zip: does not exist"), run.err.constData());
         QCOMPARE(test::firstDifference(test::snapshotTree(home(u"receiver1"_s)),
                                        initialFilesOfNode(u"receiver1"_s)),
                  QString());

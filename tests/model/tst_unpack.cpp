@@ -1,5 +1,6 @@
 #include "bundle/bundle.h"
 #include "bundle/zipwriter.h"
+#include "pack/packarchive.h"
 #include "pack/unpack.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
@@ -64,6 +65,28 @@ private slots:
             unpackPack(zip, folder.filePath(u"home"_s), [&] { return ++cancelCheckCount > 1; }),
             u"cancelled"_s);
         QCOMPARE(folderEntries(folder), QStringList{u"pack.zip"_s});
+    }
+
+    void archive_of_a_folder_is_incomplete_if_a_file_has_changed()
+    {
+        const QTemporaryDir folder;
+        const QString pack = folder.filePath(u"pack"_s);
+        QVERIFY_OK(unpackPack(writePackZip(folder, {{u"das/lib/a.jar"_s, "1"}}), pack));
+        const Result<InputStream> stream = packAsTarArchive(pack);
+        QVERIFY_OK(stream);
+        QByteArray archive;
+        const auto receive = [&archive](QByteArrayView bytes) {
+            archive += bytes;
+            return true;
+        };
+        QVERIFY_OK(stream->send(receive));
+        QCOMPARE(archive.size(), stream->size);
+        QVERIFY(archive.indexOf("bin/version.txt") > archive.indexOf("lib/a.jar"));
+
+        archive.clear();
+        QVERIFY_OK(writeFile(pack + u"/lib/a.jar"_s, "12", kPublicFileMode));
+        QVERIFY_ERROR(stream->send(receive), u"has changed while it was copied"_s);
+        QVERIFY(!archive.contains("bin/version.txt"));
     }
 };
 

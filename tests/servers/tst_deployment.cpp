@@ -3,6 +3,7 @@
 #include "cluster/nodeclient.h"
 #include "deploy/deployment.h"
 #include "pack/packsource.h"
+#include "pack/unpack.h"
 #include "plan/planjson.h"
 #include "plan/secrets.h"
 #include "profile/profilecatalog.h"
@@ -71,6 +72,9 @@ private slots:
             {u"receiver1"_s, u"receiver2"_s, u"analyzer1"_s, u"indexer1"_s, u"dashboard"_s});
         test::giveNodesDistinctPorts(m_cluster.plan);
         QVERIFY(test::makePackZip(m_cluster.path(m_cluster.plan.source), {u"--scripts"_s}));
+        // The other tests over SSH use a zip, so this one uses an unpacked product pack.
+        QVERIFY_OK(unpackPack(m_cluster.path(m_cluster.plan.source), m_cluster.path(u"pack"_s)));
+        m_cluster.plan.source = u"pack"_s;
         QVERIFY2(m_mysql.start(), m_mysql.output().constData());
         m_mysql.configurePlan(m_cluster.plan, u"das"_s);
         // All nodes reach the database server under this host name.

@@ -148,6 +148,32 @@ private slots:
         QVERIFY2(run.exitCode == 0, run.out.constData());
     }
 
+    void unpacked_pack_fills_a_missing_folder_unless_a_server_has_run_in_it()
+    {
+        LocalDeploymentFixture fixture;
+        const QString pack = fixture.m_folder.filePath(u"pack"_s);
+        const QString home = fixture.home(u"receiver1"_s);
+        QVERIFY(QDir().rename(home, pack));
+        QVERIFY_OK(writeFile(pack + u"/wso2carbon.pid"_s, {}, kPublicFileMode));
+        fixture.driver.session().update(u"pack"_s, [&](ClusterPlan &plan) {
+            plan.source = pack;
+            plan.nodes[0].localFolder = home;
+        });
+        QTRY_VERIFY2_WITH_TIMEOUT(fixture.detail().contains(u"A server has run in "_s + pack),
+                                  qPrintable(fixture.detail()), test::kBackgroundWorkTimeoutMs);
+        fixture.driver.saveScreenshot(u"homes-used-pack"_s);
+
+        QVERIFY(QFile::remove(pack + u"/wso2carbon.pid"_s));
+        fixture.driver.click(u"writeRemedyButton"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.nodeStateText(0), u"will be unpacked"_s,
+                                  test::kBackgroundWorkTimeoutMs);
+        fixture.enterPasswords();
+        fixture.driver.saveScreenshot(u"homes-unpacked-pack"_s);
+        fixture.deployAndWait();
+        QVERIFY(
+            readFile(home + u"/repository/conf/carbon.xml"_s)->contains("receiver1.example.com"));
+    }
+
     void restore_asks_for_confirmation_and_can_be_repeated()
     {
         LocalDeploymentFixture fixture;

@@ -2,6 +2,7 @@
 
 #include "deploy/folderrun.h"
 #include "pack/jardownloads.h"
+#include "pack/packarchive.h"
 #include "pack/packsource.h"
 #include "review/plannedchanges.h"
 #include "session/sessioninput.h"
@@ -57,6 +58,24 @@ void assignLocalFolders(ClusterPlan &plan, const QString &parent)
     }
 }
 
+/// Returns the reason why the product pack cannot fill the missing folders of `input`, or an empty
+/// string if it can or if no folder is missing.
+QString packRefusalReason(const DeploymentInput &input)
+{
+    if (input.profile == nullptr || std::ranges::none_of(input.plan.nodes, needsUnpacking))
+        return {};
+    if (!QFileInfo::exists(input.source))
+        return LocalDeployTarget::tr(
+            "Choose the product pack, which is needed to fill this folder");
+    QStringList folders;
+    for (const NodePlan &node : input.plan.nodes) {
+        if (needsUnpacking(node) || QFileInfo(node.folderOnThisComputer()).isDir())
+            folders.append(node.folderOnThisComputer());
+    }
+    const Result<> checked = checkPackFolderCanBeCopied(input.source, *input.profile, folders);
+    return checked ? QString() : checked.error().text();
+}
+
 /// Returns true if the deployment would write exactly what the Review page has `shown`.
 bool changesFilesAsShown(const Review &review, const Review &shown)
 {
@@ -107,8 +126,10 @@ void LocalDeployTarget::refresh()
     m_nodesToChange.clear();
     m_nodesWithoutFolder.clear();
     m_countOfFoldersToUnpack = 0;
+    const DeploymentInput input = deploymentInputFromSession(session());
+    m_packRefusalReason = packRefusalReason(input);
     QList<DeployRow> rows;
-    for (const NodePlan &node : deploymentInputFromSession(session()).plan.nodes)
+    for (const NodePlan &node : input.plan.nodes)
         addRowForNode(node, rows);
     const bool needsChoice = !m_nodesWithoutFolder.isEmpty() ||
                              std::ranges::count(rows, DeployState::Failed, &DeployRow::state) > 0;
@@ -141,9 +162,8 @@ void LocalDeployTarget::addRowForNode(const NodePlan &node, QList<DeployRow> &ro
     if (needsPack && !node.snapshot.isEmpty())
         return addRow(DeployState::Failed,
                       tr("Choose a folder that contains the configuration of this node"));
-    if (needsPack && !QFileInfo(session().resolvePath(plan().source)).isFile())
-        return addRow(DeployState::Failed,
-                      tr("Choose the zip of the product pack, which is unpacked into this folder"));
+    if (needsPack && !m_packRefusalReason.isEmpty())
+        return addRow(DeployState::Failed, m_packRefusalReason);
     if (preview == nullptr) {
         const Error &error = changes().error();
         const bool isCause =

@@ -57,6 +57,7 @@ private:
     QStringList m_nodesToChange;
     QStringList m_nodesWithoutFolder;
     int m_countOfFoldersToUnpack = 0;
+    QString m_packRefusalReason; ///< Why the product pack cannot fill a missing folder, if so.
     InterruptionMarker m_deploymentInProgressMarker;
 };
 
