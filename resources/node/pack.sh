@@ -111,7 +111,7 @@ extract_pack() { # CREATED-FOLDERS ATTEMPT
 }
 
 # Prints the product pack as a tar archive. --pack names a tar archive, - for the standard input, or the folder into which the
-# playbook has unzipped the pack.
+# playbook has unzipped or copied the pack.
 print_pack() {
     if [ ! -d "$pack" ]; then
         cat -- "$pack"
@@ -124,6 +124,9 @@ print_pack() {
 
 unpack_home() {
     [ -n "$pack" ] || refuse_missing_product
+    if [ -d "$pack/bin" ] && { has_run "$pack" || [ -e "$pack/das-setup" ]; }; then
+        refuse "use the zip from WSO2, or a newly unpacked folder: this product pack was started or deployed, so all nodes would share its data"
+    fi
     create_home
     if_included require_deployment_lock
     if ! pack_errors=$({ print_pack | call_as_owner extract_pack "$created_folders" $$ 4<&0; } 2>&1); then

@@ -1,5 +1,6 @@
 #include "bundle/ansiblevars.h"
 #include "change/computechanges.h"
+#include "pack/unpack.h"
 #include "plan/planjson.h"
 #include "profile/profilecatalog.h"
 #include "support/clirun.h"
@@ -154,6 +155,7 @@ private slots:
         DAS_RUN_STEP(files_of_a_running_server_are_not_changed());
         DAS_RUN_STEP(lock_of_a_deployment_is_respected());
         DAS_RUN_STEP(das_setup_undoes_the_playbook());
+        DAS_RUN_STEP(unpacked_pack_fills_a_missing_folder_unless_it_was_started());
     }
 
 private:
@@ -275,6 +277,27 @@ private:
         QVERIFY2(undoRun.exitCode == 0, (undoRun.out + undoRun.err).constData());
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
         QCOMPARE(m_cluster.java.runningServerCount(), 0);
+    }
+
+    void unpacked_pack_fills_a_missing_folder_unless_it_was_started()
+    {
+        const QString pack = path(u"unpacked"_s);
+        const QString home = m_plan.nodes.first().home;
+        QVERIFY_OK(unpackPack(path(m_plan.source), pack));
+        QVERIFY(QDir(home).removeRecursively());
+        const QStringList options{u"--limit=receiver1"_s, u"-e"_s, u"das_pack_zip="_s + pack};
+        m_cluster.createFile(u"unpacked/wso2carbon.pid"_s, "1");
+        const PlaybookRun refusedRun = runPlaybook(options);
+        QVERIFY2(refusedRun.output.contains("was started or deployed"),
+                 refusedRun.failure().constData());
+        QVERIFY(!QFileInfo::exists(home));
+
+        QVERIFY(QFile::remove(pack + u"/wso2carbon.pid"_s));
+        const PlaybookRun run = runPlaybook(options);
+        QVERIFY2(run.exitCode == 0, run.failure().constData());
+        QVERIFY(
+            readFile(home + u"/repository/conf/carbon.xml"_s)->contains("receiver1.example.com"));
+        QCOMPARE(QDir(path(u"out/bundles"_s)).entryList({u"*.tar"_s}), QStringList());
     }
 };
 
