@@ -75,9 +75,12 @@ void undoInLocalFolders(DeploymentInput input, CommandContext &context)
 {
     input.plan.nodes.removeIf(
         [](const NodePlan &node) { return !QFileInfo(node.folderOnThisComputer()).isDir(); });
-    if (input.plan.nodes.isEmpty())
-        return context.reportError(
-            ExitUsage, {Text::tr("has no installation folder on this computer"), input.planFile});
+    if (input.plan.nodes.isEmpty()) { // An earlier undo may have removed the folders.
+        context.printMessage(
+            Error{Text::tr("has no installation folder on this computer"), input.planFile}.text());
+        if (!context.hasFlag(u"--list"_s) && !context.hasFlag(u"--remove-restored"_s))
+            return context.print(Text::tr("Nothing to restore"));
+    }
     QStringList homes;
     for (const NodePlan &node : std::as_const(input.plan.nodes))
         homes.append(node.folderOnThisComputer());

@@ -102,7 +102,7 @@ QString partsForTask(const ScriptTask &task, const ChangeSet &changes)
     if (command == "install"_L1)
         return installation + host + folder;
     if (command == "undo"_L1)
-        return kUndoParts + host + folder;
+        return kUndoParts + host + folder + (task.isFilesOnly ? u" pack"_s : QString());
     if (command == "check"_L1)
         return kCheckParts + folder;
     if (command == "start"_L1)

@@ -163,7 +163,7 @@ QStringList beginOperationArguments(const DeploymentRun &run, const QString &nod
 NodeCommandLine commandForStep(DeploymentRun &run, const QString &node,
                                const NodeActionDetails &details)
 {
-    NodeCommandLine command{node, details.arguments + lockArguments(run, node) + run.forceOption()};
+    NodeCommandLine command{node, details.arguments + lockArguments(run, node) + run.undoOptions()};
     command.arguments += {u"--job"_s,        u"%1.%2"_s.arg(run.identity.id()).arg(run.batchCount),
                           u"--deployment"_s, run.schedule.deployment,
                           u"--by"_s,         run.identity.holder()};
@@ -299,6 +299,11 @@ void recordMessages(const QList<KeyValueLine> &lines, NodeProgress &progress)
         !keptFolder.isEmpty())
         progress.message =
             Text::tr("its folder is now %1: delete it once nobody needs it").arg(keptFolder);
+    for (const QString &folder : valuesForKey(lines, "deleted_folder"_L1))
+        progress.message =
+            Text::tr("%1 was deleted; it contained only the product pack").arg(folder);
+    for (const QString &folder : valuesForKey(lines, "emptied_folder"_L1))
+        progress.message = Text::tr("the product pack was deleted from %1").arg(folder);
     if (!valuesForKey(lines, "deleted_backups"_L1).isEmpty())
         appendSentence(progress.message,
                        Text::tr("the passwords and the key that DAS Setup wrote are deleted, also "

@@ -39,9 +39,14 @@ StopRequest DeploymentRun::stopRequest() const
     return callbacks.stopRequest ? callbacks.stopRequest() : StopRequest::None;
 }
 
-QStringList DeploymentRun::forceOption() const
+QStringList DeploymentRun::undoOptions() const
 {
-    return request.restoresEditedFiles ? QStringList(u"--force"_s) : QStringList();
+    QStringList options;
+    if (request.restoresEditedFiles)
+        options.append(u"--force"_s);
+    if (isUndo() && isFilesOnly())
+        options.append(u"--remove-folder"_s);
+    return options;
 }
 
 NodeProgress &DeploymentRun::progressForNode(const QString &node)

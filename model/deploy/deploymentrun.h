@@ -80,8 +80,9 @@ struct DeploymentRun {
     /// A request to stop after the current step has no effect once the last step is done.
     bool canContinue();
     StopRequest stopRequest() const;
-    /// Returns the option with which node.sh also restores edited files, if the user wants that.
-    QStringList forceOption() const;
+    /// Returns the options with which node.sh also restores edited files, if the user wants that,
+    /// and with which an undo on this computer removes the folders that the deployment created.
+    QStringList undoOptions() const;
 
     NodeProgress &progressForNode(const QString &node);
     /// Displays the progress text `activity`, such as "Checking...", for each of `nodes`, and

@@ -125,7 +125,7 @@ QList<NodeCommandLine> hostCheckCommands(const DeploymentRun &run)
             const QString restoreTo = backupNameToRestoreTo(action);
             if (!restoreTo.isEmpty())
                 checks.append({node, QStringList{u"undo"_s, u"--check"_s, u"--to"_s, restoreTo} +
-                                         run.forceOption()});
+                                         run.undoOptions()});
             else if (std::holds_alternative<InstallFiles>(action) ||
                      std::holds_alternative<RestartServer>(action))
                 checks.append(hostCheckCommand(run, node));
@@ -154,6 +154,16 @@ void showCheckResults(NodeProgress &progress, const QList<KeyValueLine> &lines)
             facts.append(Text::tr("%1 GB free").arg(value.toLongLong() / 1024));
     }
     progress.message = facts.join(u", "_s);
+}
+
+/// Announces the removal of the node's installation folder, in place of its list of restored files.
+void announceFolderRemoval(DeploymentRun &run, const QString &node)
+{
+    run.progressForNode(node).details.clear();
+    const QString note = Text::tr("The folders that this deployment created are deleted, or "
+                                  "renamed if they contain more than the product pack.");
+    if (!run.notes.contains(note))
+        run.notes.append(note);
 }
 
 /// Runs the host checks, and passes this computer's time to each so that it can detect a wrong
@@ -334,6 +344,8 @@ Result<> checkHosts(DeploymentRun &run)
         run.progressForNode(node).warnings.removeDuplicates();
         if (!valuesForKey(lines, "runs_as_root"_L1).isEmpty())
             run.result.hostRisks = {Risk::RootServer};
+        if (!valuesForKey(lines, "removes_folder"_L1).isEmpty())
+            announceFolderRemoval(run, node);
         if (!isUndoCheck && (failure || run.isCheckOnly()))
             showCheckResults(run.progressForNode(node), lines);
         if (failure && (!isUndoCheck || outputs[i].exitCode != kExitCodeHasChanges))

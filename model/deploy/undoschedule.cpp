@@ -282,6 +282,9 @@ Schedule scheduleFileUndo(const ClusterState &state, const OperationRecords &int
         } else if (node.isHalfUnpacked || node.isHalfDeleted) {
             steps.append({node.node, RestoreFiles{u"-"_s}});
             description = Text::tr("its incomplete product is removed");
+        } else if (interrupted.value(node.node).restoreTo == "-"_L1) {
+            // The files are restored, but the folder may still have to be removed.
+            steps.append({node.node, RestoreFiles{u"-"_s}});
         }
         result.plannedActionMessages.append({node.node, 0, description});
     }

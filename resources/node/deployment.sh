@@ -21,6 +21,7 @@ read_deployment_option() {
     word_count=1
     case $1 in
     --keep-folder) keeps_folder=1 ;;
+    --remove-folder) removes_folder=1 ;;
     --release-shards) releases_shards=1 ;;
     --files-only) is_files_only=1 ;;
     --acquire) acquires_lock=1 ;;

@@ -60,11 +60,13 @@ make_home_folder() (
     fi
 )
 
-# Creates the installation folder if necessary, and sets `created_folders` to the new folders, innermost first.
+# Creates the installation folder if necessary, and sets `created_folders` to the new folders, innermost first. Their paths have no
+# symbolic links, like `home`.
 create_home() {
     created_folders=''
     parent_folder=$(existing_parent "$home")
-    folder=$home
+    folder=$([ ! -e "$home" ] && CDPATH='' cd -P -- "$parent_folder" 2>/dev/null && say "${PWD%/}/${home#"${parent_folder%/}"/}") ||
+        folder=$home
     until [ -e "$folder" ]; do
         created_folders=$created_folders$folder$newline
         find_parent "$folder" && folder=$parent
@@ -150,8 +152,11 @@ provide_home() {
 }
 
 # Empties the installation folder if it contains only the unchanged product pack. Fails if anything was added, such as logs, data
-# or a patch.
+# or a patch, or if a backup has the edits that "undo --force" has replaced.
 delete_unchanged_pack() {
+    for edit_marker in "$backups"/*/edited; do
+        [ ! -e "$edit_marker" ] || return 1
+    done
     read -r pack_checksum <"$backups/unpacked"
     [ "$pack_checksum" = incomplete ] || [ "$pack_checksum" = "$(checksum_of_pack)" ] || return 1
     # The marks of an incomplete folder come first and go last, so that the next run finishes a deletion that was killed.
@@ -186,4 +191,21 @@ remove_unpacked_home() {
         "$folder"/*) [ -z "$folder" ] || as_owner_of "${folder%/*}/" rmdir -- "$folder" 2>/dev/null || : ;;
         esac
     done
+}
+
+# Clears `removes_folder` unless the undo goes back to before the deployment that unpacked the installation folder. Refuses to remove
+# the folder of a running server, because "undo" stops none.
+prepare_folder_removal() {
+    if [ -n "$removes_folder" ] && [ "$undo_target" = - ] && [ -z "$next_home" ] && as_owner test -f "$backups/unpacked"; then
+        [ -z "$(server_process)" ] || refuse "the server runs in $home: stop it first, because the undo removes that folder"
+        report removes_folder yes
+    else
+        removes_folder=''
+    fi
+}
+
+finish_folder_removal() {
+    [ -n "$removes_folder" ] || return 0
+    remove_unpacked_home || return
+    [ -n "$kept_folder" ] || if [ -e "$home" ]; then report emptied_folder "$home"; else report deleted_folder "$home"; fi
 }

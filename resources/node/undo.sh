@@ -63,11 +63,12 @@ list_restorable() {
 }
 
 # Before a restore overwrites the file PATH, saves its current content in the backup's subfolder "written". This preserves manual
-# edits, and allows a failed restore to be reversed.
+# edits, and allows a failed restore to be reversed. The file "edited" marks a backup that has such edits.
 keep_current_file() { # BEFORE AFTER PATH
     find_hash "$home/$3"
     current_hash=$hash
     copy=$backup/written/$3
+    case $current_hash in - | "$1" | "$2") ;; *) true >"$backup/edited" || return 1 ;; esac
     if [ "$current_hash" != - ] && [ "$current_hash" != "$1" ] && ! has_hash "$copy" "$current_hash"; then
         mkdir -p -- "${copy%/*}" && copy_file "$home/$3" "$copy.tmp" && mv -f -- "$copy.tmp" "$copy" || return 1
     fi
@@ -157,7 +158,16 @@ run_undo() {
     fi
     [ -z "$is_missing" ] || refuse_missing_product
     [ -n "$is_check_only" ] || if_included require_deployment_lock
-    prepare_undo || { say "$undo_preview" && exit 0; }
+    prepare_undo && has_files_to_restore=1 || has_files_to_restore=''
+    if_included prepare_folder_removal
+    if [ -z "$has_files_to_restore" ]; then
+        say "$undo_preview"
+        if [ -n "$removes_folder" ] && [ -z "$is_check_only" ]; then # An undo was interrupted after it had restored the files.
+            call_as_owner remove_script_copy || :
+            if_included finish_folder_removal || exit 3
+        fi
+        exit 0
+    fi
     [ -z "$next_home" ] || { [ -n "$is_check_only" ] && [ -z "$is_files_only" ]; } || if_included require_stopped_for_move --undo
     [ -z "$is_check_only" ] || { say "$undo_preview" && exit 1; }
     if_included adopt_hosts_block_of_domain || exit 2
@@ -165,4 +175,5 @@ run_undo() {
     if_included move_node undo || exit 3
     undo_files || exit
     if_included update_hosts_file || exit 3
+    if_included finish_folder_removal || exit 3
 }

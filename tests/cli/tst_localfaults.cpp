@@ -153,6 +153,39 @@ private slots:
         QVERIFY(killCount > 3);
     }
 
+    void created_folders_are_filled_or_removed_after_a_kill_data()
+    {
+        QTest::addColumn<QString>("killed");
+        QTest::addColumn<int>("stride");
+        QTest::newRow("deploy") << u"deploy"_s << 5;
+        QTest::newRow("undo") << u"undo"_s << 3;
+    }
+    void created_folders_are_filled_or_removed_after_a_kill()
+    {
+        QFETCH(const QString, killed);
+        QFETCH(const int, stride);
+        m_plan.source = path(u"pack"_s);
+        QVERIFY(QDir().rename(m_plan.nodes.first().home, m_plan.source));
+        QVERIFY(QDir(m_plan.nodes.last().home).removeRecursively());
+        QVERIFY_OK(
+            writeFile(test::samplePlanPath(m_folder->path()), planToJson(m_plan), kPublicFileMode));
+        QCOMPARE(run(u"deploy"_s).exitCode, int(ExitDone));
+        const test::FolderSnapshot newFiles = test::withoutScriptCopies(files());
+        int killCount = 0;
+        for (int limit = 1;; limit += stride, ++killCount) {
+            QCOMPARE(run(killed == "deploy"_L1 ? u"undo"_s : u"deploy"_s).exitCode, int(ExitDone));
+            if (!runUntilKilled(killed, limit))
+                break;
+            const test::CliRun nextRun = run(killed);
+            QVERIFY2(nextRun.exitCode == ExitDone, (nextRun.out + nextRun.err).constData());
+            QCOMPARE(
+                test::firstDifference(test::withoutScriptCopies(files()),
+                                      killed == "deploy"_L1 ? newFiles : test::FolderSnapshot()),
+                QString());
+        }
+        QVERIFY(killCount > 3);
+    }
+
     void repeated_undo_goes_back_only_one_deployment()
     {
         const QString file = m_plan.nodes.last().home + u"/repository/conf/axis2/axis2.xml"_s;

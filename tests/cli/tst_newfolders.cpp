@@ -1,6 +1,7 @@
 #include "cli/cli.h"
 #include "support/localpair.h"
 #include "support/resultmacros.h"
+#include "support/standinserver.h"
 #include "support/testmain.h"
 #include "support/treesnapshot.h"
 
@@ -21,8 +22,8 @@ namespace das::tst_newfolders {
                  qPrintable(u"%1: %2"_s.arg(result.exitCode).arg(output.right(900))));             \
     } while (false)
 
-/// Tests the installation folders that `deploy --local` fills from an unpacked product pack. The
-/// folder of node1 is missing, and that of node2 is empty.
+/// Tests the installation folders that `deploy --local` fills from an unpacked product pack, and
+/// that `undo --local` removes again. The folder of node1 is missing, and that of node2 is empty.
 class TestNewFolders : public QObject {
     Q_OBJECT
 
@@ -34,6 +35,18 @@ class TestNewFolders : public QObject {
     {
         QVERIFY(QDir().mkpath(QFileInfo(path(name)).path()));
         QVERIFY_OK(writeFile(path(name), content, kPublicFileMode));
+    }
+
+    test::CliRun undo(const QStringList &options = {}) const
+    {
+        return m_pair->run(u"undo"_s, QStringList{u"--local"_s} + options);
+    }
+
+    /// Returns the names of the files and folders in `folder` that match `pattern`.
+    QStringList entries(const QString &folder, const QString &pattern = u"*"_s) const
+    {
+        return QDir(path(folder))
+            .entryList({pattern}, QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot);
     }
 
     /// Verifies that a deployment and its dry run fail with `message`, and change no folder.
@@ -141,6 +154,83 @@ private slots:
     {
         m_pair->plan.source = path(u"absent"_s);
         verifyRefusal(path(u"absent"_s) + u": does not exist"_s, ExitFailure);
+    }
+
+    void undo_removes_a_created_folder_and_empties_one_that_was_empty()
+    {
+        QVERIFY(QDir().mkdir(path(u"disk"_s)) && QFile::link(path(u"disk"_s), path(u"link"_s)));
+        m_pair->plan.nodes[0].home = path(u"link/new/node1"_s);
+        VERIFY_RESULT(m_pair->deploy(), ExitDone, u"2 nodes configured"_s);
+        const test::CliRun run = undo();
+        VERIFY_RESULT(run, ExitDone, path(u"disk/new/node1"_s) + u" was deleted"_s);
+        VERIFY_RESULT(run, ExitDone, u"the product pack was deleted from "_s + path(u"node2"_s));
+        QVERIFY2(!run.out.contains("carbon.xml"), run.out.constData());
+        QCOMPARE(entries(u"disk"_s) + entries(u"node2"_s), QStringList());
+        QVERIFY(QFileInfo(path(u"node2"_s)).isDir());
+
+        VERIFY_RESULT(undo(), ExitDone, u"Nothing to restore"_s);
+        QVERIFY(QDir().rmdir(path(u"node2"_s)));
+        VERIFY_RESULT(undo(), ExitDone, u"Nothing to restore"_s);
+        VERIFY_RESULT(m_pair->deploy(), ExitDone, u"2 nodes configured"_s);
+    }
+
+    void only_the_undo_of_the_first_deployment_removes_the_folder()
+    {
+        VERIFY_RESULT(m_pair->deploy(), ExitDone, u"2 nodes configured"_s);
+        const QByteArray firstContent = m_pair->file(u"axis2/axis2.xml"_s);
+        m_pair->plan.cluster.domain = u"changed"_s;
+        VERIFY_RESULT(m_pair->deploy(), ExitDone, u"2 nodes configured"_s);
+        VERIFY_RESULT(undo(), ExitDone, u"2 nodes restored"_s);
+        QVERIFY(m_pair->file(u"axis2/axis2.xml"_s) == firstContent);
+        VERIFY_RESULT(undo(), ExitDone, u"2 nodes restored"_s);
+        QCOMPARE(entries({}, u"node1*"_s), QStringList());
+    }
+
+    void undo_keeps_a_folder_that_the_user_has_unpacked()
+    {
+        const test::FolderSnapshot before = test::snapshotTree(m_pair->unpack(u"node1"_s));
+        VERIFY_RESULT(m_pair->deploy(), ExitDone, u"2 nodes configured"_s);
+        VERIFY_RESULT(undo(), ExitDone, u"2 nodes restored"_s);
+        QCOMPARE(test::snapshotTree(path(u"node1"_s)).keys(), before.keys());
+    }
+
+    void undo_renames_a_folder_with_files_of_the_user()
+    {
+        VERIFY_RESULT(m_pair->deploy(), ExitDone, u"2 nodes configured"_s);
+        createFile(u"node1/notes"_s, "first");
+        createFile(u"node2/notes"_s, "second");
+        const test::CliRun run = undo();
+        const QString first = entries({}, u"node1*"_s).join(u' ');
+        const QString second = u"node2/"_s + entries(u"node2"_s).join(u' ');
+        VERIFY_RESULT(run, ExitDone, u"its folder is now "_s + path(first) + u':');
+        VERIFY_RESULT(run, ExitDone, u"its folder is now "_s + path(second) + u':');
+        QCOMPARE(readFile(path(first + u"/notes"_s)).value_or("missing"), "first");
+        QCOMPARE(readFile(path(second + u"/notes"_s)).value_or("missing"), "second");
+        VERIFY_RESULT(undo(), ExitDone, u"Nothing to restore"_s);
+    }
+
+    void forced_undo_keeps_the_edited_files()
+    {
+        VERIFY_RESULT(m_pair->deploy(), ExitDone, u"2 nodes configured"_s);
+        const QString file = m_pair->configuration + u"/carbon.xml"_s;
+        createFile(u"node1/"_s + file, "edited");
+        VERIFY_RESULT(undo(), ExitIssuesFound, u"was edited since the deployment"_s);
+        QVERIFY(QFileInfo::exists(path(u"node2/"_s + file)));
+        VERIFY_RESULT(undo({u"--force"_s}), ExitDone, u"its folder is now "_s + path(u"node1."_s));
+        const QString backups = entries({}, u"node1.*"_s).value(0) + u"/das-setup-backup/"_s;
+        const QString backup = backups + entries(backups, u"*.restored"_s).value(0);
+        QCOMPARE(readFile(path(backup + u"/written/"_s + file)).value_or("missing"), "edited");
+        QCOMPARE(entries(u"node2"_s), QStringList());
+    }
+
+    void undo_changes_nothing_while_a_server_runs_in_a_created_folder()
+    {
+        VERIFY_RESULT(m_pair->deploy(), ExitDone, u"2 nodes configured"_s);
+        const test::StandInServer server(path(u"node1"_s));
+        const QByteArray deployed = m_pair->file(u"axis2/axis2.xml"_s, u"node2"_s);
+        VERIFY_RESULT(undo(), ExitIssuesFound, u"stop it first, because the undo removes"_s);
+        QVERIFY(QFileInfo::exists(path(u"node1/das-setup/node.sh"_s)));
+        QVERIFY(m_pair->file(u"axis2/axis2.xml"_s, u"node2"_s) == deployed);
     }
 };
 

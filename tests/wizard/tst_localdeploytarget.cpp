@@ -172,6 +172,12 @@ private slots:
         fixture.deployAndWait();
         QVERIFY(
             readFile(home + u"/repository/conf/carbon.xml"_s)->contains("receiver1.example.com"));
+
+        fixture.clickUndo();
+        QVERIFY(test::answerReview(true).contains(u"created are deleted, or renamed"_s));
+        fixture.waitForEndOfRun();
+        fixture.driver.saveScreenshot(u"history-removed-folder"_s);
+        QVERIFY2(!QFileInfo::exists(home), qPrintable(fixture.detail()));
     }
 
     void restore_asks_for_confirmation_and_can_be_repeated()
