@@ -286,18 +286,66 @@ QString esbStatisticsProperty(const ProductProfile & /*profile*/, const ClusterP
     return u"mediation.flow.statistics.enable=true\nmediation.flow.statistics.collect.all=true\n"_s;
 }
 
-/// Describes one setting that a client product needs in order to work with the cluster.
+/// Returns the lines without which the ESB's dashboard lists no message (facts: clients, message
+/// list).
+QString esbTracingProperties(const ProductProfile & /*profile*/, const ClusterPlan & /*plan*/)
+{
+    return u"mediation.flow.statistics.tracer.collect.payloads=true\n"
+           "mediation.flow.statistics.tracer.collect.properties=true\n"_s;
+}
+
+/// Returns the lines with which API Manager sends its log (facts: clients, log analyzer).
+QString logAppenderProperties(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    return u"log4j.appender.DAS_AGENT.url=%1\n"
+           "log4j.appender.DAS_AGENT.userName=admin\n"
+           "log4j.appender.DAS_AGENT.password=ENTER-THE-PASSWORD\n"_s.arg(
+               receiverUrlGroup(profile, plan, "tcp"_L1, "thrift"_L1));
+}
+
+/// Returns a line with the URL of the portal's dashboard `id`, or an empty string if no node shows
+/// dashboards (facts: clients, dashboards).
+QString productDashboardUrl(const ProductProfile &profile, const ClusterPlan &plan,
+                            QLatin1StringView id)
+{
+    const QString portal = dashboardUrl(profile, plan);
+    return portal.isEmpty() ? portal : portal + "/dashboards/"_L1 + id + u'\n';
+}
+
+QString integratorDashboardUrl(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    return productDashboardUrl(profile, plan, "ei-analytics"_L1);
+}
+
+QString esbDashboardUrl(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    return productDashboardUrl(profile, plan, "esb-analytics"_L1);
+}
+
+QString identityDashboardUrl(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    return productDashboardUrl(profile, plan, "IsAnalytics-AuthenticationData"_L1);
+}
+
+QString apiPublisherUrl(const ProductProfile & /*profile*/, const ClusterPlan & /*plan*/)
+{
+    return u"https://ENTER-THE-API-MANAGER-HOST:9443/publisher\n"_s;
+}
+
+QString consoleAndPortalUrls(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    return QString(consoleUrl(profile, plan) + u'\n' + dashboardUrl(profile, plan)).trimmed() +
+           u'\n';
+}
+
+/// Describes one step of connecting a client product to the cluster. The steps of a product are in
+/// order, and the last one says where to see the result.
 struct PublisherSetting {
     QLatin1StringView productIdPrefix; ///< Selects the products by the start of their ID.
     const char *title;                 ///< The untranslated title of the step.
     const char *note;                  ///< The untranslated instructions.
     QString (*text)(const ProductProfile &profile, const ClusterPlan &plan);
 };
-constexpr const char *kSendEventsTitle = QT_TRANSLATE_NOOP("das", "Send events");
-constexpr const char *kSendEventsNote =
-    QT_TRANSLATE_NOOP("das", "Enter one of these URLs as the receiver URL in your event "
-                             "publisher. Also enter the name and password of a user who exists on "
-                             "the nodes.");
 // This title is also used for WSO2 Enterprise Integrator, whose integration server is called the
 // "ESB profile".
 constexpr const char *kEsbEventsTitle = QT_TRANSLATE_NOOP("das", "Send events from the ESB");
@@ -307,6 +355,21 @@ constexpr const char *kEsbEventsNote = QT_TRANSLATE_NOOP(
            "repository/deployment/server/eventpublishers.");
 constexpr const char *kEsbStatisticsTitle =
     QT_TRANSLATE_NOOP("das", "Collect statistics in the ESB");
+constexpr const char *kEsbTracingTitle = QT_TRANSLATE_NOOP("das", "Optional: list single messages");
+constexpr const char *kEsbTracingNote = QT_TRANSLATE_NOOP(
+    "das",
+    "Without this step, the dashboard counts messages, but does not list them. Replace these lines "
+    "in the same file, and restart the ESB. In its management console, click Enable Tracing for "
+    "each proxy service and API whose messages you need. The cluster then stores a record for each "
+    "mediator that such a message passes, which takes far more space than the counts. The first "
+    "line stores the content of the message, and the second its properties and HTTP headers. "
+    "Dashboard users can read both, including personal data, passwords and tokens. WSO2 advises "
+    "against tracing in production. To delete old messages, set eventStore/keepDays in the plan.");
+constexpr const char *kResultTitle = QT_TRANSLATE_NOOP("das", "Check the result");
+constexpr const char *kEsbResultNote = QT_TRANSLATE_NOOP(
+    "das", "Call a proxy service or an API of the ESB. Then open this dashboard, and sign in as "
+           "admin. Within a few minutes, the page Overview counts the requests. With tracing, the "
+           "page of that service or API also lists each message.");
 constexpr const char *kStatisticsTitle = QT_TRANSLATE_NOOP("das", "Show statistics in API Manager");
 constexpr const char *kStatisticsNote =
     QT_TRANSLATE_NOOP("das", "On every API Manager node, replace this datasource in "
@@ -314,7 +377,13 @@ constexpr const char *kStatisticsNote =
                              "the database password, then restart API Manager.");
 
 constexpr std::array kPublisherSettings{
-    PublisherSetting{"wso2das-"_L1, kSendEventsTitle, kSendEventsNote, publisherUrls},
+    PublisherSetting{
+        "wso2das-"_L1, QT_TRANSLATE_NOOP("das", "Send events"),
+        QT_TRANSLATE_NOOP("das",
+                          "Enter one of these URLs as the receiver URL in your event "
+                          "publisher. Also enter the name and password of a user who exists on "
+                          "the nodes."),
+        publisherUrls},
     PublisherSetting{
         "wso2das-"_L1, QT_TRANSLATE_NOOP("das", "Send events from API Manager"),
         QT_TRANSLATE_NOOP(
@@ -326,12 +395,21 @@ constexpr std::array kPublisherSettings{
             "SQL script, and deploy the application from its folder statistics on the cluster."),
         apiUsageTrackingXml},
     PublisherSetting{"wso2das-"_L1, kStatisticsTitle, kStatisticsNote, statisticsDatasourceXml},
-    PublisherSetting{"wso2ei-"_L1, kSendEventsTitle, kSendEventsNote, publisherUrls},
+    PublisherSetting{
+        "wso2das-"_L1, kResultTitle,
+        QT_TRANSLATE_NOOP(
+            "das",
+            "Send some events. Then sign in to the management console as admin, open Data "
+            "Explorer, and search the table of your stream. It lists the events if the stream is "
+            "persisted. The portal shows the dashboards that you create or deploy."),
+        consoleAndPortalUrls},
     PublisherSetting{"wso2ei-"_L1, kEsbEventsTitle, kEsbEventsNote, publisherPropertiesXml},
     PublisherSetting{"wso2ei-"_L1, kEsbStatisticsTitle,
                      QT_TRANSLATE_NOOP("das", "On every ESB node, replace these lines in "
                                               "conf/synapse.properties. Then restart the ESB."),
                      esbStatisticsProperty},
+    PublisherSetting{"wso2ei-"_L1, kEsbTracingTitle, kEsbTracingNote, esbTracingProperties},
+    PublisherSetting{"wso2ei-"_L1, kResultTitle, kEsbResultNote, integratorDashboardUrl},
     PublisherSetting{
         "wso2am-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Send events from API Manager"),
         QT_TRANSLATE_NOOP("das", "On every API Manager node, replace or add these elements of "
@@ -339,6 +417,25 @@ constexpr std::array kPublisherSettings{
         apiManagerAnalyticsXml},
     PublisherSetting{"wso2am-analytics-"_L1, kStatisticsTitle, kStatisticsNote,
                      statisticsDatasourceXml},
+    PublisherSetting{
+        "wso2am-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Optional: send the log of API Manager"),
+        QT_TRANSLATE_NOOP(
+            "das",
+            "Without this step, API Manager's Log Analyzer stays empty. On "
+            "every API Manager node, replace these lines in repository/conf/log4j.properties, and "
+            "add DAS_AGENT to the list in log4j.rootLogger. Then restart API Manager. The cluster "
+            "stores each message of the log, with any personal data in it."),
+        logAppenderProperties},
+    PublisherSetting{
+        "wso2am-analytics-"_L1, kResultTitle,
+        QT_TRANSLATE_NOOP(
+            "das", "Call an API through the gateway, and wait ten minutes for the cluster to "
+                   "summarize the calls. Then sign in to API Manager's Publisher, and open API "
+                   "Usage in the menu Analytics, which is called Statistics in version 2.0. It "
+                   "should count your calls. Sample data means that analytics is still off. The "
+                   "statistics by location also need IP address ranges in the datasource "
+                   "GEO_LOCATION_DATA, which DAS Setup does not load."),
+        apiPublisherUrl},
     PublisherSetting{
         "wso2is-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Send events from Identity Server"),
         QT_TRANSLATE_NOOP("das", "On every Identity Server node, replace these properties in each "
@@ -352,6 +449,15 @@ constexpr std::array kPublisherSettings{
                           "On every Identity Server node, replace these listeners in "
                           "repository/conf/identity/identity.xml. Then restart Identity Server."),
         loginListenersXml},
+    PublisherSetting{
+        "wso2is-analytics-"_L1, kResultTitle,
+        QT_TRANSLATE_NOOP("das",
+                          "Sign in to an application through Identity Server, and wait ten minutes "
+                          "for the cluster to summarize the events. Then open this dashboard, and "
+                          "sign in as admin. The pages Login Attempts and Login Sessions should "
+                          "count that sign-in. The map of countries also needs IP address ranges "
+                          "in the datasource GEO_LOCATION_DATA, which DAS Setup does not load."),
+        identityDashboardUrl},
     PublisherSetting{"wso2esb-analytics-"_L1, kEsbEventsTitle, kEsbEventsNote,
                      publisherPropertiesXml},
     PublisherSetting{"wso2esb-analytics-"_L1, kEsbStatisticsTitle,
@@ -359,6 +465,9 @@ constexpr std::array kPublisherSettings{
                                        "On every ESB node, replace these lines in "
                                        "repository/conf/synapse.properties. Then restart the ESB."),
                      esbStatisticsProperty},
+    PublisherSetting{"wso2esb-analytics-"_L1, kEsbTracingTitle, kEsbTracingNote,
+                     esbTracingProperties},
+    PublisherSetting{"wso2esb-analytics-"_L1, kResultTitle, kEsbResultNote, esbDashboardUrl},
 };
 
 QString pageUrlOnFirstNode(const QList<NodePlan> &nodes, const ProductProfile &profile,
@@ -397,7 +506,7 @@ QList<RunbookStep> publisherSetupSteps(const ProductProfile &profile, const Clus
             continue;
         const QString text = row.text(profile, plan);
         QString note = Text::tr(row.note);
-        if (text.contains(">admin<"_L1))
+        if (text.contains(">admin<"_L1) || text.contains("=admin\n"_L1))
             note += u' ' + Text::tr("Replace ENTER-THE-PASSWORD with the password of the cluster's "
                                     "user admin, or enter another user who exists there.");
         if (text.contains("{tcp:"_L1))

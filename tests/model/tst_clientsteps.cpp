@@ -117,8 +117,15 @@ private slots:
                    u"thrift  {tcp://10.0.0.1:7611|tcp://10.0.0.2:7611}"_s,
                    u"binary  {tcp://10.0.0.1:9611|tcp://10.0.0.2:9611}"_s,
                };
-        QTest::newRow("integrator")
-            << u"wso2ei-"_s << QStringList{u"thrift  {tcp://10.0.0.1:7612,tcp://10.0.0.2:7612}"_s};
+        QTest::newRow("log of API Manager")
+            << u"wso2am-"_s
+            << QStringList{
+                   u"log4j.appender.DAS_AGENT.url={tcp://10.0.0.1:7612|tcp://10.0.0.2:7612}\n"_s,
+                   u"log4j.appender.DAS_AGENT.password=ENTER-THE-PASSWORD\n"_s};
+        const QStringList tracing{u"mediation.flow.statistics.tracer.collect.payloads=true\n"_s,
+                                  u"mediation.flow.statistics.tracer.collect.properties=true\n"_s};
+        QTest::newRow("messages of the ESB") << u"wso2esb-"_s << tracing;
+        QTest::newRow("messages of the integrator") << u"wso2ei-"_s << tracing;
     }
     void every_client_product_gets_its_configuration_lines()
     {
@@ -142,6 +149,42 @@ private slots:
             QVERIFY(!joinedStepTexts.contains("},{"_L1) && !joinedStepTexts.contains(u"},\n"_s));
         }
         QVERIFY(productCount > 0);
+    }
+
+    void integrator_gets_only_its_own_recipe_with_the_cost_of_tracing()
+    {
+        const ClusterPlan plan = twoNodePlan(u"wso2ei-6.1.1"_s);
+        const QList<RunbookStep> steps = publisherSetupSteps(*profileById(plan.product), plan);
+        QStringList titles;
+        for (const RunbookStep &step : steps)
+            titles.append(step.title);
+        QCOMPARE(titles,
+                 QStringList({u"Send events from the ESB"_s, u"Collect statistics in the ESB"_s,
+                              u"Optional: list single messages"_s, u"Check the result"_s}));
+        for (const QString &words : {u"Enable Tracing"_s, u"more space"_s, u"passwords"_s})
+            QVERIFY2(steps[2].note.contains(words), qPrintable(words));
+    }
+
+    void last_step_says_where_to_see_the_result()
+    {
+        const QString dashboards = u"https://10.0.0.1:9444/portal/dashboards/"_s;
+        const QMap<QString, QString> urlsByFamily{
+            {u"wso2das"_s, u"https://10.0.0.1:9443/carbon\nhttps://10.0.0.1:9443/portal"_s},
+            {u"wso2ei"_s, dashboards + u"ei-analytics"_s},
+            {u"wso2esb"_s, dashboards + u"esb-analytics"_s},
+            {u"wso2is"_s, dashboards + u"IsAnalytics-AuthenticationData"_s},
+            {u"wso2am"_s, u"https://ENTER-THE-API-MANAGER-HOST:9443/publisher"_s}};
+        for (const ProductProfile &profile : builtInProfiles())
+            QCOMPARE(clientStepTexts(twoNodePlan(profile.id)).last(),
+                     QString(urlsByFamily.value(profile.id.section(u'-', 0, 0)) + u'\n'));
+
+        ClusterPlan plan = twoNodePlan(u"wso2ei-6.1.1"_s);
+        for (NodePlan &node : plan.nodes)
+            node.roles.setFlag(Role::Dashboard, false);
+        QVERIFY(clientStepTexts(plan).filter(u"/dashboards/"_s).isEmpty());
+        plan.cluster.loadBalancerHostName = u"das.example.com"_s;
+        QCOMPARE(clientStepTexts(plan).last(),
+                 u"https://das.example.com/portal/dashboards/ei-analytics\n"_s);
     }
 
     void load_balancer_configuration_lists_the_dashboard_nodes()
