@@ -138,6 +138,7 @@ set(sources
     bundle/nodebundles.cpp
     bundle/nodereadme.cpp
     bundle/nodescript.cpp
+    bundle/readiness.cpp
     bundle/report.cpp
     bundle/runbook.cpp
     bundle/runbooksteps.cpp

@@ -3,6 +3,7 @@
 #include "plan/databases.h"
 #include "services/probecatalog.h"
 #include "services/proberunner.h"
+#include "services/testresults.h"
 #include "support/text.h"
 
 #include <QJsonObject>
@@ -156,8 +157,8 @@ void printProbeReports(const QList<ProbeReport> &reports, CommandContext &contex
                                   count(ProbeStatus::Skipped), count(ProbeStatus::Passed)));
 }
 
-void runProbeTasks(const QList<ProbeTask> &tasks, std::chrono::milliseconds timeout,
-                   CommandContext &context)
+void runProbeTasks(const ProbeInput &input, const QList<ProbeTask> &tasks,
+                   std::chrono::milliseconds timeout, CommandContext &context)
 {
     ProbeRunner runner;
     QList<QFuture<ProbeReport>> pendingReports;
@@ -169,6 +170,7 @@ void runProbeTasks(const QList<ProbeTask> &tasks, std::chrono::milliseconds time
         future.waitForFinished();
         reports += future.results();
     }
+    rememberTestResults(input, reports);
     printProbeReports(reports, context);
     if (std::ranges::count(reports, ProbeStatus::Failed, &ProbeReport::status) > 0)
         context.exitCode = ExitIssuesFound;
@@ -188,8 +190,8 @@ void runProbe(CommandContext &context)
     if (!input || !loadSecrets(*input, requiredPasswordNames(input->plan, *probesToRun), context,
                                {kAdminPasswordName}))
         return;
-    const QList<ProbeTask> tasks =
-        probeTasks({input->plan, input->profile, input->secrets}, *probesToRun);
+    const ProbeInput probeInput{input->plan, input->profile, input->secrets};
+    const QList<ProbeTask> tasks = probeTasks(probeInput, *probesToRun);
     for (const QString &name : *probesToRun) {
         if (std::ranges::count(tasks, name, &ProbeTask::probe) == 0)
             context.printMessage(
@@ -200,7 +202,7 @@ void runProbe(CommandContext &context)
     }
     if (tasks.isEmpty() && !probesToRun->isEmpty())
         return context.reportError(ExitUsage, {Text::tr("--only: nothing was tested")});
-    runProbeTasks(tasks, *timeout, context);
+    runProbeTasks(probeInput, tasks, *timeout, context);
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 add_subdirectory(hadoop/wire)
 
 add_library(das_services STATIC
+    assessreadiness.cpp
     blocking.cpp
     clockdifference.cpp
     helperpath.cpp
@@ -13,6 +14,7 @@ add_library(das_services STATIC
     probesocket.cpp
     probestate.cpp
     relay.cpp
+    testresults.cpp
     databases/administrator.cpp
     databases/databasecheck.cpp
     databases/databasefixes.cpp

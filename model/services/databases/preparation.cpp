@@ -2,6 +2,7 @@
 
 #include "bundle/databasesql.h"
 #include "services/databases/databaseclient.h"
+#include "services/testresults.h"
 #include "support/text.h"
 
 namespace das {
@@ -123,6 +124,7 @@ Result<QStringList> createMissingDatabases(const ProbeInput &input,
                                            std::chrono::milliseconds timeBudget,
                                            const CancelCheck &isCancelled)
 {
+    forgetTestResult(kDatabaseProbeName, input);
     QStringList createdDatabases;
     for (const ProbeInput &server : splitInputByServer(input)) {
         if (!canCreateDatabases(*server.plan.connection().type))
@@ -146,6 +148,7 @@ Result<QStringList> createMissingDatabases(const ProbeInput &input,
 Result<QStringList> createMissingTables(const ProbeInput &input, const TableScriptsByPath &scripts,
                                         const CancelCheck &isCancelled)
 {
+    forgetTestResult(kDatabaseProbeName, input);
     QStringList databasesWithNewTables;
     for (const ProbeInput &server : splitInputByServer(input)) {
         if (databaseClientFor(*server.plan.connection().type).createTables == nullptr)

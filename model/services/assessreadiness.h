@@ -1,0 +1,18 @@
+#pragma once
+
+#include "bundle/readiness.h"
+#include "pack/packinspection.h"
+#include "services/testresults.h"
+
+namespace das {
+
+/// Returns what is known about everything that the nodes of `input` need for their start. It has a
+/// row for each database server, for each other service of the plan, for the jars and for the
+/// hosts.
+///
+/// `packs` describes the product pack and the installation folders, which may have some of the
+/// jars. The function contacts no server and reads no file.
+Readiness assessReadiness(const ProbeInput &input, const PackInspectionResults &packs,
+                          const TestResults &results);
+
+} // namespace das

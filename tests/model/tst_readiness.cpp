@@ -1,0 +1,148 @@
+#include "plan/sampleplan.h"
+#include "profile/profilecatalog.h"
+#include "services/assessreadiness.h"
+#include "support/fileio.h"
+#include "support/testmain.h"
+
+#include <QDirIterator>
+#include <QJsonArray>
+#include <QStandardPaths>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+
+namespace das::tst_readiness {
+
+namespace {
+
+using Observation = ReadinessRow::Observation;
+
+ProbeReport databaseReport(const QString &check, ProbeStatus status, const QJsonObject &facts = {})
+{
+    ProbeReport report;
+    report.probe = kDatabaseProbeName;
+    report.target = u"192.0.2.53:3306"_s;
+    report.where = u"connections/main/host"_s;
+    report.check = check;
+    report.status = status;
+    report.facts = facts;
+    return report;
+}
+
+QStringList savedFiles()
+{
+    QStringList paths;
+    QDirIterator files(QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation),
+                       QDir::Files, QDirIterator::Subdirectories);
+    while (files.hasNext())
+        paths.append(files.next());
+    return paths;
+}
+
+} // namespace
+
+/// Tests how test results become rows. tests/hosts/stranger.py does so with a real server.
+class TestReadiness : public QObject {
+    Q_OBJECT
+
+    const ProbeInput m_input{samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s),
+                             profileById(u"wso2das-3.0.0"_s),
+                             {{kDatabasePasswordName, u"db-secret"_s}}};
+    const QList<ProbeReport> m_passedReports{databaseReport(u"sign-in"_s, ProbeStatus::Passed),
+                                             databaseReport(u"databases"_s, ProbeStatus::Passed)};
+
+    Readiness assess(const QList<ProbeReport> &reports) const
+    {
+        return assessReadiness(m_input, {},
+                               {{kDatabaseProbeName, {reports, QDateTime::fromSecsSinceEpoch(0)}}});
+    }
+
+private slots:
+    void nothing_is_ok_before_a_test()
+    {
+        QStringList rows;
+        for (const ReadinessRow &row : assessReadiness(m_input, {}, {}).rows)
+            rows.append(row.stateKeyword() + u' ' + row.title());
+        QCOMPARE(rows, u"not checked Database server 192.0.2.53:3306,not checked ZooKeeper,not "
+                       "checked HBase,not checked HDFS,not checked Subversion,failing Jars,not "
+                       "checked Hosts"_s.split(u','));
+    }
+
+    void database_row_states_what_the_test_has_found()
+    {
+        using enum ProbeStatus;
+        const auto observationOf = [this](const QList<ProbeReport> &reports) {
+            return assess(reports).rows.first().observation;
+        };
+        const ProbeReport signIn = databaseReport(u"sign-in"_s, Passed);
+        QCOMPARE(observationOf(m_passedReports), Observation::Ready);
+        QCOMPARE(observationOf({databaseReport(u"server"_s, Failed)}), Observation::TestFailed);
+        QCOMPARE(observationOf({databaseReport(u"sign-in"_s, Failed)}), Observation::SignInRefused);
+        QCOMPARE(observationOf({databaseReport(u"server"_s, Passed),
+                                databaseReport(u"databases"_s, Skipped)}),
+                 Observation::NotChecked);
+        QCOMPARE(observationOf({databaseReport(u"driver"_s, Passed)}),
+                 Observation::DatabasesNotChecked);
+
+        const QJsonObject facts{
+            {u"missing"_s, QJsonArray{u"regdb"_s}},
+            {u"tableCounts"_s, QJsonObject{{u"userdb"_s, 0},
+                                           {u"metrics"_s, 5},
+                                           {u"analytics_processed_data_store"_s, 0}}}};
+        const ReadinessRow row =
+            assess({signIn, databaseReport(u"databases"_s, Warned, facts)}).rows.first();
+        QCOMPARE(row.description(), u"These databases are missing, or have no tables: userdb, "
+                                    "regdb. Time of the test: 1970-01-01 00:00 UTC."_s);
+        QCOMPARE(row.state(), ReadinessRow::State::Failing);
+    }
+
+    void passed_test_does_not_count_for_nodes_with_another_password()
+    {
+        Readiness readiness = assess(m_passedReports);
+        readiness.distrustPasswords({kSvnPasswordName});
+        QVERIFY(readiness.isReady(ReadinessRow::Subject::Databases));
+        readiness.distrustPasswords({kDatabasePasswordName});
+        QCOMPARE(readiness.rows.first().state(), ReadinessRow::State::NotChecked);
+    }
+
+    void result_is_remembered_only_for_the_tested_values()
+    {
+        rememberTestResults(m_input, m_passedReports);
+        const auto isReady = [](const ProbeInput &input) {
+            return assessReadiness(input, {}, rememberedTestResults(input))
+                .isReady(ReadinessRow::Subject::Databases);
+        };
+        ProbeInput changed = m_input;
+        changed.plan.cluster.domain = u"other"_s;
+        QVERIFY(isReady(changed));
+        changed.secrets[kDatabasePasswordName] = u"mistyped"_s;
+        QVERIFY(!isReady(changed));
+        changed.secrets.clear();
+        QVERIFY(!isReady(changed));
+        changed = m_input;
+        changed.plan.connection().user = u"other"_s;
+        QVERIFY(!isReady(changed));
+        forgetTestResult(kDatabaseProbeName, m_input);
+        QVERIFY(!isReady(m_input));
+    }
+
+    void remembered_result_is_private_and_expires()
+    {
+        rememberTestResults(m_input, m_passedReports);
+        QCOMPARE(savedFiles().size(), 1);
+        QFile file(savedFiles().first());
+        QVERIFY(!(file.permissions() & (QFile::ReadGroup | QFile::ReadOther)));
+        QVERIFY(file.open(QIODevice::ReadWrite));
+        QVERIFY(!file.readAll().contains("db-secret"));
+        QCOMPARE(rememberedTestResults(m_input).size(), 1);
+        QVERIFY(file.setFileTime(QDateTime::currentDateTime().addDays(-2),
+                                 QFile::FileModificationTime));
+        QCOMPARE(rememberedTestResults(m_input).size(), 0);
+    }
+};
+
+const test::Registration<TestReadiness> registration;
+
+} // namespace das::tst_readiness
+
+#include "tst_readiness.moc"
