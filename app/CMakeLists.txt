@@ -16,6 +16,7 @@ add_library(das_cli STATIC
     cli/importcommand.cpp
     cli/interruption.cpp
     cli/keyscommand.cpp
+    cli/printreadiness.cpp
     cli/productscommand.cpp
     cli/deploycommand.cpp
     cli/rundeployment.cpp

@@ -135,17 +135,16 @@ set(sources
     bundle/connections.cpp
     bundle/databasescript.cpp
     bundle/databasesql.cpp
+    bundle/documenttemplate.cpp
     bundle/nodebundles.cpp
-    bundle/nodereadme.cpp
     bundle/nodescript.cpp
     bundle/readiness.cpp
-    bundle/report.cpp
+    bundle/rootfiles.cpp
     bundle/runbook.cpp
-    bundle/runbooksteps.cpp
     bundle/samplepackzip.cpp
     bundle/snapshotscript.cpp
     bundle/stagedfolder.cpp
-    bundle/vaultsteps.cpp
+    bundle/starthere.cpp
     bundle/wholepack.cpp
     bundle/zipcopy.cpp
     bundle/zipentries.cpp

@@ -14,14 +14,14 @@ command -v micromamba >/dev/null || { echo "Install the program micromamba, whic
 . packaging/prepare.sh
 install_missing packaging/packages-build packaging/packages-portable
 
-# The folder's name depends on the package list, so that a changed list results in a new toolchain.
-toolchain=${XDG_CACHE_HOME:-$HOME/.cache}/das-setup/toolchain-$(sha256sum <packaging/portable/conda-packages | cut -c 1-8)
+# The folder's name depends on the package lists, so that a changed list results in a new toolchain.
+toolchain=${XDG_CACHE_HOME:-$HOME/.cache}/das-setup/toolchain-$(cat packaging/portable/conda-packages packaging/packages-build | sha256sum | cut -c 1-8)
 if [ ! -f "$toolchain/complete" ]; then
     rm -rf "$toolchain" build/portable
     micromamba create --yes --quiet --prefix "$toolchain" --channel conda-forge --file packaging/portable/conda-packages
-    # conda-forge has no suitable builds of dtl, the ZooKeeper client and QtKeychain for Qt 6, so copy Debian's. Those builds work
-    # with glibc 2.17.
-    cp -R /usr/include/dtl /usr/include/zookeeper /usr/include/qt6keychain "$toolchain/include"
+    # conda-forge has no suitable builds of dtl, Mustache, the ZooKeeper client and QtKeychain for Qt 6, so copy Debian's. Those
+    # builds work with glibc 2.17.
+    cp -R /usr/include/dtl /usr/include/kainjow /usr/include/zookeeper /usr/include/qt6keychain "$toolchain/include"
     cp -P /usr/lib/x86_64-linux-gnu/libzookeeper_mt.a /usr/lib/x86_64-linux-gnu/libqt6keychain.so* "$toolchain/lib"
     touch "$toolchain/complete"
 fi

@@ -293,13 +293,6 @@
             <numerusform>%n bundles created</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>The nodes also need %n jars that the bundles lack.</source>
-        <translation>
-            <numerusform>The nodes also need %n jar that the bundles lack.</numerusform>
-            <numerusform>The nodes also need %n jars that the bundles lack.</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>das::ChangeSummary</name>

@@ -2,6 +2,7 @@
 #include "cli/acceptrisks.h"
 #include "cli/commands.h"
 #include "cli/fetchjars.h"
+#include "cli/printreadiness.h"
 #include "support/text.h"
 
 namespace das {
@@ -24,7 +25,9 @@ void runAnsible(CommandContext &context)
         return;
     input->newPasswordNames = context.streams.environment.keys();
     input->replacesKey = isRiskAccepted(Risk::KeyChange, context);
-    const Result<ExportResult> written = writeAnsible(*input, context.text(u"--out"_s));
+    const Result<ExportResult> written =
+        writeAnsible(*input, context.text(u"--out"_s), {}, ForeignExportPolicy::Refuse,
+                     rememberedReadiness(*input, packsBehindBundles(input->plan, *packs)));
     if (!written)
         return context.reportError(ExitFailure, written.error());
     context.printWrittenPaths(written->paths, written->notes);

@@ -6,6 +6,7 @@
 #include "cli/acceptrisks.h"
 #include "cli/fetchjars.h"
 #include "cli/interruption.h"
+#include "cli/printreadiness.h"
 #include "cli/secretsource.h"
 #include "deploy/offlinereview.h"
 #include "support/text.h"
@@ -65,20 +66,24 @@ void runBundle(CommandContext &context)
     if (!reviewBundles(*input, context))
         return;
 
+    const Readiness readiness =
+        rememberedReadiness(*input, packsBehindBundles(input->plan, *packs));
     const Interruption interruption;
     const auto shouldContinue = [&](int /*doneCount*/) { return !interruption.isStopRequested(); };
     const Result<ExportResult> exportResult =
         writeBundles(*input, context.text(u"--out"_s), shouldContinue,
-                     wantsFullBundles ? BundleKind::WholePack : BundleKind::ChangedFiles);
+                     wantsFullBundles ? BundleKind::WholePack : BundleKind::ChangedFiles,
+                     ForeignExportPolicy::Refuse, readiness);
     if (!exportResult && interruption.isStopRequested())
         return context.reportError(ExitFailure, exportResult.error());
     if (!exportResult)
         return context.reportError(exportResult.error());
     context.printWrittenPaths(exportResult->paths);
     context.printMessage(
-        Text::tr("The bundles are ready. Continue with %1")
-            .arg(QDir(context.text(u"--out"_s)).filePath(u"cluster/RUNBOOK.md"_s)));
+        Text::tr("The bundles were created. Open this page in a browser to continue: %1")
+            .arg(QDir(context.text(u"--out"_s)).filePath(u"cluster/"_s + kRunbookFileName)));
     printKeptKeyNotice(*input, context);
+    printOpenRows(readiness, context);
 }
 
 } // namespace
@@ -88,7 +93,7 @@ Command bundleCommand()
     return {u"bundle"_s,
             Text::tr("Creates a zip for each node, and a folder for the whole cluster"),
             Text::tr("The zips contain passwords. Share them only over a secure channel. Continue "
-                     "with cluster/RUNBOOK.md. A node that was deployed before keeps its "
+                     "with cluster/runbook.html. A node that was deployed before keeps its "
                      "administrator's password unless --secrets or the environment has one, and "
                      "its key and certificate unless --accept key-change is given."),
             {u"das-setup bundle orders.dasplan --out bundles"_s},

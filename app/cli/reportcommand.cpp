@@ -1,11 +1,9 @@
 #include "cli/commands.h"
 
-#include "bundle/report.h"
+#include "bundle/runbook.h"
+#include "cli/printreadiness.h"
+#include "cli/secretsource.h"
 #include "support/text.h"
-
-#include <QDateTime>
-#include <QFileInfo>
-#include <QLocale>
 
 namespace das {
 
@@ -13,34 +11,35 @@ namespace {
 
 void writeReport(CommandContext &context)
 {
-    const QString file = context.planFile();
-    const std::optional<DeploymentInput> input = loadPlan(file, context);
-    if (!input)
+    std::optional<DeploymentInput> input = loadPlan(context.planFile(), context);
+    // The passwords are needed only to recognize the results that were obtained with them.
+    if (!input || !loadStoredSecrets(*input, context))
         return;
-    const QString reportTimestamp =
-        QLocale::c().toString(QDateTime::currentDateTime(), u"d MMMM yyyy, HH:mm"_s);
-    context.write(
-        context.text(u"--out"_s),
-        clusterReport(input->profile, input->plan,
-                      {QFileInfo(file).completeBaseName(), reportTimestamp,
-                       deploymentHistoryHtml(input->plan),
-                       topologyState(input->plan, validate(input->plan, input->profile))}));
+    QStringList homes;
+    for (const NodePlan &node : std::as_const(input->plan.nodes))
+        homes.append(node.currentConfigurationPath());
+    PackInspectionResults packs{inspectPackAtPath(input->source, input->plan.product),
+                                inspectInstallationFolders(homes, input->plan.product)};
+    packs.homes.removeIf([](auto home) { return !home->isUsable(); });
+    const RunbookDetails details{.readiness = rememberedReadiness(*input, packs),
+                                 .reportTime = QDateTime::currentDateTime()};
+    context.write(context.text(u"--out"_s), runbook(input->profile, input->plan, {}, details));
 }
 
 } // namespace
 
 Command reportCommand()
 {
-    return {
-        u"report"_s,
-        Text::tr("Creates a report about the cluster"),
-        Text::tr("It contains the topology, nodes, databases, services and past deployments, but "
-                 "no passwords."),
-        {u"das-setup report orders.dasplan --out orders.html"_s},
-        {planOption(),
-         {u"--out"_s, OptionKind::Required, Text::tr("The HTML file to create"), u"FILE.html"_s,
-          Completion::file(u"html"_s)}},
-        writeReport};
+    return {u"report"_s,
+            Text::tr("Creates the runbook, a page about the cluster for the browser"),
+            Text::tr("It contains the drawing, who gets what in which order, the steps that are "
+                     "still to do, and the nodes, databases, services and past deployments. It "
+                     "contains no passwords."),
+            {u"das-setup report orders.dasplan --out orders.html"_s},
+            {planOption(),
+             {u"--out"_s, OptionKind::Required, Text::tr("The HTML file to create"), u"FILE.html"_s,
+              Completion::file(u"html"_s)}},
+            writeReport};
 }
 
 } // namespace das

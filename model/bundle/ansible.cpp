@@ -6,7 +6,6 @@
 #include "bundle/zipwriter.h"
 #include "change/changecalculator.h"
 #include "change/computechanges.h"
-#include "change/linediff.h"
 #include "pack/vaultinspection.h"
 #include "plan/databases.h"
 #include "plan/sshvalues.h"
@@ -28,11 +27,6 @@ namespace {
 
 const QString kAnsibleResourceFolder = u":/das/ansible/"_s;
 const QString kAnsibleSettingsFile = u"settings.yml"_s;
-const QByteArray kAnsibleNoteForRunbook =
-    "\n"
-    "**With Ansible**, the playbook carries out sections 3, 5 and 7 for you. See `../README.md`. "
-    "The bundles are `../bundles/HOST.zip`. They contain no passwords: the playbook adds them "
-    "on the hosts.\n";
 
 QByteArray readAnsibleResource(const QString &name)
 {
@@ -77,11 +71,12 @@ Secrets passwordPlaceholders(const ClusterPlan &plan)
 class AnsibleExport {
 public:
     AnsibleExport(const DeploymentInput &input, const QString &folder,
-                  ForeignExportPolicy foreignExportPolicy)
+                  ForeignExportPolicy foreignExportPolicy, const Readiness &readiness)
         : m_profile(*input.profile),
           m_plan(input.plan),
+          m_readiness(readiness),
           m_stagedOutput(folder, input, foreignExportPolicy),
-          m_bundles(m_profile, m_plan, BundlePasswords::Placeholders)
+          m_bundles(m_profile, m_plan, readiness, BundlePasswords::Placeholders)
     {
         stagePlaybooksAndVariables();
     }
@@ -165,12 +160,10 @@ private:
 
     void stageClusterWideFiles()
     {
-        for (BundleFile file : clusterWideFiles(m_profile, m_plan, m_changes)) {
-            if (file.path == u"RUNBOOK.md"_s)
-                file.bytes.insert(file.bytes.indexOf("\n\n") + 1, kAnsibleNoteForRunbook);
+        for (const BundleFile &file :
+             clusterWideFiles(m_profile, m_plan, m_changes, {Delivery::Playbook, m_readiness}))
             add(u"cluster/"_s + file.path, file.bytes);
-        }
-        m_stagedOutput.markFilesAsOutdated(u"cluster/"_s, kCreationSqlFilePattern);
+        markOldClusterFilesAsOutdated(m_stagedOutput);
     }
 
     Result<> stageNode(const NodePlan &node, const QString &host, const ChangeSet &changes)
@@ -180,20 +173,18 @@ private:
         if (!zip)
             return tl::unexpected(zip.error());
         m_previousNodeZip = std::move(*zip);
-        QString diff;
-        for (const FileChange &file : changes.files)
-            diff += unifiedDiff(node.id, file, PasswordVisibility::Masked).unified;
         // Make the bundle readable only by its owner. If the product pack was already configured by
         // hand, its files may contain real passwords.
         m_stagedOutput.add(u"bundles/"_s + host + u".zip"_s, m_previousNodeZip.bytes,
                            kPrivateFileMode);
-        add(u"bundles/"_s + host + u".diff"_s, diff.toUtf8());
+        add(u"bundles/"_s + host + u".diff"_s, changesDiff(changes));
         add(u"host_vars/"_s + host + u"/plan.yml"_s, ansibleHostVars(m_profile, m_plan, node));
         return {};
     }
 
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
+    const Readiness &m_readiness;
     QStringList m_inventoryHostNames = inventoryHostNames(m_plan);
     StagedFolder m_stagedOutput;
     NodeBundles m_bundles;
@@ -220,7 +211,8 @@ Result<> checkSshDeploymentSupport(const ClusterPlan &plan)
 
 Result<ExportResult> writeAnsible(const DeploymentInput &input, const QString &folder,
                                   const ProgressCallback &progress,
-                                  ForeignExportPolicy foreignExportPolicy)
+                                  ForeignExportPolicy foreignExportPolicy,
+                                  const Readiness &readiness)
 {
     if (const Result<> supported = checkSshDeploymentSupport(input.plan); !supported)
         return tl::unexpected(supported.error());
@@ -231,7 +223,7 @@ Result<ExportResult> writeAnsible(const DeploymentInput &input, const QString &f
     if (const QList<InvalidSshValue> invalidValues = findInvalidSshValues(input.plan.ssh, hosts);
         !invalidValues.isEmpty())
         return fail(invalidValues.first().message + u". "_s + invalidValues.first().remedy);
-    AnsibleExport ansibleExport(input, folder, foreignExportPolicy);
+    AnsibleExport ansibleExport(input, folder, foreignExportPolicy, readiness);
     return ansibleExport.stageBundles(input, progress).and_then([&] {
         return ansibleExport.place();
     });

@@ -25,6 +25,7 @@ Result<> checkSshDeploymentSupport(const ClusterPlan &plan);
 Result<ExportResult>
 writeAnsible(const DeploymentInput &input, const QString &folder,
              const ProgressCallback &progress = {},
-             ForeignExportPolicy foreignExportPolicy = ForeignExportPolicy::Refuse);
+             ForeignExportPolicy foreignExportPolicy = ForeignExportPolicy::Refuse,
+             const Readiness &readiness = {});
 
 } // namespace das

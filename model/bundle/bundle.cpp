@@ -64,9 +64,10 @@ Result<> checkFreeDiskSpace(const StagedFolder &stage, const ProductPackZip &pac
 /// same for all nodes, are compressed only once.
 class BundleWriter {
 public:
-    BundleWriter(const DeploymentInput &input, const std::optional<ProductPackZip> &pack)
+    BundleWriter(const DeploymentInput &input, const std::optional<ProductPackZip> &pack,
+                 const Readiness &readiness)
         : m_pack(pack),
-          m_bundles(*input.profile, input.plan)
+          m_bundles(*input.profile, input.plan, readiness)
     {
     }
 
@@ -112,6 +113,22 @@ struct WrittenBundlesSummary {
 
 } // namespace
 
+PackInspectionResults packsBehindBundles(const ClusterPlan &plan, PackInspectionResults packs)
+{
+    for (const NodePlan &node : plan.nodes) {
+        if (node.snapshot.isEmpty())
+            packs.homes.remove(node.folderOnThisComputer());
+    }
+    return packs;
+}
+
+void markOldClusterFilesAsOutdated(StagedFolder &stage)
+{
+    // Version 3.0 wrote the last two files, which runbook.html has replaced.
+    for (const QString &pattern : {kCreationSqlFilePattern, u"RUNBOOK.md"_s, u"report.html"_s})
+        stage.markFilesAsOutdated(kClusterFolderName + u'/', pattern);
+}
+
 QStringList collectNodeNotes(const QList<ChangeSet> &changes)
 {
     QStringList notes;
@@ -124,7 +141,8 @@ QStringList collectNodeNotes(const QList<ChangeSet> &changes)
 
 Result<ExportResult> writeBundles(const DeploymentInput &input, const QString &folder,
                                   const ProgressCallback &progress, BundleKind kind,
-                                  ForeignExportPolicy foreignExportPolicy)
+                                  ForeignExportPolicy foreignExportPolicy,
+                                  const Readiness &readiness)
 {
     std::optional<ProductPackZip> pack;
     if (kind == BundleKind::WholePack) {
@@ -161,7 +179,7 @@ Result<ExportResult> writeBundles(const DeploymentInput &input, const QString &f
                 *pack, [&isIntegrityCheckCancelled] { return isIntegrityCheckCancelled.load(); });
         });
     WrittenBundlesSummary bundlesSummary;
-    BundleWriter writer(input, pack);
+    BundleWriter writer(input, pack, readiness);
     const auto writeBundle = [&](int index, const ChangeSet &changes,
                                  const CancelCheck &isCancelled) {
         bundlesSummary.add(changes);
@@ -180,11 +198,11 @@ Result<ExportResult> writeBundles(const DeploymentInput &input, const QString &f
             pack ? checkPackUnchanged(*pack, bundlesSummary.originalFiles) : Result<>();
         !unchanged)
         return tl::unexpected(unchanged.error());
-    for (const BundleFile &file :
-         clusterWideFiles(*input.profile, input.plan, bundlesSummary.changes))
+    for (const BundleFile &file : clusterWideFiles(
+             *input.profile, input.plan, bundlesSummary.changes, {.readiness = readiness}))
         stage.add(kClusterFolderName + u'/' + file.path, file.bytes, kPublicFileMode);
     stage.markFilesAsOutdated({}, u"*.zip"_s); // Any other zip is the bundle of a removed node.
-    stage.markFilesAsOutdated(kClusterFolderName + u'/', kCreationSqlFilePattern);
+    markOldClusterFilesAsOutdated(stage);
     return stage.place().map([&](const QStringList &placed) {
         return ExportResult{placed, collectNodeNotes(bundlesSummary.changes)};
     });

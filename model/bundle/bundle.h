@@ -6,9 +6,11 @@
 
 #include "bundle/connections.h"
 #include "bundle/nodescript.h"
+#include "bundle/runbook.h"
 #include "bundle/stagedfolder.h"
 #include "change/changeset.h"
 #include "change/deploymentinput.h"
+#include "pack/packinspection.h"
 #include "plan/clusterplan.h"
 #include "profile/ports.h"
 #include "support/progresscallbacks.h"
@@ -29,11 +31,11 @@ struct BundleFile {
     int mode = 0644; ///< The Unix permission bits.
 };
 
-/// Generates the contents of the bundles of one plan: the changed files and the folder das-setup/.
-/// Data that several nodes share is computed once.
+/// Generates the contents of the bundles of one plan: START-HERE.txt, the changed files and the
+/// folder das-setup/. Data that several nodes share is computed once.
 class NodeBundles {
 public:
-    NodeBundles(const ProductProfile &profile, const ClusterPlan &plan,
+    NodeBundles(const ProductProfile &profile, const ClusterPlan &plan, Readiness readiness,
                 BundlePasswords passwords = BundlePasswords::Included);
 
     /// Returns the files of the bundle for `node`.
@@ -41,17 +43,19 @@ public:
     /// Pass `topFolder` only if the bundle includes the whole product pack. `topFolder` is the
     /// top-level folder in the pack's zip, or an empty string if the zip has no such folder.
     QList<BundleFile> filesForNode(const NodePlan &node, const ChangeSet &changes,
-                                   const std::optional<QString> &topFolder = {});
+                                   const std::optional<QString> &topFolder = {}) const;
 
 private:
-    const ProductProfile &m_profile;
-    const ClusterPlan &m_plan;
-    QByteArray m_hostsFileLines;
+    Readiness m_readiness;
+    BundlePasswords m_passwords;
     NodeScripts m_scripts;
 };
 
 /// Returns the files of a bundle that node.sh installs, at their paths in the bundle.
 QList<BundleFile> bundleFilesToInstall(const ChangeSet &changes);
+
+/// Returns a unified diff of `changes` with masked passwords. Comments give the reasons.
+QByteArray changesDiff(const ChangeSet &changes);
 
 /// Returns the files of one node's bundle. For several nodes, NodeBundles is faster.
 QList<BundleFile> nodeBundle(const ProductProfile &profile, const ClusterPlan &plan,
@@ -60,7 +64,19 @@ QList<BundleFile> nodeBundle(const ProductProfile &profile, const ClusterPlan &p
 
 /// Returns the files of an export's folder cluster/, such as the runbook and the SQL scripts.
 QList<BundleFile> clusterWideFiles(const ProductProfile &profile, const ClusterPlan &plan,
-                                   const QList<ChangeSet> &changes);
+                                   const QList<ChangeSet> &changes,
+                                   const RunbookDetails &details = {});
+
+/// Returns clients.md, which explains how to connect event publishers and a load balancer to the
+/// cluster. It is empty if the plan needs neither.
+QByteArray clientsDocument(const ProductProfile &profile, const ClusterPlan &plan);
+
+/// Returns `packs` without the installation folders from which no bundle of `plan` starts. Their
+/// jars do not reach a node that is installed from the product pack.
+PackInspectionResults packsBehindBundles(const ClusterPlan &plan, PackInspectionResults packs);
+
+/// Marks the files that an earlier export may have left in cluster/, and that would now mislead.
+void markOldClusterFilesAsOutdated(StagedFolder &stage);
 
 /// The result of an export: the paths of the written files, and notes for the administrator.
 struct ExportResult {
@@ -76,7 +92,7 @@ enum class BundleKind : quint8 { ChangedFiles, WholePack };
 
 /// Writes a NODE.zip with mode 0600 for each node, and the folder cluster/, into `folder`. Creates
 /// `folder` if necessary. The files are staged in a hidden folder first, so a failed or cancelled
-/// export leaves nothing behind.
+/// export leaves nothing behind. The documents show `readiness`.
 ///
 /// Fails if a node's changes cannot be computed, if a node's name is not a unique and valid file
 /// name, if `folder` cannot be written, or if `progress` cancels the export. By default, it also
@@ -87,6 +103,7 @@ enum class BundleKind : quint8 { ChangedFiles, WholePack };
 Result<ExportResult>
 writeBundles(const DeploymentInput &input, const QString &folder,
              const ProgressCallback &progress = {}, BundleKind kind = BundleKind::ChangedFiles,
-             ForeignExportPolicy foreignExportPolicy = ForeignExportPolicy::Refuse);
+             ForeignExportPolicy foreignExportPolicy = ForeignExportPolicy::Refuse,
+             const Readiness &readiness = {});
 
 } // namespace das

@@ -479,24 +479,22 @@ QString pageUrlOnFirstNode(const QList<NodePlan> &nodes, const ProductProfile &p
                      path;
 }
 
-RunbookStep trustCertificateStep(const ClusterPlan &plan)
+ClientStep trustCertificateStep(const ClusterPlan &plan)
 {
-    return {RunbookTopic::Clients,
-            Text::tr("Trust the cluster's certificate"),
+    return {Text::tr("Trust the cluster's certificate"),
             Text::tr("Publishers sign in over TLS, so they send no events until they trust this "
                      "certificate. Copy %1 to each publisher, run this command in the folder of "
                      "its truststore, and restart it. In WSO2's products, the folder is "
                      "repository/resources/security, and the password is originally wso2carbon.")
                 .arg(kCertificateFileName),
-            {},
             certificateImportCommand(plan, kCertificateFileName)};
 }
 
 } // namespace
 
-QList<RunbookStep> publisherSetupSteps(const ProductProfile &profile, const ClusterPlan &plan)
+QList<ClientStep> publisherSetupSteps(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    QList<RunbookStep> steps;
+    QList<ClientStep> steps;
     if (plan.nodesWith(Role::Receiver).isEmpty())
         return steps;
     if (hasKeystoreFile(plan))
@@ -514,18 +512,23 @@ QList<RunbookStep> publisherSetupSteps(const ProductProfile &profile, const Clus
                 u' ' + Text::tr("Keep all addresses in one pair of braces, because with two pairs "
                                 "every event is counted twice. Send events only to receivers. "
                                 "Other nodes acknowledge events too, but then discard them.");
-        steps.append({RunbookTopic::Clients, Text::tr(row.title), note, {}, text});
+        steps.append({Text::tr(row.title), note, text});
     }
-    steps.removeIf([](const RunbookStep &step) { return step.text.isEmpty(); });
+    steps.removeIf([](const ClientStep &step) { return step.text.isEmpty(); });
     return steps;
 }
 
 QString consoleUrl(const ProductProfile &profile, const ClusterPlan &plan)
 {
+    return plan.nodes.isEmpty() ? QString() : consoleUrl(profile, plan, plan.nodes.first());
+}
+
+QString consoleUrl(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node)
+{
     // With a load balancer, the server's redirect from "/carbon" to its sign-in page loses the
     // node's port. So link to the sign-in page directly (facts: clients, public name).
     return pageUrlOnFirstNode(
-        plan.nodes, profile, plan,
+        {node}, profile, plan,
         plan.cluster.loadBalancerHostName.isEmpty() ? "/carbon"_L1 : "/carbon/admin/login.jsp"_L1);
 }
 
@@ -536,25 +539,21 @@ QString dashboardUrl(const ProductProfile &profile, const ClusterPlan &plan)
     return pageUrlOnFirstNode(plan.nodesWith(Role::Dashboard), profile, plan, "/portal"_L1);
 }
 
-QList<RunbookStep> loadBalancerSetupSteps(const ProductProfile &profile, const ClusterPlan &plan)
+QList<ClientStep> loadBalancerSetupSteps(const ProductProfile &profile, const ClusterPlan &plan)
 {
     if (plan.cluster.loadBalancerHostName.isEmpty() || plan.nodesWith(Role::Dashboard).isEmpty())
         return {};
     return {
-        {RunbookTopic::Clients,
-         Text::tr("Load balance the dashboards with nginx"),
+        {Text::tr("Load balance the dashboards with nginx"),
          Text::tr("This publishes the dashboards, but not the management console. The dashboard "
                   "nodes also connect to %1, so they must resolve that name to the load balancer "
                   "and trust its certificate. Their management consoles redirect to port 443, so "
                   "allow the IP addresses of your administrators where the comment in the "
                   "configuration shows it.")
              .arg(plan.cluster.loadBalancerHostName),
-         {},
          nginxConfiguration(profile, plan)},
-        {RunbookTopic::Clients,
-         Text::tr("Alternative: load balance the dashboards with HAProxy"),
+        {Text::tr("Alternative: load balance the dashboards with HAProxy"),
          Text::tr("The certificate file must also contain the private key."),
-         {},
          haproxyConfiguration(profile, plan)}};
 }
 

@@ -3,14 +3,13 @@
 #include "bundle/connections.h"
 #include "bundle/databasescript.h"
 #include "bundle/databasesql.h"
+#include "bundle/documenttemplate.h"
 #include "bundle/nodebundles.h"
-#include "bundle/report.h"
-#include "bundle/runbook.h"
+#include "drawing/diagrampage.h"
 #include "drawing/topologylayout.h"
 #include "drawing/topologysvg.h"
 #include "plan/databaseservers.h"
 #include "profile/ports.h"
-#include "rules/validate.h"
 #include "support/languages.h"
 #include "support/text.h"
 
@@ -108,38 +107,58 @@ QByteArray portsCsv(const ProductProfile &profile, const ClusterPlan &plan)
     return csv;
 }
 
-/// Returns the cluster diagram for the exported file topology.svg. The title is the cluster domain,
-/// so that renaming the plan file does not change the diagram.
+/// Returns the cluster diagram for the exported file topology.svg. Its title does not depend on the
+/// name of the plan file.
 QByteArray topologyDrawingSvg(const ProductProfile &profile, const ClusterPlan &plan,
                               const TopologyState &state)
 {
     return topologySvg(layoutTopology(plan, &profile, state),
-                       diagramHeading(plan.cluster.domain, plan, &profile, {}));
+                       diagramHeading(clusterDisplayName(plan), plan, &profile, {}));
 }
 
 } // namespace
 
+QByteArray clientsDocument(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    const EnglishTextScope english;
+    QList<ClientStep> ordered = publisherSetupSteps(profile, plan);
+    // The last of these steps opens the dashboard, which needs the load balancer.
+    const qsizetype position = std::max<qsizetype>(0, ordered.size() - 1);
+    ordered =
+        ordered.first(position) + loadBalancerSetupSteps(profile, plan) + ordered.sliced(position);
+    QVariantList steps;
+    for (const ClientStep &step : std::as_const(ordered))
+        steps.append(QVariantMap{
+            {u"title"_s, step.title}, {u"note"_s, step.note}, {u"text"_s, step.text.trimmed()}});
+    if (steps.isEmpty())
+        return {};
+    return renderDocument(u"clients.md"_s,
+                          {{u"cluster"_s, clusterDisplayName(plan)},
+                           {u"product"_s, profile.title},
+                           {u"hasOwnAdminPassword"_s, plan.security.hasCustomAdminPassword},
+                           {u"steps"_s, steps}});
+}
+
 QList<BundleFile> clusterWideFiles(const ProductProfile &profile, const ClusterPlan &originalPlan,
-                                   const QList<ChangeSet> &changes)
+                                   const QList<ChangeSet> &changes, const RunbookDetails &details)
 {
     const EnglishTextScope englishTextScope;
     const ClusterPlan plan = withConnectionsAddedFromJdbcUrls(originalPlan);
-    const TopologyState state = topologyState(plan, validate(originalPlan, &profile));
-    QList<BundleFile> files{{u"RUNBOOK.md"_s, runbook(profile, plan, changes).toUtf8()}};
+    const TopologyState state = drawingState(&profile, originalPlan, details.readiness);
+    QList<BundleFile> files{{kRunbookFileName, runbook(&profile, originalPlan, changes, details)}};
     for (const DatabaseConnection &connection : plan.connections)
         files.append(
             {creationSqlFileName(plan, connection),
              createDatabasesSql(profile, planForSingleDatabaseServer(plan, connection)).toUtf8()});
     files.append({kDatabaseScriptFileName, databaseCreationScript(profile, plan).toUtf8()});
-    if (const QString clients = clientSetupMarkdown(profile, plan); !clients.isEmpty())
-        files.append({u"clients.md"_s, clients.toUtf8()});
+    if (const QByteArray clients = clientsDocument(profile, plan); !clients.isEmpty())
+        files.append({u"clients.md"_s, clients});
     const auto firstNodeWithCertificate = std::ranges::find_if(
         changes, [](const ChangeSet &node) { return !node.certificatePem.isEmpty(); });
     if (firstNodeWithCertificate != changes.end())
         files.append({kCertificateFileName, firstNodeWithCertificate->certificatePem});
     files.append({{u"ports.csv"_s, portsCsv(profile, plan)},
-                  {u"topology.svg"_s, topologyDrawingSvg(profile, plan, state)},
-                  {u"report.html"_s, clusterReport(&profile, plan, {{}, {}, {}, state})}});
+                  {u"topology.svg"_s, topologyDrawingSvg(profile, plan, state)}});
     return files;
 }
 

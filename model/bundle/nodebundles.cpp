@@ -1,11 +1,11 @@
 #include "bundle/nodebundles.h"
 
 #include "bundle/bundle.h"
-#include "bundle/nodereadme.h"
-#include "bundle/nodescript.h"
+#include "bundle/documenttemplate.h"
+#include "bundle/rootfiles.h"
+#include "change/linediff.h"
 #include "plan/hostnames.h"
 #include "support/languages.h"
-#include "support/oneline.h"
 #include "support/sha256.h"
 #include "support/shellquote.h"
 
@@ -57,7 +57,69 @@ ChangeSet withoutFileChanges(ChangeSet changes)
     return changes;
 }
 
+QByteArray sha256SumLine(const QString &path, const QByteArray &bytes)
+{
+    return (sha256HexDigest(bytes) + u"  "_s + path + u'\n').toUtf8();
+}
+
+/// Returns the English reasons for the changes of `file`, each with its line numbers.
+QVariantList reasonsForChanges(const FileChange &file)
+{
+    QStringList reasons;
+    QHash<QString, QStringList> linesByReason;
+    for (const Change &change : file.changes) {
+        QString reason = change.edit.reason;
+        if (change.isWithdrawal)
+            reason = u"The plan no longer has this setting"_s;
+        else if (reason.isEmpty() && file.path.endsWith(".jks"_L1))
+            reason = u"The cluster's own key pair, or its certificate"_s;
+        else if (reason.isEmpty())
+            reason = u"A file that the node needs, and that the product pack lacks in this form"_s;
+        reasons.append(reason);
+        if (change.line > 0 && !linesByReason[reason].contains(QString::number(change.line)))
+            linesByReason[reason].append(QString::number(change.line));
+    }
+    reasons.removeDuplicates();
+    QVariantList rows;
+    for (const QString &reason : std::as_const(reasons))
+        rows.append(
+            QVariantMap{{u"reason"_s, reason}, {u"lines"_s, linesByReason[reason].join(u", "_s)}});
+    return rows;
+}
+
+/// Returns the files from which START-HERE.txt builds a backup without node.sh. Later bundles and
+/// deployments then treat the node like one that node.sh has installed.
+QList<BundleFile> backupFiles(QMap<QString, QByteArray> records, const ChangeSet &changes,
+                              bool isWholePack)
+{
+    const QString folder = isWholePack ? u"das-setup-backup/bundle/"_s : u"das-setup/backup/"_s;
+    QList<BundleFile> files;
+    for (const FileChange &file : changes.files) {
+        if (isWholePack)
+            files.append({folder + u"written/"_s + file.path, file.after, file.mode});
+        if (file.isNew)
+            continue;
+        if (isWholePack)
+            files.append({folder + u"files/"_s + file.path, file.before, file.mode});
+        else
+            records[u"originals"_s] += sha256SumLine(file.path, file.before);
+    }
+    for (const auto &[name, bytes] : records.asKeyValueRange())
+        files.append({folder + name, bytes});
+    return files;
+}
+
 } // namespace
+
+QByteArray changesDiff(const ChangeSet &changes)
+{
+    QVariantList files;
+    for (const FileChange &file : changes.files)
+        files.append(QVariantMap{
+            {u"reasons"_s, reasonsForChanges(file)},
+            {u"diff"_s, unifiedDiff(changes.nodeId, file, PasswordVisibility::Masked).unified}});
+    return renderDocument(u"changes.diff"_s, {{u"node"_s, changes.nodeId}, {u"files"_s, files}});
+}
 
 QByteArray hostsFileLines(const ClusterPlan &plan)
 {
@@ -102,30 +164,19 @@ QString serviceName(const NodePlan &node)
     return name;
 }
 
-QString escapedMarkdown(const QString &text)
+QString clusterDisplayName(const ClusterPlan &plan)
 {
-    const QString line = oneLine(text);
-    QString escapedText;
-    for (qsizetype i = 0; i < line.size(); ++i) {
-        const bool isWithinWord = line[i] == u'_' && i > 0 && line[i - 1].isLetterOrNumber() &&
-                                  i + 1 < line.size() && line[i + 1].isLetterOrNumber();
-        if (QStringView(u"\\`*_[]<>|&~").contains(line[i]) && !isWithinWord)
-            escapedText += u'\\';
-        escapedText += line[i];
-    }
-    return escapedText;
+    return plan.name.isEmpty() ? plan.cluster.domain : plan.name;
 }
 
-QString markdownInlineCode(const QString &text)
+QVariantList readinessValues(const QList<ReadinessRow> &rows)
 {
-    QString code = oneLine(text);
-    QString backtickDelimiter =
-        u"`"_s; // The delimiter must be longer than any run of backticks in the text.
-    while (code.contains(backtickDelimiter))
-        backtickDelimiter += u'`';
-    if (code.startsWith(u'`') || code.endsWith(u'`'))
-        code = u' ' + code + u' ';
-    return backtickDelimiter + code + backtickDelimiter;
+    QVariantList values;
+    for (const ReadinessRow &row : rows)
+        values.append(QVariantMap{{u"state"_s, row.stateKeyword()},
+                                  {u"title"_s, row.title()},
+                                  {u"description"_s, row.description()}});
+    return values;
 }
 
 QString logFile(const ProductProfile &profile)
@@ -147,29 +198,40 @@ QList<BundleFile> bundleFilesToInstall(const ChangeSet &changes)
 }
 
 NodeBundles::NodeBundles(const ProductProfile &profile, const ClusterPlan &plan,
-                         BundlePasswords passwords)
-    : m_profile(profile),
-      m_plan(plan),
-      m_hostsFileLines(hostsFileLines(plan)),
+                         Readiness readiness, BundlePasswords passwords)
+    : m_readiness(std::move(readiness)),
+      m_passwords(passwords),
       m_scripts(profile, plan, passwords)
 {
 }
 
 QList<BundleFile> NodeBundles::filesForNode(const NodePlan &node, const ChangeSet &changes,
-                                            const std::optional<QString> &topFolder)
+                                            const std::optional<QString> &topFolder) const
 {
     const EnglishTextScope english;
+    Delivery delivery =
+        m_passwords == BundlePasswords::Included ? Delivery::Bundle : Delivery::Playbook;
+    if (topFolder)
+        delivery = topFolder->isEmpty() ? Delivery::WholePackWithoutTopFolder : Delivery::WholePack;
     QList<BundleFile> files = bundleFilesToInstall(changes);
-    files += {
-        {u"das-setup/README.md"_s,
-         nodeReadme(m_profile, m_plan, node, changes, m_hostsFileLines, topFolder).toUtf8()},
-        {u"das-setup/manifest.json"_s, manifestJson(m_profile, node, changes)},
-        {u"das-setup/hosts"_s, m_hostsFileLines},
-    };
-    const QMap<QString, QByteArray> script =
+    QByteArray sums;
+    for (const BundleFile &file : std::as_const(files))
+        sums += sha256SumLine(file.path, file.bytes);
+    files.prepend({kStartHereFileName, startHere(m_scripts, node, changes, m_readiness, delivery)});
+
+    QMap<QString, QByteArray> ownFiles =
         m_scripts.bundleFiles(node, topFolder ? withoutFileChanges(changes) : changes);
-    for (const auto &[name, bytes] : script.asKeyValueRange())
+    if (topFolder)
+        ownFiles.remove(kStoredPlanName);
+    ownFiles.insert(filesForRoot(m_scripts, node, changes));
+    ownFiles.insert({{u"changes.diff"_s, changesDiff(changes)},
+                     {u"SHA256SUMS"_s, sums},
+                     {u"manifest.json"_s, manifestJson(m_scripts.profile(), node, changes)}});
+    for (const auto &[name, bytes] : ownFiles.asKeyValueRange())
         files.append({u"das-setup/"_s + name, bytes, name == "node.sh"_L1 ? kScriptMode : 0644});
+    if (delivery != Delivery::Playbook && isFirstInstallation(node, changes))
+        files += backupFiles(m_scripts.firstBackupRecords(node, changes), changes,
+                             topFolder.has_value());
     return files;
 }
 
@@ -177,7 +239,7 @@ QList<BundleFile> nodeBundle(const ProductProfile &profile, const ClusterPlan &p
                              const NodePlan &node, const ChangeSet &changes,
                              const std::optional<QString> &topFolder)
 {
-    return NodeBundles(profile, plan).filesForNode(node, changes, topFolder);
+    return NodeBundles(profile, plan, {}).filesForNode(node, changes, topFolder);
 }
 
 QList<EffectivePort> portsToOpen(const ProductProfile &profile, const ClusterPlan &plan,

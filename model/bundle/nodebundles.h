@@ -3,12 +3,14 @@
 /// \file
 /// Provides the values and text helpers that the bundles, the runbook and the Ansible export share.
 
+#include "bundle/readiness.h"
 #include "plan/clusterplan.h"
 #include "profile/ports.h"
 #include "profile/productprofile.h"
 
 #include <QByteArray>
 #include <QString>
+#include <QVariant>
 
 namespace das {
 
@@ -23,11 +25,11 @@ QString shellQuotedInstallationFolder(const NodePlan &node);
 /// Returns the name of the systemd service that `node.sh service` creates for the node.
 QString serviceName(const NodePlan &node);
 
-/// Escapes `text` so that Markdown shows it literally, in a paragraph or in a table cell.
-QString escapedMarkdown(const QString &text);
-/// Returns `text` as Markdown inline code. Do not use it in a table cell if the text can contain
-/// "|", which would end the cell.
-QString markdownInlineCode(const QString &text);
+/// Returns the name by which documents call the cluster: that of the plan, or else its domain.
+QString clusterDisplayName(const ClusterPlan &plan);
+
+/// Returns `rows` as the values "state", "title" and "description" for renderDocument().
+QVariantList readinessValues(const QList<ReadinessRow> &rows);
 
 /// Returns the path of the server's log, relative to the installation folder (facts: logs, file).
 QString logFile(const ProductProfile &profile);

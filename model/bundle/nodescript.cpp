@@ -60,8 +60,6 @@ const QString kStartParts = kHostParts + u" job start subversion firstsync"_s;
 const QString kCheckParts = kHostParts + u" check networkcheck subversion"_s;
 const QString kInspectParts = u" inspect status originals databases"_s;
 
-const QString kStoredPlanName = u"stored-plan.json"_s;
-
 /// Before its first start, a node waits until a node that is earlier in the start order responds.
 /// This is the maximum number of earlier nodes that it tries to contact.
 constexpr qsizetype kMaxEarlierNodesToWaitFor = 3;
@@ -353,6 +351,12 @@ QString keptValuesTable(const ProductProfile &profile, const ChangeSet &changes)
     return rows.join(u'\n');
 }
 
+/// Returns the text by which a backup records the node that has written it.
+QString nodeIdentity(const ClusterPlan &plan, const NodePlan &node)
+{
+    return u"%1\t%2\t%3"_s.arg(plan.cluster.domain, node.ip, node.home);
+}
+
 QString jarFolderVariable(const ProductProfile &profile)
 {
     return shellAssignment("jar_folders"_L1,
@@ -430,7 +434,8 @@ QByteArray NodeScripts::taskScript(const NodePlan &node, const ChangeSet &change
     return entryPoint(node, changes, parts) + concatenateShellFiles(parts);
 }
 
-QByteArray NodeScripts::changeToSend(const NodePlan &node, const ChangeSet &changes) const
+QByteArray NodeScripts::changeToSend(const NodePlan &node, const ChangeSet &changes,
+                                     const QMap<QString, QByteArray> &documents) const
 {
     QByteArray bytes;
     const auto append = [&bytes](const QByteArray &content) {
@@ -446,7 +451,36 @@ QByteArray NodeScripts::changeToSend(const NodePlan &node, const ChangeSet &chan
     noChanges.areRolesSetInStartScript = changes.areRolesSetInStartScript;
     QMap<QString, QByteArray> script = bundleFiles(node, noChanges);
     script.remove(kStoredPlanName);
+    for (const auto &[path, content] : documents.asKeyValueRange())
+        script.insert(u"documents/"_s + path, content);
     return bytes + tarArchiveOf(script);
+}
+
+QMap<QString, QByteArray> NodeScripts::firstBackupRecords(const NodePlan &node,
+                                                          const ChangeSet &changes) const
+{
+    QString list;
+    for (const QString &row : fileHashTableText(changes.files).split(u'\n', Qt::SkipEmptyParts))
+        list += row.section(u' ', 1) + u'\n';
+    const QString record = u"own=%1\nnode=%2\nstart=%3\nroles=%4\n"_s.arg(
+        nodeIdentity(m_plan, node), node.id,
+        startCommandLine(m_profile, node, changes.areRolesSetInStartScript),
+        roleNames(node.roles).join(u' '));
+    return {{u"list"_s, list.toUtf8()},
+            {u"deployment"_s, record.toUtf8()},
+            {u"plan.dasplan"_s, m_storedPlan}};
+}
+
+QByteArray NodeScripts::portGuardScript(const NodePlan &node) const
+{
+    if (!m_plan.cluster.closesEventPorts || eventPorts(node).isEmpty())
+        return {};
+    // print_port_guard in resources/node/portguard.sh prints the same lines.
+    const QByteArray code = concatenateShellFiles(partsOfNode(node, kHostParts));
+    const qsizetype begin = code.indexOf("# The unit's copy of the script begins here");
+    const qsizetype end = code.indexOf('\n', code.indexOf("# The unit's copy of the script ends"));
+    return portGuardSettings(node).toUtf8() + '\n' + code.sliced(begin, end - begin) +
+           "\nrun_port_guard \"$@\"\n";
 }
 
 /// Returns the files that every command needs, and those of `names` that concern `node`. `names`
@@ -498,8 +532,7 @@ QString NodeScripts::nodeSettings(const NodePlan &node, const ChangeSet &changes
                            matchesNodeInPlan ? QString::number(node.port) : QString()) +
            shellAssignment("snapshot_home"_L1, readSnapshotOrigin(node.snapshot).home) +
            shellAssignment("domain"_L1, m_plan.cluster.domain) +
-           shellAssignment("identity"_L1,
-                           u"%1\t%2\t%3"_s.arg(m_plan.cluster.domain, node.ip, node.home)) +
+           shellAssignment("identity"_L1, nodeIdentity(m_plan, node)) +
            shellAssignment("roles"_L1, roleNames(node.roles).join(u' ')) +
            shellAssignment("start_command"_L1,
                            startCommandLine(m_profile, node, changes.areRolesSetInStartScript)) +
@@ -517,13 +550,7 @@ QString NodeScripts::hostSettings(const QString &part, const NodePlan &node) con
         return eventPortVariables(node) +
                shellFlagAssignment("plan_closes_event_ports"_L1, m_plan.cluster.closesEventPorts);
     if (part == "portguard"_L1)
-        return shellAssignment(
-            "port_guard_settings"_L1,
-            kScriptHeader +
-                u"# Written by DAS Setup. It closes the event ports while the server starts.\n"_s +
-                eventPortVariables(node) +
-                shellAssignment("timeout"_L1, QString::number(m_plan.ssh.timeoutSeconds)) +
-                serverPathVariables(m_profile));
+        return shellAssignment("port_guard_settings"_L1, portGuardSettings(node));
     if (part == "java"_L1)
         return shellAssignment("plan_java_home"_L1,
                                node.javaHome.isEmpty() ? m_plan.cluster.javaHome : node.javaHome) +
@@ -599,6 +626,15 @@ QStringList NodeScripts::eventPorts(const NodePlan &node) const
             numbers.append(QString::number(port.number));
     }
     return numbers;
+}
+
+QString NodeScripts::portGuardSettings(const NodePlan &node) const
+{
+    return kScriptHeader +
+           u"# Written by DAS Setup. It closes the event ports while the server starts.\n"_s +
+           eventPortVariables(node) +
+           shellAssignment("timeout"_L1, QString::number(m_plan.ssh.timeoutSeconds)) +
+           serverPathVariables(m_profile);
 }
 
 QString NodeScripts::eventPortVariables(const NodePlan &node) const

@@ -13,6 +13,9 @@
 
 namespace das {
 
+/// The name of the file in a bundle's folder das-setup/ without which node.sh installs no files.
+inline const QString kStoredPlanName = QStringLiteral("stored-plan.json");
+
 /// Selects whether the files that node.sh installs contain their passwords.
 enum class BundlePasswords : quint8 {
     Included,
@@ -52,8 +55,22 @@ public:
                           const ScriptTask &task) const;
     /// Returns `changes` in the form that the script reads from its standard input with the option
     /// --files. It includes a copy of the script, which stays in the installation folder.
-    /// resources/node/change.sh describes the format.
-    QByteArray changeToSend(const NodePlan &node, const ChangeSet &changes) const;
+    /// `documents` are left there too, by their paths. resources/node/change.sh describes the
+    /// format.
+    QByteArray changeToSend(const NodePlan &node, const ChangeSet &changes,
+                            const QMap<QString, QByteArray> &documents = {}) const;
+    /// Returns the records of the backup that node.sh would create for `changes` in a folder with
+    /// the original files, by their names. resources/node/backups.sh describes them.
+    QMap<QString, QByteArray> firstBackupRecords(const NodePlan &node,
+                                                 const ChangeSet &changes) const;
+    /// Returns the script with which the systemd unit of `node` closes the event ports while the
+    /// server starts. It is empty unless the plan asks for that and the node receives events.
+    QByteArray portGuardScript(const NodePlan &node) const;
+
+    const ProductProfile &profile() const { return m_profile; }
+    const ClusterPlan &plan() const { return m_plan; }
+    /// Returns the result of hostsFileLines(), without its last line break.
+    const QString &hostsLines() const { return m_hostsLines; }
 
 private:
     QStringList partsOfNode(const NodePlan &node, const QString &names) const;
@@ -65,6 +82,7 @@ private:
                            const ChangeSet &changes) const;
     QStringList earlierMembers(const NodePlan &node) const;
     QStringList eventPorts(const NodePlan &node) const;
+    QString portGuardSettings(const NodePlan &node) const;
     QString eventPortVariables(const NodePlan &node) const;
     QString portListShellFunctions(const NodePlan &node) const;
 

@@ -1,24 +1,36 @@
 #pragma once
 
 /// \file
-/// Generates RUNBOOK.md and clients.md, which clusterWideFiles() adds to every export.
+/// Generates runbook.html, the page for the people who coordinate the work on a cluster. Every
+/// export and every written folder has it, and `das-setup report` writes it.
 
-#include "change/changeset.h"
-#include "plan/clusterplan.h"
-#include "profile/productprofile.h"
-
-#include <QList>
-#include <QString>
+#include "bundle/starthere.h"
 
 namespace das {
 
-/// Returns RUNBOOK.md, which explains how to set up and start the cluster by hand. The text is
-/// always English, so that a plan always gives the same file.
-QString runbook(const ProductProfile &profile, const ClusterPlan &plan,
-                const QList<ChangeSet> &changes);
+inline const QString kRunbookFileName = u"runbook.html"_s;
 
-/// Returns clients.md, which explains how to connect event publishers and a load balancer to the
-/// cluster. Returns an empty string if the plan needs neither.
-QString clientSetupMarkdown(const ProductProfile &profile, const ClusterPlan &plan);
+/// The contents of a runbook that do not come from the plan.
+struct RunbookDetails {
+    Delivery delivery = Delivery::Bundle;
+    Readiness readiness = {};
+    QString name = {}; ///< The title. If it is empty, clusterDisplayName() is used.
+    /// The time when the page is written without an export. Such a page also lists the deployments
+    /// in the folders on this computer, so do not create it in the GUI thread.
+    QDateTime reportTime = {};
+};
+
+/// Returns a self-contained HTML page with the drawing of the cluster, who gets what in which
+/// order, the readiness, and the steps that are still to do. The page is in English, contains no
+/// passwords, and can be printed.
+///
+/// `changes` may be empty if they are unknown. `profile` is nullptr for an unknown product, for
+/// which the page has no steps.
+QByteArray runbook(const ProductProfile *profile, const ClusterPlan &plan,
+                   const QList<ChangeSet> &changes, const RunbookDetails &details = {});
+
+/// Returns the state for a drawing of `plan`, with its issues and the test results of `readiness`.
+TopologyState drawingState(const ProductProfile *profile, const ClusterPlan &plan,
+                           const Readiness &readiness);
 
 } // namespace das

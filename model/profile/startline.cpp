@@ -103,6 +103,24 @@ QList<QList<NodePlan>> startOrder(const ClusterPlan &plan)
     return startGroups;
 }
 
+QList<QStringList> firstStartOrder(const ClusterPlan &plan)
+{
+    const QString committer = firstCommitterId(plan);
+    QList<NodePlan> nodesWithoutRole = plan.nodes;
+    nodesWithoutRole.removeIf([](const NodePlan &node) { return node.roles != Roles(); });
+    QList<QStringList> groups{committer.isEmpty() ? QStringList() : QStringList{committer}};
+    for (const QList<NodePlan> &nodes :
+         startOrder(plan) + QList<QList<NodePlan>>{nodesWithoutRole}) {
+        QStringList &ids = groups.emplaceBack();
+        for (const NodePlan &node : nodes) {
+            if (node.id != committer)
+                ids.append(node.id);
+        }
+    }
+    groups.removeAll(QStringList());
+    return groups;
+}
+
 bool isWellKnownMember(const ClusterPlan &plan, const NodePlan &node)
 {
     const std::optional<Role> roleOfWellKnownMembers = plan.cluster.wellKnownMembers;

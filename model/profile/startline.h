@@ -2,7 +2,7 @@
 
 /// \file
 /// Determines the command that starts each node, and the order in which the nodes start. The
-/// generated instructions (RUNBOOK.md), start scripts and Ansible playbooks use these functions.
+/// generated instructions, start scripts and Ansible playbooks use these functions.
 #include "profile/productprofile.h"
 
 namespace das {
@@ -33,6 +33,10 @@ QString startCommandLine(const ProductProfile &profile, const NodePlan &node,
 /// indexers, then dashboards. A node with several roles appears only in its earliest group. The
 /// node that commits to Subversion comes first within its group.
 QList<QList<NodePlan>> startOrder(const ClusterPlan &plan);
+
+/// Returns the IDs of all nodes in groups, in the order of a new cluster's first start. Unlike in
+/// startOrder(), the node of firstCommitterId() starts alone, and nodes without a role come last.
+QList<QStringList> firstStartOrder(const ClusterPlan &plan);
 
 /// Returns true if `node` belongs in the list of well-known members. Other nodes join the cluster
 /// through a well-known member (facts: clustering, members).

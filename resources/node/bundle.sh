@@ -31,7 +31,7 @@ is_copy() {
 # Ends "install" if it is run from that copy, which only remembers the server's Java.
 finish_if_copy() {
     is_copy || return 0
-    note "$node: the script in the installation folder has no files to install. To change them, run that of a bundle."
+    [ -n "$java_home" ] || note "$node: the script in the installation folder has no files to install. To change them, run that of a bundle."
     [ -n "$is_check_only" ] || choose_java
     exit 0
 }
@@ -42,6 +42,8 @@ read_bundle() {
     if_included read_passwords
     if_included find_kept_secrets
     ! is_copy || refuse "the script in the installation folder has no files to install: run that of a bundle"
+    [ -f "$script_folder/stored-plan.json" ] || [ ! -f "$bundle/bin/version.txt" ] ||
+        refuse "a bundle with the whole product cannot change $home: ask for a bundle without it"
     [ -f "$script_folder/stored-plan.json" ] || refuse_damaged_bundle "$script_folder/stored-plan.json"
     begin_buffer
     open_scratch_file

@@ -55,7 +55,8 @@ read_current_start_command() {
     read_start_command "$owner_output"
 }
 
-# Prints the systemd unit of the server. The caller must have called read_current_start_command. The reasons for the settings are:
+# Prints the systemd unit of the server. The caller must have called read_current_start_command. A bundle has the same unit as a file.
+# The reasons for the settings are:
 # Restart: the launcher exits successfully however Java has ended, so systemd cannot tell a crash (facts: launcher, exit code).
 # RestartSec: the other nodes must first notice that this node is gone, or it would form a separate cluster.
 # TimeoutStopSec: a stopping server may wait one minute each for requests, deployments and tasks.

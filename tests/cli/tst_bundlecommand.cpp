@@ -84,20 +84,14 @@ private slots:
     {
         const CliRun run = runCliCommand({u"bundle"_s, writeSample(), u"--out"_s, path(u"out"_s)});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
-        const QStringList expectedFiles{u"analyzer1.zip"_s,
-                                        u"analyzer2.zip"_s,
-                                        u"cluster/RUNBOOK.md"_s,
-                                        u"cluster/clients.md"_s,
-                                        u"cluster/create-databases.sql"_s,
-                                        u"cluster/databases.sh"_s,
-                                        u"cluster/ports.csv"_s,
-                                        u"cluster/report.html"_s,
-                                        u"cluster/topology.svg"_s,
-                                        u"dashboard.zip"_s,
-                                        u"indexer1.zip"_s,
-                                        u"indexer2.zip"_s,
-                                        u"receiver1.zip"_s,
-                                        u"receiver2.zip"_s};
+        const QStringList expectedFiles{
+            u"analyzer1.zip"_s,        u"analyzer2.zip"_s,
+            u"cluster/clients.md"_s,   u"cluster/create-databases.sql"_s,
+            u"cluster/databases.sh"_s, u"cluster/ports.csv"_s,
+            u"cluster/runbook.html"_s, u"cluster/topology.svg"_s,
+            u"dashboard.zip"_s,        u"indexer1.zip"_s,
+            u"indexer2.zip"_s,         u"receiver1.zip"_s,
+            u"receiver2.zip"_s};
         QCOMPARE(snapshotTree(path(u"out"_s)).keys(),
                  QStringList{u".das-setup-files"_s} + expectedFiles);
         QCOMPARE(run.out.count('\n'), expectedFiles.size());

@@ -54,19 +54,19 @@ private slots:
                                           u"--out"_s, path(u"out"_s), u"--full"_s});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QVERIFY(run.out.contains("/out/node1.zip\n"));
-        QVERIFY(run.out.contains("/out/cluster/RUNBOOK.md\n"));
+        QVERIFY(run.out.contains("/out/cluster/runbook.html\n"));
         QVERIFY(QFileInfo(path(u"out/node1.zip"_s)).size() > QFileInfo(path(u"pack.zip"_s)).size());
         QVERIFY(!(run.out + run.err).contains("-secret"));
     }
 
-    void unpack_commands_in_the_readme_work_for_every_product_data()
+    void unpack_commands_in_the_instructions_work_for_every_product_data()
     {
         QTest::addColumn<QString>("product");
         for (const ProductProfile &profile : builtInProfiles())
             QTest::newRow(qPrintable(profile.id)) << profile.id;
     }
 
-    void unpack_commands_in_the_readme_work_for_every_product()
+    void unpack_commands_in_the_instructions_work_for_every_product()
     {
         QFETCH(QString, product);
         ClusterPlan plan = samplePlan(profileById(product)->patterns.first(), product);
@@ -84,11 +84,12 @@ private slots:
         for (const NodePlan &node : plan.nodes) {
             QProcess unzip;
             unzip.start(u"unzip"_s, {u"-p"_s, path(u"out/"_s + node.id + u".zip"_s),
-                                     product + u"/das-setup/README.md"_s});
+                                     product + u"/START-HERE.txt"_s});
             QVERIFY(unzip.waitForFinished());
-            const QString readme = QString::fromUtf8(unzip.readAllStandardOutput());
-            const QString unpackCommands =
-                readme.section(u"```sh\n"_s, 1, 1).section(u"sh das-setup/node.sh"_s, 0, 0);
+            const QString unpackCommands = QString::fromUtf8(unzip.readAllStandardOutput())
+                                               .section(u"original files:\n"_s, 1)
+                                               .section(u'\n', 0, 1);
+            QVERIFY(QDir().mkpath(node.home)); // Root creates the folder in an earlier step.
             QVERIFY(runInFolder(path(u"out"_s), u"sh"_s, {u"-ec"_s, unpackCommands}));
         }
         const CliRun diffAfter = runCliCommand({u"diff"_s, file});

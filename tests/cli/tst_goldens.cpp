@@ -30,7 +30,7 @@ using test::runCliCommand;
 
 namespace {
 
-/// File contents by output name, such as "sample/minimum-ha/node1/das-setup/README.md".
+/// File contents by output name, such as "sample/minimum-ha/node1/START-HERE.txt".
 using Outputs = QMap<QString, QByteArray>;
 
 const QString kUpdateGoldensVariable = u"DAS_SETUP_RECORD"_s;
@@ -159,7 +159,7 @@ Result<Outputs> generateOutputs(const QString &product, Pattern pattern, const Q
 bool isRecordedAsText(const QString &name)
 {
     static const QRegularExpression storedAsTextPattern(
-        u"^sample/[^/]+/(plan.json|check.json|cluster/.*|[^/]+/(changes.diff|das-setup/README.md)|"
+        u"^sample/[^/]+/(plan.json|check.json|cluster/.*|[^/]+/(changes.diff|START-HERE.txt)|"
         "playbook/(?!bundles/|cluster/).*)$"_s);
     return storedAsTextPattern.match(name).hasMatch();
 }

@@ -520,10 +520,10 @@ private slots:
         QVERIFY_EXIT(run(u"keys"_s), ExitDone);
         QVERIFY_EXIT(installBundle(), 0);
         const QByteArray oldKeystore = fileContent(home() + kKeystore);
-        const QString section = QString::fromUtf8(fileContent(path(u"zips/cluster/RUNBOOK.md"_s)))
+        const QString section = QString::fromUtf8(fileContent(path(u"zips/cluster/runbook.html"_s)))
                                     .section(u"Renew the certificate"_s, -1);
         const QStringList commands =
-            section.split(u'\n').filter(QRegularExpression(u"^das-setup "_s));
+            section.section(u"</pre>"_s, 0, 0).section(u'>', -1).split(u'\n');
         QCOMPARE(commands.size(), 2);
         // A repetition, as after an interruption, must keep the key too.
         for (int i = 0; i < 2; ++i)
@@ -532,8 +532,7 @@ private slots:
         const auto lastLine = [](const QByteArray &text) {
             return text.trimmed().split('\n').last();
         };
-        QVERIFY(
-            lastLine(run(u"bundle --out "_s + path(u"zips"_s)).err).contains("old certificate"));
+        QVERIFY(run(u"bundle --out "_s + path(u"zips"_s)).err.contains("old certificate"));
         const CliRun keepingRun = installBundle();
         QVERIFY2(lastLine(keepingRun.out).contains("keeps its key and its old certificate"),
                  keepingRun.out.constData());

@@ -353,8 +353,8 @@ private slots:
         node().home = m_newHome;
         unzipBundle();
         VERIFY_OUTPUT("analyzer1: moves from");
-        QVERIFY(fileContent(path(u"bundle/das-setup/README.md"_s)).contains("restart --install"));
-        QVERIFY(fileContent(path(u"bundles/cluster/RUNBOOK.md"_s))
+        QVERIFY(fileContent(path(u"bundle/START-HERE.txt"_s)).contains("restart --install"));
+        QVERIFY(fileContent(path(u"bundles/cluster/runbook.html"_s))
                     .contains("move to an updated product pack: analyzer1."));
         VERIFY_RUN(runNodeScript({u"install"_s, QDir::current().relativeFilePath(m_newHome)}), 0);
         verifyNodeIsInstalledIn(m_newHome);

@@ -1,15 +1,12 @@
 #include "bundle/bundle.h"
 #include "bundle/databasesql.h"
 #include "bundle/nodebundles.h"
-#include "bundle/nodereadme.h"
-#include "bundle/runbook.h"
 #include "bundle/samplepackzip.h"
 #include "bundle/stagedfolder.h"
 #include "change/computechanges.h"
 #include "pack/packsource.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
-#include "profile/startline.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
@@ -95,7 +92,7 @@ private slots:
             QCOMPARE(fileMode(outputFolder + u'/' + node.id + u".zip"_s), 0600U);
         for (const QString &path : written->paths)
             QVERIFY2(QFileInfo(path).isFile(), qPrintable(path));
-        QVERIFY(written->paths.contains(outputFolder + u"/cluster/RUNBOOK.md"_s));
+        QVERIFY(written->paths.contains(outputFolder + u"/cluster/runbook.html"_s));
         QCOMPARE(folderEntries(outputFolder).filter(u".das-setup"_s),
                  QStringList{u".das-setup-files"_s});
         const Result<QByteArray> first = readFile(written->paths.first());
@@ -108,7 +105,7 @@ private slots:
     {
         const QTemporaryDir folder;
         QVERIFY_OK(writeBundles(m_input, folder.path()));
-        const QString runbook = folder.filePath(u"cluster/RUNBOOK.md"_s);
+        const QString runbook = folder.filePath(u"cluster/runbook.html"_s);
         const QByteArray editedRunbook = *readFile(runbook) + "Ask Ana for the keys.\n";
         QVERIFY_OK(writeFile(runbook, editedRunbook, kPublicFileMode));
         DeploymentInput changed = m_input;
@@ -242,15 +239,15 @@ private slots:
         QCOMPARE(folderEntries(folder.path()), QStringList());
     }
 
-    void bundle_contains_changed_files_readme_and_manifest()
+    void bundle_contains_changed_files_instructions_and_manifest()
     {
         const NodePlan &node = m_plan.nodes.first();
         const ChangeSet &changes = m_changes.first();
         const QList<BundleFile> files = nodeBundle(profile(), m_plan, node, changes);
         for (const FileChange &file : changes.files)
             QCOMPARE(bundleFileContent(files, file.path), file.after);
-        const QByteArray readme = bundleFileContent(files, u"das-setup/README.md"_s);
-        QVERIFY(readme.contains("sh das-setup/node.sh install"));
+        const QByteArray readme = bundleFileContent(files, kStartHereFileName);
+        QVERIFY(readme.contains("das-setup/node.sh install"));
         QVERIFY(readme.contains(node.home.toUtf8()));
         QVERIFY(bundleFileContent(files, u"das-setup/hosts"_s)
                     .contains("192.0.2.167 hbase1.example.com\n"));
@@ -265,145 +262,15 @@ private slots:
         QCOMPARE(manifestFiles[0][u"after"_s].toString().size(), 64);
     }
 
-    void readme_fits_one_screen_and_needs_no_runbook()
-    {
-        for (const bool hasVault : {false, true}) {
-            ClusterPlan plan = m_plan;
-            plan.cluster.usesSecureVault = hasVault;
-            for (const NodePlan &node : plan.nodes) {
-                for (const std::optional<QString> &topFolder :
-                     {std::optional<QString>(), {u"das"_s}}) {
-                    const QString readme =
-                        nodeReadme(profile(), plan, node, {}, hostsFileLines(plan), topFolder);
-                    QVERIFY2(readme.count(u'\n') <= (hasVault ? 56 : 46), qPrintable(readme));
-                    for (const QString &line : readme.split(u'\n'))
-                        QVERIFY2(line.size() <= 100, qPrintable(line));
-                    QVERIFY(!readme.contains("runbook"_L1, Qt::CaseInsensitive));
-                }
-            }
-        }
-    }
-
-    void readme_names_its_databases_and_the_nodes_that_start_first()
-    {
-        const auto readmeForNode = [this](const QString &id) {
-            return nodeReadme(profile(), m_plan, *m_plan.node(id), {}, {}).simplified();
-        };
-        QVERIFY(
-            readmeForNode(u"receiver1"_s).contains("This node starts first. Start `receiver2`"_L1));
-        QVERIFY(
-            readmeForNode(u"receiver2"_s)
-                .contains("gets no applications. - At later starts: `receiver1` starts first."_L1));
-        const QString readme = readmeForNode(u"indexer2"_s);
-        QVERIFY(readme.contains("running first: `receiver1`, `receiver2`, `analyzer1`, "
-                                "`analyzer2`. Start this node together with `indexer1`."_L1));
-        QVERIFY(readme.contains(m_plan.node(u"indexer2"_s)->database));
-        QVERIFY(readme.contains(m_plan.databases.users.name));
-        QVERIFY(!readme.contains(m_plan.node(u"indexer1"_s)->database));
-    }
-
-    void readme_explains_the_node_params_variable_for_mixed_roles_data()
-    {
-        QTest::addColumn<QString>("product");
-        QTest::addColumn<Pattern>("pattern");
-        QTest::addColumn<bool>("tells");
-        QTest::newRow("mixed roles, product with Machine Learner")
-            << u"wso2das-3.1.0"_s << Pattern::Custom << true;
-        QTest::newRow("mixed roles, product without Machine Learner")
-            << u"wso2das-3.0.1"_s << Pattern::Custom << false;
-        QTest::newRow("one role") << u"wso2das-3.1.0"_s << Pattern::FullyDistributed << false;
-        QTest::newRow("all roles") << u"wso2das-3.1.0"_s << Pattern::MinimumHa << false;
-    }
-
-    void readme_explains_the_node_params_variable_for_mixed_roles()
-    {
-        QFETCH(QString, product);
-        QFETCH(Pattern, pattern);
-        QFETCH(bool, tells);
-        const ClusterPlan plan = samplePlan(pattern, product);
-        const ProductProfile &profile = *profileById(product);
-        const QString readme = nodeReadme(profile, plan, plan.nodes.first(), {}, {});
-        QVERIFY(runbook(profile, plan, {})
-                    .contains(startCommandLine(profile, plan.nodes.first(), false)));
-        QCOMPARE(readme.contains(u"change `NODE_PARAMS` in `bin/wso2server.sh`"_s), tells);
-    }
-
-    void runbook_counts_every_connection_pool_data()
-    {
-        QTest::addColumn<QString>("product");
-        QTest::addColumn<EventStoreKind>("store");
-        QTest::addColumn<int>("pools");
-        QTest::newRow("HBase") << u"wso2das-3.0.0"_s << EventStoreKind::HBase << 5;
-        QTest::newRow("MySQL") << u"wso2das-3.1.0"_s << EventStoreKind::Database << 6;
-        QTest::newRow("MySQL with the index data")
-            << u"wso2das-3.0.0"_s << EventStoreKind::Database << 7;
-    }
-
-    void runbook_counts_every_connection_pool()
-    {
-        QFETCH(QString, product);
-        QFETCH(EventStoreKind, store);
-        QFETCH(int, pools);
-        ClusterPlan plan = samplePlan(Pattern::Custom, product);
-        plan.eventStore.kind = store;
-        const QString text = runbook(*profileById(product), plan, {});
-        QVERIFY(text.contains(u"Each node uses %1 databases"_s.arg(std::min(pools, 6))));
-        QVERIFY(text.contains(u"`max_connections` above %1."_s.arg(pools * 50 * 4)));
-    }
-
-    void runbook_lists_the_databases_of_each_database_server()
-    {
-        ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
-        DatabaseConnection oracleConnection;
-        changeDatabaseType(oracleConnection, *databaseTypeOfUrl(u"jdbc:oracle:"_s));
-        oracleConnection.name = u"ora"_s;
-        oracleConnection.host = u"db9"_s;
-        plan.connections.append(oracleConnection);
-        plan.databases.metrics = {.connection = oracleConnection.name, .name = u"das_metrics"_s};
-        plan.databases.users.user = u"useradmin"_s;
-        plan.databases.local.isEmbedded = true;
-        const QString text = runbook(*profileById(plan.product), plan, {});
-        const auto lineStartingWith = [&text](const QString &prefix) {
-            return text.section(u"\n"_s + prefix, 1, 1).section(u'\n', 0, 0);
-        };
-        QVERIFY(lineStartingWith(u"- MySQL on "_s).contains(u"uses 3 databases"_s));
-        QVERIFY(lineStartingWith(u"- Oracle on db9"_s).contains(u"uses 1 database,"_s));
-        QVERIFY(lineStartingWith(u"- Oracle on db9"_s).contains(u"`processes` above 350."_s));
-        QVERIFY(lineStartingWith(u"| `das_metrics`"_s).contains(u", on db9 |"_s));
-        QVERIFY(lineStartingWith(u"| `userdb`"_s).contains(u", user useradmin |"_s));
-        QVERIFY(text.contains(u"MySQL Connector/J and Oracle JDBC in "_s));
-        const QByteArray readme =
-            bundleFileContent(nodeBundle(*profileById(plan.product), plan, plan.nodes.first(), {}),
-                              u"das-setup/README.md"_s);
-        QVERIFY(readme.contains("- Copy MySQL Connector/J to `"));
-        QVERIFY(readme.contains("- Copy Oracle JDBC to `"));
-    }
-
-    void db2_server_is_not_called_mysql()
-    {
-        ClusterPlan plan = m_plan;
-        plan.connection().url = u"jdbc:db2://db.example:50000/{database}"_s;
-        plan.connection().driverClass = u"com.ibm.db2.jcc.DB2Driver"_s;
-        const QByteArray texts =
-            runbook(profile(), plan, {}).toUtf8() +
-            bundleFileContent(nodeBundle(profile(), plan, plan.nodes.first(), {}),
-                              u"das-setup/README.md"_s) +
-            bundleFileContent(clusterWideFiles(profile(), plan, {}), u"ports.csv"_s);
-        QVERIFY(texts.contains("- DB2 on "));
-        QVERIFY(texts.contains("- Copy DB2 JDBC to "));
-        for (const QByteArray &line : texts.split('\n'))
-            QVERIFY2(!line.contains("MySQL") || line.contains("REG_CREATED_TIME"),
-                     line.constData());
-    }
-
     void passwords_appear_only_in_the_product_files()
     {
         QList<BundleFile> files = clusterWideFiles(profile(), m_plan, m_changes);
         for (const ChangeSet &changes : m_changes) {
             QList<BundleFile> filesInDasSetupFolder =
                 nodeBundle(profile(), m_plan, *m_plan.node(changes.nodeId), changes);
-            filesInDasSetupFolder.removeIf(
-                [](const BundleFile &file) { return !file.path.startsWith("das-setup/"_L1); });
+            filesInDasSetupFolder.removeIf([](const BundleFile &file) {
+                return !file.path.startsWith("das-setup/"_L1) && file.path != kStartHereFileName;
+            });
             QVERIFY(!filesInDasSetupFolder.isEmpty());
             files += filesInDasSetupFolder;
         }
@@ -413,42 +280,25 @@ private slots:
         }
     }
 
-    void runbook_verifies_the_log_of_every_node()
+    void database_script_suits_the_product()
     {
-        const QByteArray runbook =
-            bundleFileContent(clusterWideFiles(profile(), m_plan, m_changes), u"RUNBOOK.md"_s);
-        QVERIFY(
-            runbook.contains("das-setup status PLAN \\\n  --logs receiver1=receiver1.log \\\n"));
-        QCOMPARE(runbook.count("  --logs "), m_plan.nodes.size());
-    }
-
-    void runbook_gives_each_command_once()
-    {
-        const QString text = runbook(profile(), m_plan, m_changes);
-        const QString block = u"On %1:\n\n```sh\n%2\n```"_s;
-        QCOMPARE(text.count(u"node.sh install"_s), 1);
-        QVERIFY(text.contains(block.arg(
-            u"every node"_s,
-            u"umask 077; unzip -q NODE.zip -d NODE && sh NODE/das-setup/node.sh install"_s)));
-        QVERIFY(text.contains(
-            block.arg(u"receiver1, receiver2"_s, u"sh NODE/das-setup/node.sh start"_s)));
-        QVERIFY(
-            text.contains(block.arg(u"dashboard"_s, u"sh dashboard/das-setup/node.sh start"_s)));
-    }
-
-    void runbook_starts_the_nodes_in_order()
-    {
-        const QByteArray runbook =
-            bundleFileContent(clusterWideFiles(profile(), m_plan, m_changes), u"RUNBOOK.md"_s);
-        const qsizetype receivers = runbook.indexOf("### Start the receivers");
-        const qsizetype analyzers = runbook.indexOf("### Start the analyzers");
-        const qsizetype indexers = runbook.indexOf("### Start the indexers");
-        QVERIFY2(receivers > 0 && receivers < analyzers && analyzers < indexers,
-                 runbook.constData());
         const QByteArray script =
             bundleFileContent(clusterWideFiles(profile(), m_plan, m_changes), u"databases.sh"_s);
         QVERIFY(script.contains("sql_mode=''"));
         QVERIFY(!script.contains("mysql5.7.sql"));
+    }
+
+    void documents_of_version_3_0_are_marked_as_outdated()
+    {
+        const QTemporaryDir folder;
+        {
+            StagedFolder oldExport(folder.path(), m_input);
+            oldExport.add(u"cluster/RUNBOOK.md"_s, "old", kPublicFileMode);
+            QVERIFY_OK(oldExport.place());
+        }
+        const QString oldRunbook = folder.filePath(u"cluster/RUNBOOK.md"_s);
+        QVERIFY_OK(writeBundles(m_input, folder.path()));
+        QVERIFY(!QFile::exists(oldRunbook) && QFile::exists(oldRunbook + u'~'));
     }
 
     void firewall_list_groups_the_nodes_by_role()

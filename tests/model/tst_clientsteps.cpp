@@ -1,5 +1,5 @@
+#include "bundle/bundle.h"
 #include "bundle/clientsteps.h"
-#include "bundle/runbook.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/faultserver.h"
@@ -22,7 +22,7 @@ namespace {
 QStringList clientStepTexts(const ClusterPlan &plan)
 {
     QStringList texts;
-    for (const RunbookStep &step : publisherSetupSteps(*profileById(plan.product), plan))
+    for (const ClientStep &step : publisherSetupSteps(*profileById(plan.product), plan))
         texts.append(step.text);
     return texts;
 }
@@ -75,7 +75,7 @@ private slots:
     {
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2ei-6.1.1"_s);
         QString joinedStepTexts;
-        for (const RunbookStep &step : publisherSetupSteps(*profileById(plan.product), plan))
+        for (const ClientStep &step : publisherSetupSteps(*profileById(plan.product), plan))
             joinedStepTexts += step.note + step.text;
         QVERIFY(joinedStepTexts.contains("MessageFlowStatisticsPublisher.xml"_L1));
         QVERIFY(joinedStepTexts.contains(" conf/synapse.properties"_L1));
@@ -138,7 +138,7 @@ private slots:
             ++productCount;
             const ClusterPlan plan = twoNodePlan(profile.id);
             const QString joinedStepTexts = clientStepTexts(plan).join(QString());
-            const QString notes = clientSetupMarkdown(profile, plan);
+            const QString notes = QString::fromUtf8(clientsDocument(profile, plan));
             for (const QString &line : lines) {
                 QVERIFY2(joinedStepTexts.contains(line),
                          qPrintable(line + u" is not in\n"_s + joinedStepTexts));
@@ -154,9 +154,9 @@ private slots:
     void integrator_gets_only_its_own_recipe_with_the_cost_of_tracing()
     {
         const ClusterPlan plan = twoNodePlan(u"wso2ei-6.1.1"_s);
-        const QList<RunbookStep> steps = publisherSetupSteps(*profileById(plan.product), plan);
+        const QList<ClientStep> steps = publisherSetupSteps(*profileById(plan.product), plan);
         QStringList titles;
-        for (const RunbookStep &step : steps)
+        for (const ClientStep &step : steps)
             titles.append(step.title);
         QCOMPARE(titles,
                  QStringList({u"Send events from the ESB"_s, u"Collect statistics in the ESB"_s,
@@ -191,11 +191,11 @@ private slots:
     {
         ClusterPlan plan = twoNodePlan(u"wso2ei-6.1.1"_s);
         const ProductProfile &profile = *profileById(plan.product);
-        QVERIFY(!clientSetupMarkdown(profile, plan).contains("nginx"_L1));
+        QVERIFY(!QString::fromUtf8(clientsDocument(profile, plan)).contains("nginx"_L1));
         plan.cluster.loadBalancerHostName = u"das.example.com"_s;
         QCOMPARE(dashboardUrl(profile, plan), u"https://das.example.com/portal"_s);
         QCOMPARE(consoleUrl(profile, plan), u"https://10.0.0.1:9444/carbon/admin/login.jsp"_s);
-        const QString notes = clientSetupMarkdown(profile, plan);
+        const QString notes = QString::fromUtf8(clientsDocument(profile, plan));
         for (const QString &line :
              {u"\n    server 10.0.0.1:9444;\n    server 10.0.0.2:9444;\n"_s,
               u"\n    server_name das.example.com;\n"_s,
@@ -203,7 +203,7 @@ private slots:
             QVERIFY2(notes.contains(line), qPrintable(line));
         for (NodePlan &node : plan.nodes)
             node.roles.setFlag(Role::Dashboard, false);
-        QVERIFY(!clientSetupMarkdown(profile, plan).contains("nginx"_L1));
+        QVERIFY(!QString::fromUtf8(clientsDocument(profile, plan)).contains("nginx"_L1));
     }
 
     void load_balancers_publish_only_the_dashboards_data()
@@ -255,7 +255,7 @@ private slots:
         plan.nodes[1].ip = u"127.0.0.3"_s;
         plan.nodes[0].portOffset = plan.nodes[1].portOffset = nodePort - 9443;
         const int port = test::findFreePort();
-        QString lines = clientSetupMarkdown(*profileById(plan.product), plan);
+        QString lines = QString::fromUtf8(clientsDocument(*profileById(plan.product), plan));
         lines = lines.sliced(lines.indexOf(u'\n' + firstWord) + 1);
         lines.truncate(lines.indexOf("```"_L1));
         lines.replace(QRegularExpression(u"/etc/(nginx|haproxy)"_s), balancer.folder())

@@ -158,12 +158,11 @@ private slots:
         const auto runbookOf = [](const QString &product) {
             ClusterPlan plan = twoNodePlan(product);
             plan.eventStore.eventRetentionDays = 30;
-            return runbook(*std::ranges::find(builtInProfiles(), product, &ProductProfile::id),
-                           plan, {});
+            return QString::fromUtf8(runbook(profileById(product), plan, {}));
         };
         QVERIFY(runbookOf(kDasProductId).contains(u"older than 30 days"_s));
         QVERIFY(runbookOf(kDasProductId).contains(u"applies to all tables"_s));
-        QVERIFY(runbookOf(kApiManagerProductId).contains(u"applies to these tables:\n\n- `"_s));
+        QVERIFY(runbookOf(kApiManagerProductId).contains(u"applies to these tables: <code>"_s));
     }
 };
 

@@ -1,3 +1,4 @@
+#include "bundle/bundle.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "services/assessreadiness.h"
@@ -94,6 +95,21 @@ private slots:
         QCOMPARE(row.description(), u"These databases are missing, or have no tables: userdb, "
                                     "regdb. Time of the test: 1970-01-01 00:00 UTC."_s);
         QCOMPARE(row.state(), ReadinessRow::State::Failing);
+    }
+
+    void jars_of_a_folder_do_not_count_for_a_bundle_from_the_pack()
+    {
+        ProbeInput input = m_input;
+        input.plan.deploymentSync = {};
+        PackInspectionResults packs{PackInspectionResult(), {}};
+        for (const NodePlan &node : std::as_const(input.plan.nodes))
+            packs.homes[node.home].driverJarByDatabaseType = {
+                {input.plan.connection().type->name, u"driver.jar"_s}};
+        const auto hasJars = [&input](const PackInspectionResults &known) {
+            return assessReadiness(input, known, {}).isReady(ReadinessRow::Subject::Jars);
+        };
+        QVERIFY(hasJars(packs));
+        QVERIFY(!hasJars(packsBehindBundles(input.plan, packs)));
     }
 
     void passed_test_does_not_count_for_nodes_with_another_password()

@@ -391,7 +391,8 @@ class ImportedPair(SmallCluster):
         home = DEFAULT_HOME
         for host in self.pair:
             shutil.move(self.folder / f'bundles/{host.name}.zip', host.root / 'root/pack.zip')
-            host.run(f'unzip -q pack.zip -d pack && mv pack/* {home} && cat {home}/das-setup/hosts >>/etc/hosts && rm -r {home}/das-setup')
+            host.run(f'unzip -q pack.zip -d pack && mv pack/* {home} && grep -v "^#" {home}/das-setup/hosts >>/etc/hosts')
+            host.run(f'rm -r {home}/das-setup {home}/das-setup-backup {home}/START-HERE.txt')
             host.run(f'echo {host.address} {host.name} >>/etc/hosts')  # Spark needs it (facts: spark, own host name).
             (host.home / CUSTOM_FILE).write_bytes(CUSTOM_SECRET)
             for name in 'carbon.xml', 'datasources/master-datasources.xml':

@@ -171,12 +171,10 @@ def read_commands(path):
         return words_of_commands(file.read())
 
 
-def read_code_of_markdown(path):
-    """Returns the words of the shell code blocks in a Markdown file. Commands that start a server are skipped,
-    because a long start command is replaced by "node.sh start", which is checked separately."""
+def read_commands_of_instructions(path):
+    """Returns the words of the commands in START-HERE.txt, which are its lines with the largest indentation."""
     with open(path, encoding="utf-8") as file:
-        commands = "".join(re.findall(r"^```sh\n(.*?)^```$", file.read(), re.S | re.M))
-    return words_of_commands(re.sub(r"^.*(?:/node\.sh start.*|bin/wso2server\.sh .*)$", "", commands, flags=re.M))
+        return words_of_commands("".join(line for line in file if line.startswith(" " * 7)))
 
 
 def read_json(path):
@@ -199,7 +197,7 @@ def read_lines(path):
 
 READERS = ((".xml", read_xml), (".svg", read_svg), (".conf", read_properties), (".csv", read_csv),
            ("node.sh", read_script), ("stored-plan.json", read_json), (".sh", read_commands), (".html", read_html),
-           (".md", read_code_of_markdown), ("manifest.json", read_manifest), (".yml", read_yaml), ("", read_lines))
+           ("START-HERE.txt", read_commands_of_instructions), ("manifest.json", read_manifest), (".yml", read_yaml), ("", read_lines))
 
 
 def read_folder(folder):

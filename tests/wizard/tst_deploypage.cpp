@@ -12,6 +12,7 @@
 #include <QAbstractItemModelTester>
 #include <QApplication>
 #include <QCheckBox>
+#include <QDesktopServices>
 #include <QDirIterator>
 #include <QLabel>
 #include <QLineEdit>
@@ -82,6 +83,11 @@ protected:
 
 class TestDeployPage : public QObject {
     Q_OBJECT
+
+    QUrl m_urlInBrowser;
+
+public slots:
+    void recordUrl(const QUrl &url) { m_urlInBrowser = url; }
 
 private slots:
     void bundles_equal_those_from_the_command_line()
@@ -303,10 +309,10 @@ private slots:
         fixture.page()->setFolderOpener([&openedUrl](const QUrl &url) { openedUrl = url; });
         fixture.driver.click(u"openFolderButton"_s);
         QCOMPARE(openedUrl.toLocalFile(), fixture.path(u"out"_s));
+        QDesktopServices::setUrlHandler(u"file"_s, this, "recordUrl");
         fixture.driver.click(u"writeAlternativeButton"_s);
-        auto *runbook = fixture.driver.wizard().findChild<QTextBrowser *>();
-        QVERIFY(runbook != nullptr && runbook->toPlainText().contains(u"receiver1"_s));
-        runbook->window()->close();
+        QDesktopServices::unsetUrlHandler(u"file"_s);
+        QCOMPARE(m_urlInBrowser.toLocalFile(), fixture.path(u"out/cluster/runbook.html"_s));
         // The output folder is remembered separately for each plan.
         const QString otherPlanFile = fixture.path(u"other.dasplan"_s);
         QVERIFY(QFile::copy(fixture.plan, otherPlanFile));

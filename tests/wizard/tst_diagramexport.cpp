@@ -35,7 +35,8 @@ DiagramExportData createDiagramExportData(const ClusterPlan &plan)
 {
     return {plan,
             nullptr,
-            {u"orders <&> cluster"_s, {}, {}, topologyState(plan, {})},
+            topologyState(plan, {}),
+            {.name = u"orders <&> cluster"_s},
             QApplication::font()};
 }
 

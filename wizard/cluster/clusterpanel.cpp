@@ -214,7 +214,7 @@ void ClusterPanel::openLog()
 void ClusterPanel::copyEventPublisherSettings()
 {
     QStringList parts;
-    for (const RunbookStep &step : publisherSetupSteps(*m_session.profile(), m_session.plan()))
+    for (const ClientStep &step : publisherSetupSteps(*m_session.profile(), m_session.plan()))
         parts += {step.title, step.note, step.text};
     copyToClipboardWithFeedback(parts.join(u"\n\n"_s), *m_copyPublisherSettingsButton);
 }

@@ -1,5 +1,6 @@
 #include "connections/connectiontests.h"
 
+#include "services/assessreadiness.h"
 #include "services/databases/databasefixes.h"
 #include "services/probecatalog.h"
 #include "services/probestate.h"
@@ -173,6 +174,21 @@ QList<ProbeReport> ConnectionTests::reports(const QStringList &probeNames) const
         }
     }
     return reports;
+}
+
+Readiness ConnectionTests::readiness(const PackInspectionResults &packs) const
+{
+    TestResults results;
+    for (const QString &probeName : testKindsWithServersToTest({})) {
+        const ConnectionTestCounts progress = counts({probeName});
+        QList<ProbeReport> known = reports({probeName});
+        // A test that has not reached its end proves only its failures.
+        if (progress.runningCount + progress.stoppedCount > 0)
+            known.removeIf(
+                [](const ProbeReport &report) { return report.status != ProbeStatus::Failed; });
+        results.insert(probeName, {known, progress.lastTestEndedAt});
+    }
+    return assessReadiness(input(), packs, results);
 }
 
 QList<ProbeReport> ConnectionTests::reportsWithOutdatedWarnings() const

@@ -4,6 +4,8 @@
 /// Runs the connection tests (probes) for the wizard and keeps their results. The pages show the
 /// results through ConnectionPanel; the Review page and the main window also use them.
 
+#include "bundle/readiness.h"
+#include "pack/packinspection.h"
 #include "services/proberunner.h"
 #include "services/probescope.h"
 
@@ -84,6 +86,8 @@ public:
     /// Returns reports(), and a warning for each failure or warning of an outdated test. Such a
     /// warning remains until a new test has repeated the check or has finished.
     QList<ProbeReport> reportsWithOutdatedWarnings() const;
+    /// Returns what reports() and the jars of `packs` say about the start of the nodes.
+    Readiness readiness(const PackInspectionResults &packs) const;
     /// Returns the names of the passwords (see plan/secrets.h) that the user must still enter.
     /// start() skips the connection tests that need them.
     QStringList missingPasswordNames(const QStringList &probeNames = {}) const;

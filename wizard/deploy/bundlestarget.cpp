@@ -2,14 +2,13 @@
 
 #include "bundle/bundle.h"
 #include "change/changecalculator.h"
-#include "product/jardownloadbox.h"
+#include "connections/connectiontests.h"
 #include "review/plannedchanges.h"
 #include "session/sessioninput.h"
 #include "support/fileio.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/plantable.h"
-#include "widgets/textviewer.h"
 #include "widgets/wrappingcheckbox.h"
 
 #include <QBoxLayout>
@@ -22,7 +21,6 @@
 #include <QLocale>
 #include <QPushButton>
 #include <QSettings>
-#include <QTextBrowser>
 
 #include <algorithm>
 
@@ -141,14 +139,9 @@ void BundlesTarget::handleFixButtonClick()
                                                      : changes().stepIdForFixingError());
 }
 
-/// Shows RUNBOOK.md, which lists the commands that the user must run by hand after the bundles have
-/// been created.
 void BundlesTarget::handleSecondaryButtonClick()
 {
-    const Result<QByteArray> text = readFile(folder() + u"/cluster/RUNBOOK.md"_s);
-    if (!text)
-        return page().dialogs().showError(tr("Cannot open the runbook"), text.error());
-    openTextViewer(page().window(), tr("Runbook"))->setMarkdown(QString::fromUtf8(*text));
+    page().dialogs().openInBrowser(folder() + u"/cluster/"_s + kRunbookFileName);
 }
 
 QString BundlesTarget::nextButtonText() const
@@ -188,10 +181,13 @@ void BundlesTarget::start()
     DeploymentInput input = deploymentInputFromSession(session());
     input.replacesKey = m_replaceKeyCheckBox->isChecked();
     m_keepsKey = doBundlesKeepKey(input);
-    startWriting([input, path = folder(), foreignExportPolicy = m_foreignFileOverwritePolicy,
+    m_readiness =
+        ConnectionTests::of(session()).readiness(packsBehindBundles(plan(), session().packs()));
+    startWriting([input, path = folder(), readiness = m_readiness,
+                  foreignExportPolicy = m_foreignFileOverwritePolicy,
                   kind = includesProductFiles ? BundleKind::WholePack : BundleKind::ChangedFiles](
                      const ProgressCallback &progress) -> Result<QStringList> {
-        return writeBundles(input, path, progress, kind, foreignExportPolicy)
+        return writeBundles(input, path, progress, kind, foreignExportPolicy, readiness)
             .map([](const ExportResult &written) { return written.paths; });
     });
 }
@@ -338,11 +334,7 @@ DeployMessage BundlesTarget::showCreatedBundles()
                "in order."),
         {},
         tr("Open &runbook")};
-    if (const QStringList jars = missingJarNames(session()); !jars.isEmpty()) {
-        message.icon = u"warning"_s;
-        message.detail += u' ' + tr("The nodes also need %n jars that the bundles lack.", nullptr,
-                                    int(jars.size()));
-    }
+    addFailingRows(message, m_readiness);
     return message;
 }
 

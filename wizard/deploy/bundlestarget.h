@@ -51,6 +51,7 @@ private:
     WrappingCheckBox *m_includeProductCheckBox = nullptr;
     QCheckBox *m_replaceAdminPasswordCheckBox = nullptr;
     QCheckBox *m_replaceKeyCheckBox = nullptr;
+    Readiness m_readiness;   ///< What the documents of the last bundles say.
     bool m_keepsKey = false; ///< True if the last bundles leave deployed nodes their key.
     /// The output folder that was last filled in automatically. If the folder field has a different
     /// text, the user has changed it.

@@ -33,6 +33,16 @@ DeployMessage messageForOutcome(const Outcome &outcome)
     return {iconNameForOutcome(outcome.severity), outcome.headline, outcomeText(outcome)};
 }
 
+void addFailingRows(DeployMessage &message, const Readiness &readiness)
+{
+    for (const ReadinessRow &row : readiness.rows) {
+        if (row.state() != ReadinessRow::State::Failing)
+            continue;
+        message.icon = u"warning"_s;
+        message.detail += u'\n' + DeployTarget::tr("%1: %2").arg(row.title(), row.description());
+    }
+}
+
 DeployTarget::DeployTarget(PlanPage &page, PlanSession &session,
                            DeployMethodDescription methodDescription)
     : QObject(&page),

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "bundle/readiness.h"
 #include "deploy/review.h"
 #include "deploy/risk.h"
 #include "page/planpage.h"
@@ -33,6 +34,8 @@ struct DeployMessage {
 
 /// Returns the message that shows `outcome`. It has no buttons.
 DeployMessage messageForOutcome(const Outcome &outcome);
+/// Makes `message` a warning that names each known reason why the nodes will not start, if any.
+void addFailingRows(DeployMessage &message, const Readiness &readiness);
 
 /// Describes the card with which the user chooses a deployment method.
 struct DeployMethodDescription {

@@ -1,6 +1,5 @@
 #include "diagram/diagramexport.h"
 
-#include "bundle/report.h"
 #include "diagram/diagrampainter.h"
 #include "drawing/topologylayout.h"
 #include "drawing/topologysvg.h"
@@ -20,13 +19,13 @@ constexpr int kPngDotsPerMetre = 7559;
 
 TopologyDiagram layOutExportDiagram(const DiagramExportData &exportData)
 {
-    return layoutTopology(exportData.plan, exportData.profile, exportData.reportDetails.state);
+    return layoutTopology(exportData.plan, exportData.profile, exportData.state);
 }
 
 DiagramHeading exportTitle(const DiagramExportData &exportData)
 {
-    DiagramHeading title = diagramHeading(exportData.reportDetails.name, exportData.plan,
-                                          exportData.profile, exportData.reportDetails.state);
+    DiagramHeading title = diagramHeading(exportData.runbookDetails.name, exportData.plan,
+                                          exportData.profile, exportData.state);
     title.origin = exportData.generatedByText;
     return title;
 }
@@ -85,9 +84,7 @@ QByteArray renderExport(ExportFormat format, const DiagramExportData &exportData
     case ExportFormat::HtmlReport:
         break;
     }
-    ReportDetails reportDetails = exportData.reportDetails;
-    reportDetails.pastDeploymentsHtml = deploymentHistoryHtml(exportData.plan);
-    return clusterReport(exportData.profile, exportData.plan, reportDetails);
+    return runbook(exportData.profile, exportData.plan, {}, exportData.runbookDetails);
 }
 
 } // namespace das

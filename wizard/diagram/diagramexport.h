@@ -1,6 +1,6 @@
 #pragma once
 
-#include "bundle/report.h"
+#include "bundle/runbook.h"
 #include "drawing/diagrampage.h"
 
 #include <QFont>
@@ -17,9 +17,8 @@ QString exportFileSuffix(ExportFormat format);
 struct DiagramExportData {
     ClusterPlan plan;
     const ProductProfile *profile = nullptr;
-    /// The title, date and test results for the HTML report. SVG and PNG files use only the title
-    /// (ReportDetails::name) and the test results (ReportDetails::state).
-    ReportDetails reportDetails;
+    TopologyState state;
+    RunbookDetails runbookDetails; ///< SVG and PNG files use only its name.
     QFont font;
     QString generatedByText = {}; ///< The program name and export date to print; may be empty.
 };

@@ -2,6 +2,7 @@
 
 #include "connections/connectionrows.h"
 #include "connections/connectionstatus.h"
+#include "connections/connectiontests.h"
 #include "diagram/diagramtoolbar.h"
 #include "diagram/diagramview.h"
 #include "diagram/selectionpanel.h"
@@ -194,14 +195,16 @@ std::optional<Issue> PlanDrawing::connectionIssueOfSelectedCard() const
 
 DiagramExportData PlanDrawing::collectExportData() const
 {
-    const auto now = [](const QLocale &locale) {
-        return locale.toString(QDateTime::currentDateTime(), u"d MMMM yyyy, HH:mm"_s);
-    };
-    const ReportDetails notes{m_session.name(), now(QLocale::c()), {}, m_state};
-    const QString origin = tr("Made by %1 %2, %3")
-                               .arg(QApplication::applicationDisplayName(),
-                                    QApplication::applicationVersion(), now(QLocale()));
-    return {m_session.plan(), m_session.profile(), notes, QApplication::font(), origin};
+    const QDateTime now = QDateTime::currentDateTime();
+    const RunbookDetails details{.readiness =
+                                     ConnectionTests::of(m_session).readiness(m_session.packs()),
+                                 .name = m_session.name(),
+                                 .reportTime = now};
+    const QString origin =
+        tr("Made by %1 %2, %3")
+            .arg(QApplication::applicationDisplayName(), QApplication::applicationVersion(),
+                 QLocale().toString(now, u"d MMMM yyyy, HH:mm"_s));
+    return {m_session.plan(), m_session.profile(), m_state, details, QApplication::font(), origin};
 }
 
 void PlanDrawing::askForPathAndExport(ExportFormat format)

@@ -4,6 +4,7 @@
 #include "look/grid.h"
 #include "widgets/textviewer.h"
 
+#include <QDesktopServices>
 #include <QDialogButtonBox>
 #include <QDir>
 #include <QFileDialog>
@@ -205,6 +206,14 @@ void Dialogs::showHelp(const QString &title, const QString &text, const QList<Fi
     html += u"<p><a href=\"qrc:/das/guide/README.md\">%1</a></p>"_s.arg(
         tr("User's guide").toHtmlEscaped());
     openTextViewer(m_window, title)->setHtml(html);
+}
+
+void Dialogs::openInBrowser(const QString &path)
+{
+    if (!QFileInfo::exists(path))
+        showError(tr("Cannot open the page"), {tr("The file no longer exists"), path});
+    else if (!QDesktopServices::openUrl(QUrl::fromLocalFile(path)))
+        showError(tr("Cannot open the page"), {tr("Open this file in a browser yourself"), path});
 }
 
 void Dialogs::showGuide()

@@ -56,6 +56,8 @@ public:
                           const QList<FieldHelp> &fields);
     /// Opens the first page of the user's guide.
     void showGuide();
+    /// Opens the file at `path` with the desktop's browser, or reports why that is not possible.
+    void openInBrowser(const QString &path);
     virtual void showError(const QString &text, const Error &error);
 
 protected:

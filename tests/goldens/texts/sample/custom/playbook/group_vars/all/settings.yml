@@ -9,7 +9,8 @@ das_user: "{{ das_owner }}"
 # JAVA_HOME of the servers. If this is empty, javaHome of the plan is used, or else the Java of the user who runs the server.
 das_java_home: ""
 
-# The product pack (the zip from WSO2) on this computer. It is unpacked where an installation folder is missing.
+# The product pack on this computer: the zip from WSO2, or the absolute path of its unpacked folder. It is copied where an
+# installation folder is missing.
 das_pack_zip: ""
 
 # Whether memory, names, ports and connections are checked on every host before any host is changed. Java is always checked.

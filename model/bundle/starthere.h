@@ -1,0 +1,27 @@
+#pragma once
+
+#include "bundle/nodescript.h"
+#include "bundle/readiness.h"
+
+namespace das {
+
+inline const QString kStartHereFileName = u"START-HERE.txt"_s;
+
+/// The form in which the administrator of a node gets its files.
+enum class Delivery : quint8 {
+    Bundle,
+    WholePack,
+    WholePackWithoutTopFolder, ///< A whole pack whose zip has the folder bin/ at its top.
+    Folder,                    ///< An installation folder that DAS Setup has written.
+    Playbook,                  ///< A bundle with placeholders for the passwords.
+};
+
+/// Returns true if the bundle with `changes` is for a host on which `node` is not installed yet.
+bool isFirstInstallation(const NodePlan &node, const ChangeSet &changes);
+
+/// Returns START-HERE.txt for `node`. The text assumes nothing, because the node's administrator
+/// gets only the bundle or the folder. It is always English, so that bundles are reproducible.
+QByteArray startHere(const NodeScripts &scripts, const NodePlan &node, const ChangeSet &changes,
+                     const Readiness &readiness, Delivery delivery);
+
+} // namespace das

@@ -1,0 +1,184 @@
+#include "bundle/bundle.h"
+#include "plan/databaseservers.h"
+#include "plan/sampleplan.h"
+#include "profile/profilecatalog.h"
+#include "support/testmain.h"
+
+#include <QRegularExpression>
+#include <QTest>
+#include <QXmlStreamReader>
+
+using namespace Qt::StringLiterals;
+
+namespace das::tst_runbook {
+
+namespace {
+
+QString htmlOf(const ClusterPlan &plan, const RunbookDetails &details = {})
+{
+    return QString::fromUtf8(runbook(profileById(plan.product), plan, {}, details));
+}
+
+/// Returns the text of the page on one line, or an empty string if the page is not well-formed.
+QString textOf(const ClusterPlan &plan, const RunbookDetails &details = {})
+{
+    QXmlStreamReader xml(htmlOf(plan, details));
+    QString text;
+    while (!xml.atEnd()) {
+        if (xml.readNext() == QXmlStreamReader::Characters)
+            text += xml.text();
+        else if (xml.isEndElement() && xml.name() == "td"_L1)
+            text += u'|';
+    }
+    return xml.hasError() ? QString() : text.simplified();
+}
+
+QStringList capturedTexts(const QString &pattern, const QString &html)
+{
+    QStringList texts;
+    for (const QRegularExpressionMatch &match : QRegularExpression(pattern).globalMatch(html))
+        texts.append(match.captured(1));
+    return texts;
+}
+
+/// Returns the IDs of the numbered steps, in order.
+QStringList stepsOf(const QString &html)
+{
+    return capturedTexts(u"<h3 class=\"step\" id=\"([^\"]*)\""_s, html);
+}
+
+} // namespace
+
+/// Tests what runbook.html says. tests/hosts/stranger.py follows it.
+class TestRunbook : public QObject {
+    Q_OBJECT
+
+    const ClusterPlan m_plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
+
+private slots:
+    void page_is_well_formed_and_loads_nothing()
+    {
+        for (const ProductProfile &profile : builtInProfiles()) {
+            const ClusterPlan plan = samplePlan(Pattern::MinimumHa, profile.id);
+            for (const Delivery delivery :
+                 {Delivery::Bundle, Delivery::Folder, Delivery::Playbook}) {
+                QVERIFY2(!textOf(plan, {delivery}).isEmpty(), qPrintable(profile.id));
+                const QString html = htmlOf(plan, {delivery});
+                QVERIFY(!html.contains(QRegularExpression(u"src=|href=\"[^#]|@import|<script"_s)));
+                QVERIFY(html.indexOf("<svg"_L1) < html.indexOf("<h2>"_L1));
+            }
+        }
+    }
+
+    void hand_over_and_steps_have_the_same_order()
+    {
+        const QString html = htmlOf(m_plan);
+        QCOMPARE(stepsOf(html), u"firewall databases hadoop subversion start-receiver1 "
+                                "start-receiver2 start-analyzer1 start-indexer1 start-dashboard "
+                                "clients"_s.split(u' '));
+        QCOMPARE(capturedTexts(u"<b><a href=\"#([^\"]*)\""_s, html), stepsOf(html));
+    }
+
+    void steps_that_are_done_are_left_out()
+    {
+        using enum ReadinessRow::Subject;
+        ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
+        RunbookDetails details;
+        for (const ReadinessRow::Subject subject : {Databases, ZooKeeper, HBase, Subversion})
+            details.readiness.rows.append({subject, ReadinessRow::Observation::Ready});
+        QCOMPARE(stepsOf(htmlOf(plan, details)).first(2),
+                 QStringList({u"firewall"_s, u"start-receiver1"_s}));
+        QVERIFY(textOf(plan, details).contains("Nothing is left to do"_L1));
+        details.readiness.rows[0].observation = ReadinessRow::Observation::NotChecked;
+        QVERIFY(stepsOf(htmlOf(plan, details)).contains("databases"_L1));
+        QVERIFY(!textOf(plan, details).contains("Nothing is left to do"_L1));
+    }
+
+    void existing_cluster_is_only_changed()
+    {
+        ClusterPlan plan = m_plan;
+        for (NodePlan &node : plan.nodes)
+            node.snapshot = u"/nowhere"_s;
+        QCOMPARE(stepsOf(htmlOf(plan)), QStringList({u"existing"_s, u"clients"_s}));
+        plan.nodes.last().snapshot.clear();
+        QCOMPARE(stepsOf(htmlOf(plan)),
+                 u"firewall databases existing start-dashboard clients"_s.split(u' '));
+    }
+
+    void playbook_is_one_step_for_all_nodes()
+    {
+        QCOMPARE(stepsOf(htmlOf(m_plan, {Delivery::Playbook})),
+                 u"firewall databases hadoop subversion playbook clients"_s.split(u' '));
+    }
+
+    void every_connection_pool_is_counted_data()
+    {
+        QTest::addColumn<QString>("product");
+        QTest::addColumn<EventStoreKind>("store");
+        QTest::addColumn<int>("pools");
+        QTest::newRow("HBase") << u"wso2das-3.0.0"_s << EventStoreKind::HBase << 5;
+        QTest::newRow("MySQL") << u"wso2das-3.1.0"_s << EventStoreKind::Database << 6;
+        QTest::newRow("MySQL with the index data")
+            << u"wso2das-3.0.0"_s << EventStoreKind::Database << 7;
+    }
+
+    void every_connection_pool_is_counted()
+    {
+        QFETCH(QString, product);
+        QFETCH(EventStoreKind, store);
+        QFETCH(int, pools);
+        ClusterPlan plan = samplePlan(Pattern::Custom, product);
+        plan.eventStore.kind = store;
+        QVERIFY(textOf(plan).contains(u"max_connections above %1."_s.arg(pools * 50 * 4)));
+    }
+
+    void each_database_server_is_listed()
+    {
+        ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
+        DatabaseConnection oracleConnection;
+        changeDatabaseType(oracleConnection, *databaseTypeOfUrl(u"jdbc:oracle:"_s));
+        oracleConnection.name = u"ora"_s;
+        oracleConnection.host = u"db9"_s;
+        plan.connections.append(oracleConnection);
+        plan.databases.metrics = {.connection = oracleConnection.name, .name = u"das_metrics"_s};
+        plan.databases.users.user = u"useradmin"_s;
+        const QString text = textOf(plan);
+        QVERIFY(text.section(u"Oracle (db9"_s, 1, 1).contains(u"set processes above 350."_s));
+        QVERIFY(text.contains(u"das_metrics|metrics of all nodes|Oracle, db9:1521|"_s));
+        QVERIFY(text.contains(u"MySQL, 192.0.2.53:3306|useradmin|"_s));
+    }
+
+    void db2_server_is_not_called_mysql()
+    {
+        ClusterPlan plan = m_plan;
+        plan.connection().url = u"jdbc:db2://db.example:50000/{database}"_s;
+        plan.connection().driverClass = u"com.ibm.db2.jcc.DB2Driver"_s;
+        QVERIFY(textOf(plan).contains("DB2 ("_L1));
+        for (const BundleFile &file : clusterWideFiles(*profileById(plan.product), plan, {})) {
+            if (file.path == kRunbookFileName || file.path == "ports.csv"_L1)
+                QVERIFY2(!file.bytes.contains("MySQL"), qPrintable(file.path));
+        }
+    }
+
+    void logs_and_start_commands_of_all_nodes_are_named()
+    {
+        const QString text = textOf(m_plan);
+        QVERIFY(text.contains("das-setup status PLAN --logs receiver1=receiver1.log --logs"_L1));
+        QCOMPARE(text.count(" --logs "_L1), m_plan.nodes.size());
+        QCOMPARE(text.count("sh bin/wso2server.sh -indexerNode start"_L1), 2);
+    }
+
+    void unknown_product_has_a_page_without_steps()
+    {
+        ClusterPlan plan = m_plan;
+        plan.product = u"unknown"_s;
+        QVERIFY(textOf(plan).contains("receiver1"_L1));
+        QCOMPARE(stepsOf(htmlOf(plan)), QStringList());
+    }
+};
+
+const test::Registration<TestRunbook> registration;
+
+} // namespace das::tst_runbook
+
+#include "tst_runbook.moc"
