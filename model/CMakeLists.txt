@@ -215,6 +215,7 @@ set(sources
     deploy/deployment.cpp
     deploy/deploymenthistory.cpp
     deploy/deploymentrun.cpp
+    deploy/folderdocuments.cpp
     deploy/folderphases.cpp
     deploy/formernodes.cpp
     deploy/indexowners.cpp

@@ -3,6 +3,7 @@
 #include "bundle/ansible.h"
 #include "cli/acceptrisks.h"
 #include "cli/fetchjars.h"
+#include "cli/printreadiness.h"
 #include "cli/rundeployment.h"
 #include "cli/secretsource.h"
 #include "support/text.h"
@@ -53,23 +54,24 @@ Result<QStringList> nodesToDeployLocally(const DeploymentInput &input,
     return nodes;
 }
 
-/// Loads the passwords, and prints the warnings about the folders of `nodes`. Returns false after
-/// an error.
-bool prepareLocalFolders(DeploymentInput &input, const QStringList &nodes, CommandContext &context)
+/// Loads the passwords, and prints the warnings about the folders of `nodes`. Returns what is known
+/// about the nodes' start, or std::nullopt after an error.
+std::optional<Readiness> prepareLocalFolders(DeploymentInput &input, const QStringList &nodes,
+                                             CommandContext &context)
 {
     QList<Baseline> baselines = folderBaselines(input);
     baselines.removeIf(
         [&nodes](const Baseline &baseline) { return !nodes.contains(baseline.node.id); });
     if (!loadStoredSecrets(input, context))
-        return false;
+        return std::nullopt;
     std::optional<PackInspectionResults> packs = inspectBaselines(baselines, input, context);
     if (!packs)
-        return false;
+        return std::nullopt;
     // The deployment warns of a running server itself, but only if that server's files change.
     for (PackInspectionResult &folder : packs->homes)
         folder.isRunning = false;
     printPackWarnings(input, *packs, context);
-    return true;
+    return rememberedReadiness(input, *packs);
 }
 
 void deployToLocalFolders(DeploymentInput input, DeploymentKind kind, CommandContext &context)
@@ -77,10 +79,14 @@ void deployToLocalFolders(DeploymentInput input, DeploymentKind kind, CommandCon
     const Result<QStringList> nodes = nodesToDeployLocally(input, context.text(u"--node"_s));
     if (!nodes)
         return context.reportError(ExitUsage, nodes.error());
-    if (kind != DeploymentKind::Check && !prepareLocalFolders(input, *nodes, context))
+    const std::optional<Readiness> readiness =
+        kind == DeploymentKind::Check ? Readiness() : prepareLocalFolders(input, *nodes, context);
+    if (!readiness)
         return;
-    RunRequest request{
-        .kind = kind, .isLocal = true, .skipsHostChecks = context.hasFlag(u"--skip-host-checks"_s)};
+    RunRequest request{.kind = kind,
+                       .isLocal = true,
+                       .skipsHostChecks = context.hasFlag(u"--skip-host-checks"_s),
+                       .readiness = *readiness};
     for (const NodePlan &node : std::as_const(input.plan.nodes)) {
         if (!nodes->contains(node.id))
             request.skippedNodes.append(node.id);

@@ -4,6 +4,7 @@
 #include "change/linediff.h"
 #include "cli/acceptrisks.h"
 #include "cli/interruption.h"
+#include "cli/printreadiness.h"
 #include "cli/secretsource.h"
 #include "cli/signin.h"
 #include "cli/statusreport.h"
@@ -277,6 +278,8 @@ void printResult(const DeploymentResult &result, const RunRequest &request,
         context.exitCode = ExitIssuesFound;
     else if (request.kind == DeploymentKind::Deploy && !request.isLocal)
         printNextSteps(input, context);
+    else
+        printOpenRows(result.handover.readiness, context);
 }
 
 } // namespace

@@ -287,7 +287,8 @@ HostCommand NodeClient::nodeScriptCommand(const NodeCommandLine &command)
     HostCommand result =
         hostCommand(name, m_scripts.taskScript(node(name), changes, task), arguments);
     if (task.installsFiles && !arguments.contains("--check"_L1)) {
-        result.input.append(InputStream::fromBytes(m_scripts.changeToSend(node(name), changes)));
+        result.input.append(InputStream::fromBytes(
+            m_scripts.changeToSend(node(name), changes, m_documentsByNode.value(name))));
         result.arguments += {u"--files"_s, QString::number(result.input.first().size)};
     }
     if (command.pack) {

@@ -70,6 +70,11 @@ public:
     {
         m_previousFolderByNode[node] = home;
     }
+    /// Lets each later installation on `node` leave `documents` in its folder, by their paths.
+    void setDocuments(const QString &node, const QMap<QString, QByteArray> &documents)
+    {
+        m_documentsByNode[node] = documents;
+    }
     /// Returns the node with that ID or display name, which must exist.
     NodePlan node(const QString &name) const { return m_nodes.value(name); }
 
@@ -128,6 +133,7 @@ private:
     NodeScripts m_scripts;
     QHash<QString, NodePlan> m_nodes;
     QHash<QString, QString> m_previousFolderByNode;
+    QHash<QString, QMap<QString, QByteArray>> m_documentsByNode;
     /// The installation folder that the last inspection found, by node ID.
     QHash<QString, QString> m_currentFolderByNode;
     QHash<QString, FolderOutlook> m_folderOutlookByNode;

@@ -4,6 +4,7 @@
 /// Deploys a plan, undoes the last deployment, and starts and stops servers. The command line and
 /// the window both call deploy(). deployment.cpp lists the phases of each kind of run.
 
+#include "bundle/readiness.h"
 #include "change/deploymentinput.h"
 #include "cluster/diagnosis.h"
 #include "deploy/outcome.h"
@@ -46,6 +47,8 @@ struct RunRequest {
     QStringList skippedNodes = {};
     /// The only node to start, stop or restart. If it is empty, all nodes are meant.
     QString selectedNode = {};
+    /// What the documents in written folders say about the databases, the services and the jars.
+    Readiness readiness = {};
 };
 
 /// The questions that a run asks its user, and the reports that it gives. The functions are called
@@ -82,6 +85,14 @@ struct RunCallbacks {
 /// Returns true if a run with `request` only changes files in folders on this computer.
 bool changesOnlyFiles(const RunRequest &request);
 
+/// What the user needs in order to continue after a deployment in folders.
+struct FolderHandover {
+    Readiness readiness = {};
+    QString runbookPath = {}; ///< Empty if no folder was changed.
+    /// The IDs of the nodes that were configured for the first time, in groups that start together.
+    QList<QStringList> startOrder = {};
+};
+
 struct DeploymentResult {
     enum class Status : quint8 {
         Done,
@@ -108,6 +119,7 @@ struct DeploymentResult {
     QList<PastDeployment> history = {};
     /// True if the next undo only finishes an interrupted or failed one.
     bool hasInterruptedUndo = false;
+    FolderHandover handover = {};
     Outcome outcome = {}; ///< The result in words. It is set when the run has ended.
 
     /// Returns the name of the first node that has failed, the cause and the advice, or an empty

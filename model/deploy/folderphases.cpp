@@ -177,13 +177,20 @@ Result<> checkFolders(DeploymentRun &run)
 
 Result<> installInFolders(DeploymentRun &run)
 {
+    QStringList newNodes;
+    for (const PendingChanges &pending : std::as_const(run.comparison.pending)) {
+        if (pending.changes.isNew)
+            newNodes.append(pending.changes.nodeId);
+    }
     // This is one phase, so that a late request to stop cannot leave a complete deployment
     // unrecorded.
-    for (const auto step : {changeNodes, compareFilesAgain, recordDeploymentAndUnlockNodes}) {
+    for (const auto step :
+         {prepareFolderDocuments, changeNodes, compareFilesAgain, recordDeploymentAndUnlockNodes}) {
         if (Result<> finished = step(run);
             !finished || run.result.status != DeploymentResult::Status::Done)
             return finished;
     }
+    describeFolderHandover(run, newNodes);
     return {};
 }
 

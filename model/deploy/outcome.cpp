@@ -76,8 +76,30 @@ Outcome outcomeInFolders(const DeploymentResult &result)
     const int changedCount = countNodesAt(result, DeploymentStep::Configured);
     if (changedCount == 0)
         return {.headline = Text::tr("The folders are up to date")};
-    return {.headline = Text::tr("%n nodes configured", nullptr, changedCount),
-            .details = {Text::tr("A backup is kept in each folder. No server was started.")}};
+    Outcome outcome{
+        .headline = Text::tr("%n nodes configured", nullptr, changedCount),
+        .details = {Text::tr("A backup is kept in each folder. No server was started.")}};
+    const FolderHandover &handover = result.handover;
+    if (std::ranges::count(handover.readiness.rows, ReadinessRow::State::Failing,
+                           &ReadinessRow::state) > 0)
+        outcome.severity = Outcome::Severity::Warning;
+    if (!handover.runbookPath.isEmpty())
+        outcome.details.append(
+            Text::tr("Each folder has its instructions in START-HERE.txt. The runbook is %1")
+                .arg(handover.runbookPath));
+    QStringList groups;
+    for (const QStringList &group : handover.startOrder)
+        groups.append(u"(%1) %2"_s.arg(groups.size() + 1).arg(joinNamesUpTo(group, 4)));
+    outcome.details.append(
+        groups.isEmpty()
+            ? Text::tr("To restart a running node, run this in its folder: %1")
+                  .arg(u"sh das-setup/node.sh restart"_s)
+            : Text::tr("To start a node with its roles, run this in its folder on its host: %1")
+                  .arg(u"sh das-setup/node.sh start"_s));
+    if (!groups.isEmpty())
+        outcome.details.append(
+            Text::tr("Start the nodes in this order: %1").arg(groups.join(u"; "_s)));
+    return outcome;
 }
 
 /// Returns the outcome of a run that leaves servers running. A server that is not known to have

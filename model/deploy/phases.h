@@ -103,6 +103,11 @@ Result<> scheduleFolderChanges(DeploymentRun &run);
 Result<> checkFolders(DeploymentRun &run);
 /// Carries out the schedule, compares the folders again, and records the deployment in the folders.
 Result<> installInFolders(DeploymentRun &run);
+/// Gives the node client START-HERE.txt and the cluster's documents, to leave in each changed
+/// folder.
+Result<> prepareFolderDocuments(DeploymentRun &run);
+/// Records the runbook's path and the start order of `newNodes` in the result of a deployment.
+void describeFolderHandover(DeploymentRun &run, const QStringList &newNodes);
 Result<> scheduleFolderUndo(DeploymentRun &run);
 
 } // namespace das

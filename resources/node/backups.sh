@@ -8,6 +8,7 @@
 #     link          two lines for each symbolic link that was created: its path and its target
 #     deployment    key=value lines about the deployment, which identity.sh describes
 #     plan.dasplan  the plan that was deployed, without passwords. model/plan/storedplan.h describes it.
+#     documents/    START-HERE.txt and the runbook, if DAS Setup has written the folder on its own computer
 #     open          exists while files are moved, and contains "back" during a restore. A run that finds it restores that backup.
 # A backup that was restored is renamed to TIME-N.restored. merge.sh describes TIME-N.merged.
 # The folder "new" is for the work of the run that has the lock.

@@ -2,7 +2,7 @@
 #
 # `file_table` has a line "MODE BEFORE AFTER PATH" for each file, with the SHA-256 hashes before and after the change, or - for no
 # file. The contents are on file descriptor 3: the plan to store and then each file of the table, as a line with the size followed by
-# the bytes. A tar archive of the files of this script comes last.
+# the bytes. A tar archive comes last. It has the files of this script, and may have the folder documents/ for the backup.
 #
 # That descriptor is a temporary file that is deleted at once. The owner of the installation folder can read it without access to the
 # bundle, and a background job can read it after the bundle is deleted. No file with passwords is left behind, even by a power failure.

@@ -212,6 +212,7 @@ is_saved_completely() { # BEFORE AFTER PATH
 keep_script_copy() (
     copy=$home/das-setup
     mkdir -p -- "$backups/new" "$copy" && cd -- "$backups/new" && tar -x -o --no-same-permissions -f - <&3 || exit
+    [ ! -d documents ] || if [ -e "$backup/documents" ]; then rm -rf documents; else mv -- documents "$backup/"; fi || exit
     remember_hashes ./* "$copy"/*.sh
     for file in stored-plan.json $(print_copied_parts); do
         [ -e "./$file" ] || [ ! -e "$copy/$file" ] || rm -f -- "$copy/$file"
@@ -231,7 +232,7 @@ is_copied() { # NAME
 
 finish_installation() {
     ensure_installation_id
-    keep_script_copy && return
+    keep_script_copy && show_documents && return
     rmdir -- "$home/das-setup" 2>/dev/null
     note "$home/das-setup/node.sh could not be written. Keep the bundle to undo the installation."
 }

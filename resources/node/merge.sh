@@ -88,7 +88,8 @@ write_merged_backup() {
     for name in $old_backups; do
         newest_first="$name $newest_first"
     done
-    mkdir new && merge_records $old_backups && overlay files $newest_first && overlay written $old_backups || return 1
+    mkdir new && merge_records $old_backups && overlay files $newest_first && overlay written $old_backups &&
+        overlay documents "$last_old" || return 1
     backup=new
     read_backup_files && each_backup_file remove_absent_versions || return 1
     for old_name in *Z-*; do # These include the backups that were restored.

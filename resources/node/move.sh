@@ -217,7 +217,7 @@ note_patches() {
 list_other_files() ( # FOLDER
     cd -- "$1" || exit
     server=${analytics_folder:+$analytics_folder/}
-    set -f -- -path './das-setup*' -o -path "./${server}repository/data*" -o -name '*.pid'
+    set -f -- -path './das-setup*' -o -path ./START-HERE.txt -o -path "./${server}repository/data*" -o -name '*.pid'
     IFS=$newline
     for path in $setting_paths $addition_paths "$patch_folder" "${server}cep_persistence" "${server}work" \
         tmp 'wso2/*tmp' solr 'wso2/*/solr' '*repository/logs' '*lib/tomcat/work*' '*/components/plugins' '*/components/features' \

@@ -78,7 +78,7 @@ check_names() {
     done <<LINES
 $hosts_lines
 LINES
-    names_advice='add the lines of das-setup/hosts to /etc/hosts' # Only a node bundle has that file.
+    names_advice='add the lines of das-setup/hosts to /etc/hosts' # Only a bundle or a written folder has that file.
     [ -z "$porcelain" ] || [ "$unresolved_count" = 0 ] ||
         names_advice=$(format_message "add each name to DNS or /etc/hosts, for example with the line \"%1\"" "$first_address $first_unresolved")
     case $unresolved_count in

@@ -24,6 +24,19 @@ print_copied_parts() {
     [ ! -f "$home/das-setup/node.sh" ] || sed -n "/^parts='/,/'\$/p" "$home/das-setup/node.sh" | grep -o '[a-z]*\.sh'
 }
 
+# Replaces START-HERE.txt and the other documents in the installation folder with those of the backup, which may have none. Only a file
+# that equals a document of some backup is deleted, so an edited one stays. The documents are not essential, so a failure is ignored.
+show_documents() (
+    # shellcheck disable=SC2086 # The command can have options.
+    if [ -d "$home/das-setup/cluster" ] && cd -- "$backups"; then
+        known_documents=$(find ./*Z-*/documents -type f -exec $hash_command {} + | sed 's|\./[^/]*/documents/||')
+        cd -- "$home" && $hash_command START-HERE.txt das-setup/hosts das-setup/das-* das-setup/cluster/* |
+            grep -x -F -e "$known_documents" | cut -c 67- | tr '\n' '\0' | xargs -0 rm -f --
+        rmdir -- "$home/das-setup/cluster"
+    fi
+    [ ! -d "$backup/documents" ] || (cd -- "$backup/documents" && cp -R -p -n -- * "$home") || :
+) 2>/dev/null
+
 read_backup_files() {
     backup_files=$(cat -- "$backup/list")
 }

@@ -95,6 +95,46 @@ private slots:
         VERIFY_RESULT(m_pair->deploy(), ExitDone, u"The folders are up to date"_s);
     }
 
+    void result_names_the_runbook_the_start_order_and_what_is_unknown()
+    {
+        const test::CliRun run = m_pair->deploy();
+        const QString runbook = path(u"node1/das-setup/cluster/runbook.html"_s);
+        for (const QString &text :
+             {u"The runbook is "_s + runbook, u"in this order: (1) node1, node2\n"_s,
+              u"sh das-setup/node.sh start\n"_s, u"not checked  Database server"_s})
+            VERIFY_RESULT(run, ExitDone, text);
+        QVERIFY(readFile(runbook)->contains(path(u"node2"_s).toUtf8()));
+        QVERIFY(readFile(path(u"node2/START-HERE.txt"_s))->startsWith("Node node2 of the cluster"));
+    }
+
+    void instructions_follow_each_deployment_and_each_undo()
+    {
+        const QString instructions = path(u"node1/START-HERE.txt"_s);
+        VERIFY_RESULT(m_pair->deploy(), ExitDone, u"2 nodes configured"_s);
+        const QByteArray firstText = *readFile(instructions);
+        createFile(u"node2/START-HERE.txt"_s, "My own notes");
+        m_pair->plan.name = u"Orders"_s;
+        m_pair->plan.eventStore.eventRetentionDays = 30;
+        VERIFY_RESULT(m_pair->deploy(), ExitDone, u"sh das-setup/node.sh restart\n"_s);
+        QVERIFY(readFile(instructions)->startsWith("Node node1 of the cluster Orders\n"));
+        VERIFY_RESULT(undo(), ExitDone, u"2 nodes restored"_s);
+        QCOMPARE(*readFile(instructions), firstText);
+        QCOMPARE(*readFile(path(u"node2/START-HERE.txt"_s)), "My own notes");
+    }
+
+    void edited_instructions_and_added_notes_stay()
+    {
+        VERIFY_RESULT(m_pair->deploy(), ExitDone, u"2 nodes configured"_s);
+        const QByteArray edited = *readFile(path(u"node1/START-HERE.txt"_s)) + "Ask Ana.\n";
+        createFile(u"node1/START-HERE.txt"_s, edited);
+        createFile(u"node1/das-setup/cluster/notes.txt"_s);
+        m_pair->plan.eventStore.eventRetentionDays = 30;
+        VERIFY_RESULT(m_pair->deploy(), ExitDone, u"2 nodes configured"_s);
+        QCOMPARE(*readFile(path(u"node1/START-HERE.txt"_s)), edited);
+        QVERIFY(QFileInfo::exists(path(u"node1/das-setup/cluster/notes.txt"_s)));
+        QVERIFY(readFile(path(u"node1/das-setup/cluster/runbook.html"_s))->contains("30 days"));
+    }
+
     void source_may_be_a_link_or_the_folder_above_the_pack()
     {
         QVERIFY(QDir().mkdir(path(u"download"_s)));

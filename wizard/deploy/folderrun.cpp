@@ -12,7 +12,7 @@ FolderRun::FolderRun(PlanSession &session, const PlanPage &page, QObject *parent
 {
 }
 
-void FolderRun::start(const DeploymentInput &input, const QStringList &skippedNodes,
+void FolderRun::start(const DeploymentInput &input, const RunRequest &request,
                       const RunCallbacks &pageCallbacks)
 {
     m_tasks.start([=, this](ClusterTask &task, const DeploymentInput & /*sessionInput*/,
@@ -24,9 +24,8 @@ void FolderRun::start(const DeploymentInput &input, const QStringList &skippedNo
             return isAsReviewed && confirmRunningServers(task, review.unmanagedServers) &&
                    confirmOverwrittenEdits(task, review);
         };
-        DeploymentResult result =
-            InteractiveRun(m_tasks, task, risksOfPlan(input.plan))
-                .deploy(input, {.isLocal = true, .skippedNodes = skippedNodes}, callbacks);
+        DeploymentResult result = InteractiveRun(m_tasks, task, risksOfPlan(input.plan))
+                                      .deploy(input, request, callbacks);
         if (!isAsReviewed) {
             result.outcome.severity = Outcome::Severity::Error;
             result.outcome.cause = tr("The folders have changed since they were read, so the files "

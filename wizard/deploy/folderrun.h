@@ -16,7 +16,7 @@ public:
     /// Starts the run. `pageCallbacks.confirmChanges` is called in the worker thread. It must
     /// return whether the run would do what the user has seen. The page must have asked about the
     /// risks of the plan. The run itself asks about risks that it finds in the folders.
-    void start(const DeploymentInput &input, const QStringList &skippedNodes,
+    void start(const DeploymentInput &input, const RunRequest &request,
                const RunCallbacks &pageCallbacks);
 
 signals:

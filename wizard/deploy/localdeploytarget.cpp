@@ -1,5 +1,6 @@
 #include "deploy/localdeploytarget.h"
 
+#include "connections/connectiontests.h"
 #include "deploy/folderrun.h"
 #include "pack/jardownloads.h"
 #include "pack/packarchive.h"
@@ -236,7 +237,10 @@ DeployMessage LocalDeployTarget::plannedChangesMessage() const
 
 void LocalDeployTarget::handleSecondaryButtonClick()
 {
-    emit bundlesRequested();
+    if (hasOnlySampleNodes(plan()))
+        emit bundlesRequested();
+    else
+        page().dialogs().openInBrowser(m_runbookPath);
 }
 
 QStringList LocalDeployTarget::missingPasswords() const
@@ -269,7 +273,10 @@ void LocalDeployTarget::start()
     m_table->fitColumnsToWidth();
     m_deploymentInProgressMarker.begin(session().filePath());
     m_run->start(
-        deploymentInputFromSession(session()), m_nodesWithoutFolder,
+        deploymentInputFromSession(session()),
+        {.isLocal = true,
+         .skippedNodes = m_nodesWithoutFolder,
+         .readiness = ConnectionTests::of(session()).readiness(session().packs())},
         {.confirmChanges = [shown = changes().review()](
                                const Review &review) { return changesFilesAsShown(review, shown); },
          .stopRequest =
@@ -364,13 +371,12 @@ void LocalDeployTarget::finish(const DeploymentResult &result)
         for (const QString &warning : node.warnings)
             message.detail += u'\n' + tr("%1: %2").arg(node.node, warning);
     }
-    if (hasOnlySampleNodes(plan())) {
+    addFailingRows(message, result.handover.readiness);
+    m_runbookPath = result.handover.runbookPath;
+    if (hasOnlySampleNodes(plan()))
         message.secondaryButtonText = tr("Create bundles");
-    } else {
-        message.detail +=
-            u'\n' + tr("Next, start each node on its host with \"sh das-setup/node.sh start\". "
-                       "Nodes on this computer can also be started on the Cluster page.");
-    }
+    else if (!m_runbookPath.isEmpty())
+        message.secondaryButtonText = tr("Open &runbook");
     emit finished(DeployPhase::Written, message);
 }
 

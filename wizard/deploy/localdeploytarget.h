@@ -54,6 +54,7 @@ private:
     QWidget *m_fields;
     PlanTable *m_table;
     QCheckBox *m_showFoldersCheckBox = nullptr;
+    QString m_runbookPath;
     QStringList m_nodesToChange;
     QStringList m_nodesWithoutFolder;
     int m_countOfFoldersToUnpack = 0;
