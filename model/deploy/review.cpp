@@ -3,6 +3,7 @@
 #include "change/clusterkey.h"
 #include "deploy/deploymentrun.h"
 #include "plan/databases.h"
+#include "plan/storedplan.h"
 #include "profile/poolsettings.h"
 #include "profile/purging.h"
 #include "support/oneline.h"
@@ -301,6 +302,28 @@ bool revertsHistory(const QList<SettingChange> &settings, const QList<PastDeploy
     });
 }
 
+/// Returns the plan that was in effect on `node` with its backup `backupName`, before the
+/// deployment `nextDeployment` if that is not empty. A folder stores no plan while it needs no
+/// change, so a newer one can be in the backup of another folder.
+std::optional<ClusterPlan> planInEffect(const ClusterState &state, const NodeState &node,
+                                        const QString &backupName, const QString &nextDeployment)
+{
+    const auto own = std::ranges::find(node.history.backups, backupName, &Backup::name);
+    std::optional<ClusterPlan> plan = node.history.storedPlan(backupName);
+    if (!plan || own == node.history.backups.end() || own->deployment.isEmpty())
+        return plan;
+    const Backup *newest = &*own;
+    for (const NodeState &other : state.nodes) {
+        for (const Backup &backup : other.history.backups) {
+            if (backup.deployment > newest->deployment && !backup.plan.isEmpty() &&
+                (nextDeployment.isEmpty() || backup.deployment < nextDeployment) &&
+                other.history.unchangedNodes.value(backup.deployment).contains(node.node))
+                newest = &backup;
+        }
+    }
+    return newest == &*own ? plan : readStoredPlan(newest->plan);
+}
+
 void addRestoredNode(Review &review, const DeploymentRun &run, const NodeStep &step,
                      const QList<PastDeployment> &history)
 {
@@ -324,7 +347,8 @@ void addRestoredNode(Review &review, const DeploymentRun &run, const NodeStep &s
         node.startCommand = {oneLine(state.history.startCommand()), oneLine(kept->startCommand)};
     const std::optional<ClusterPlan> current = state.history.storedPlan();
     const std::optional<ClusterPlan> previous =
-        state.history.storedPlan(backupNameToRestoreTo(step.action));
+        planInEffect(run.state, state, backupNameToRestoreTo(step.action),
+                     state.history.backups.value(state.history.backups.size() - 1).deployment);
     if (current && previous)
         addSettings(review, *current, *previous);
 }
@@ -386,9 +410,11 @@ void addComparison(Review &review, const DeploymentInput &input, const ClusterSt
         if (!node.isNew || history.isEmpty())
             addEffects(review, pending->changes.effects);
         // A folder stores the plan only together with a change, so its plan can be an older one.
-        const std::optional<ClusterPlan> stored = review.isFilesOnly && !pending->changesNode()
-                                                      ? std::nullopt
-                                                      : nodeState.history.storedPlan();
+        std::optional<ClusterPlan> stored = nodeState.history.storedPlan();
+        if (review.isFilesOnly && stored)
+            stored = pending->changesNode()
+                         ? planInEffect(state, nodeState, nodeState.history.lastBackupName(), {})
+                         : std::nullopt;
         node.hasStoredPlan = stored.has_value();
         if (stored && !comparedPlans.contains(*stored)) {
             comparedPlans.append(*stored);

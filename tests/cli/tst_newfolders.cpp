@@ -135,6 +135,18 @@ private slots:
         QVERIFY(readFile(path(u"node1/das-setup/cluster/runbook.html"_s))->contains("30 days"));
     }
 
+    void setting_that_changed_only_another_folder_is_not_listed_again()
+    {
+        VERIFY_RESULT(m_pair->deploy(), ExitDone, u"2 nodes configured"_s);
+        m_pair->plan.nodes.first().portOffset = 3;
+        VERIFY_RESULT(m_pair->deploy(), ExitDone, u"Port offset (node1)"_s);
+        m_pair->plan.eventStore.eventRetentionDays = 30;
+        for (const test::CliRun &run : {m_pair->deploy(), undo()}) {
+            VERIFY_RESULT(run, ExitDone, u"Days to keep events"_s);
+            QVERIFY2(!run.err.contains("Port offset"), run.err.constData());
+        }
+    }
+
     void source_may_be_a_link_or_the_folder_above_the_pack()
     {
         QVERIFY(QDir().mkdir(path(u"download"_s)));
