@@ -53,6 +53,7 @@ recover_from_failure() {
     [ "$was_stopped" = 1 ] && [ "$is_cluster_stuck" = 0 ] && stop_server || exit 3
     if [ -n "$has_moved" ]; then
         if_included switch_homes || { print_error "$node could not return to $next_home: run \"node.sh undo\"" && exit 3; }
+        [ -n "$porcelain" ] || say "The update was taken back: $node is in $home again."
     elif [ -n "$backup_before" ]; then
         undo_target=$backup_before
         undo_files >/dev/null || { print_error "the previous files could not be restored: run \"node.sh undo\"" && exit 3; }

@@ -149,7 +149,10 @@ prepare_undo() {
     ask_owner list_restorable
     can_restore=$? undo_preview=$owner_output
     [ "$can_restore" = 1 ] || return 1
-    if_included prepare_move_back
+    if_included prepare_move_back || return
+    # After a failed update, an administrator may name the new folder, although the node is still in the old one.
+    [ -z "$planned_home" ] || [ "$next_home" = "$planned_home" ] || ! is_included read_bundle ||
+        refuse "nothing was undone in $planned_home. To undo the last deployment in $home, name that folder"
 }
 
 run_undo() {

@@ -363,6 +363,20 @@ private slots:
         verifyNodeIsInstalledIn(m_oldHome);
     }
 
+    void undo_in_the_folder_that_the_node_has_left_changes_nothing()
+    {
+        unpackUpdatedPack();
+        node().home = m_newHome;
+        unzipBundle();
+        VERIFY_RUN(runNodeScript({u"install"_s}), 0);
+        const QStringList undoInNewFolder{m_newHome + u"/das-setup/node.sh"_s, u"undo"_s};
+        VERIFY_RUN(runProgram(u"sh"_s, undoInNewFolder), 0);
+        verifyNodeIsInstalledIn(m_oldHome);
+        VERIFY_RUN(runProgram(u"sh"_s, undoInNewFolder), 2);
+        VERIFY_OUTPUT("nothing was undone");
+        verifyNodeIsInstalledIn(m_oldHome);
+    }
+
     void failed_copy_leaves_the_node_in_its_folder()
     {
         unpackUpdatedPack();
