@@ -1,4 +1,4 @@
-"""Deploys to a simulated host without Python, undoes the deployment, and runs the exported playbook. Run it as root.
+"""Deploys to a simulated host without Python, undoes the deployment, runs the exported playbook, and follows the documents. Run it as root.
 
 Each scenario runs in its own namespaces; see lab.py.
 """
@@ -10,6 +10,7 @@ import subprocess
 import sys
 
 import lab
+import stranger
 import years
 from lab import expect
 
@@ -72,7 +73,7 @@ def playbook(computer):
         expect(not any(list((host.root / 'var/tmp').iterdir()) for host in hosts), 'no bundle stays on a host', result)
 
 
-SHORT_SCENARIOS = (sudo_without_password, sudo_with_terminal_and_password, playbook)
+SHORT_SCENARIOS = (sudo_without_password, sudo_with_terminal_and_password, playbook, *stranger.SCENARIOS)
 SCENARIOS = {scenario.__name__: scenario for scenario in SHORT_SCENARIOS + years.SCENARIOS}
 
 

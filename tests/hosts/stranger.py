@@ -1,0 +1,279 @@
+"""Follows START-HERE.txt and the runbook word for word, as administrators would who have never seen DAS Setup.
+
+The commands are taken from the documents, and run on the hosts of lab.py. The default Java there is this computer's, which is too new.
+"""
+
+import hashlib
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import time
+import xml.etree.ElementTree as ElementTree
+import zipfile
+
+import lab
+from lab import expect, run
+
+JAVA_8 = 'java-8-openjdk-amd64'
+DATABASE_PORT = 3307
+
+
+def install_java_8(computer):
+    """Adds a stand-in for Java 8 beside the real versions in /usr/lib/jvm. Call this function before a host is created."""
+    folder = computer.work / 'jvm'
+    (folder / JAVA_8 / 'bin').mkdir(parents=True)
+    shutil.copy(pathlib.Path(__file__).with_name('java.sh'), folder / JAVA_8 / 'bin/java')
+    (folder / JAVA_8 / 'bin/java').chmod(0o755)
+    for entry in pathlib.Path('/usr/lib/jvm').iterdir():
+        if entry.is_dir() and entry.name != JAVA_8:
+            (folder / entry.name).mkdir()
+            run('mount', '--bind', entry, folder / entry.name)
+    run('mount', '--rbind', folder, '/usr/lib/jvm')
+
+
+def edit_plan(plan, edit):
+    content = json.loads(plan.read_text())
+    edit(content)
+    plan.write_text(json.dumps(content))
+
+
+def prepare_cluster(computer, host_count):
+    """Creates empty hosts, and a plan with its own key that names no Java. Returns the path of the plan."""
+    install_java_8(computer)
+    for _ in range(host_count):
+        host = lab.Host(computer)
+        (host.root / 'etc/systemd/system').mkdir(parents=True)
+    computer.trust_host_keys()
+    computer.environment['DAS_SETUP_ADMIN_PASSWORD'] = 'admin-secret'
+    plan = computer.write_plan('alice')
+    edit_plan(plan, lambda content: (content.update(name='Orders'), content['cluster'].pop('javaHome'),
+                                     content['cluster'].update(closeEventPorts=True)))
+    run_on_computer(computer, f'das-setup keys {plan}')
+    return plan
+
+
+def run_on_computer(computer, commands, folder=None, typed_text=''):
+    environment = dict(computer.environment, PATH=f'{os.path.dirname(computer.program)}:/usr/bin:/usr/sbin')
+    result = subprocess.run(['sh', '-ec', commands], cwd=folder or computer.work, env=environment, input=typed_text,
+                            stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+    expect(result.returncode == 0, f'this succeeds: {commands}', result)
+    return result
+
+
+def run_on_host(computer, host, user, commands, exit_code=0):
+    """Runs `commands` as `user`, in the home folder of the server's user."""
+    (host.root / 'tmp/commands').write_text(f'cd /opt/wso2\n{commands}\n')
+    result = computer.run_words(['ssh', f'admin@{host.address}', f'sudo -H -u {user} sh -e /tmp/commands'])
+    expect(result.returncode == exit_code, f'this ends with {exit_code} as {user} on {host.name}: {commands}', result)
+    return result
+
+
+def send(host, *files):
+    for file in files:
+        os.chown(shutil.copy(file, host.root / 'opt/wso2'), lab.OWNER_ID, lab.OWNER_ID)
+
+
+class Instructions:
+    """The commands of one START-HERE.txt, by the first word of their heading."""
+
+    def __init__(self, computer, host, text):
+        self.computer, self.host, self.text = computer, host, text
+        self.commands, self.users = {}, {}
+        for paragraph in text.split('\n\n')[2:]:
+            heading, *lines = paragraph.splitlines()
+            title = re.match(r'(\d+\. )?(Start at boot|\w+)', heading)[2]
+            self.commands[title] = [line.strip() for line in lines if line.startswith(' ' * 7)]
+            self.users[title] = 'root' if 'as root' in heading else 'wso2'
+
+    @classmethod
+    def of_bundle(cls, computer, host):
+        """Sends the host its bundle and the product pack, and reads the instructions."""
+        bundle = computer.work / f'bundles/{host.name}.zip'
+        send(host, bundle, *(computer.work / 'plan').glob('*.zip'))
+        with zipfile.ZipFile(bundle) as archive:
+            name, = (name for name in archive.namelist() if name.endswith('START-HERE.txt'))
+            return cls(computer, host, archive.read(name).decode())
+
+    def follow(self, *titles, lines=slice(None)):
+        for title in titles:
+            result = run_on_host(self.computer, self.host, self.users[title], '\n'.join(self.commands['What'] + self.commands[title][lines]))
+        return result
+
+
+def product_files(host):
+    """Returns the hash, the mode and the owner of each file of the product."""
+    return {str(path.relative_to(host.installation)): (hashlib.sha256(path.read_bytes()).hexdigest(), oct(path.stat().st_mode), path.stat().st_uid)
+            for path in host.installation.rglob('*')
+            if path.is_file() and not re.match('das-setup|START-HERE|repository/logs|wso2carbon.pid', str(path.relative_to(host.installation)))}
+
+
+def server_command_line(host):
+    return pathlib.Path(f'/proc/{host.server_pid()}/cmdline').read_text().split('\0')
+
+
+def wait_until(condition):
+    deadline = time.monotonic() + 120
+    while not condition() and time.monotonic() < deadline:
+        time.sleep(0.1)
+    return condition()
+
+
+def expect_later_bundle_installs(computer, host, plan, database_user):
+    """Installs a bundle with another database user, from a colleague who lacks the administrator's password."""
+    edit_plan(plan, lambda content: content['connections']['main'].update(user=database_user))
+    run_on_computer(computer, f'env -u DAS_SETUP_ADMIN_PASSWORD das-setup bundle {plan} --out bundles')
+    result = Instructions.of_bundle(computer, host).follow('Install', lines=slice(-1, None))
+    expect(host.database_user() == database_user, 'the later bundle is installed', result)
+    expect('admin-secret' in (host.installation / 'repository/conf/user-mgt.xml').read_text(), 'the node keeps its password', result)
+
+
+def start_here(computer):
+    """Installs and starts one node with node.sh, without it, from a bundle with the whole pack, and from a written folder."""
+    plan = prepare_cluster(computer, 2)
+    host = computer.hosts[0]
+    first_plan, empty_host = plan.read_text(), host.save()
+
+    def begin_again(command):
+        host.restore(empty_host)
+        plan.write_text(first_plan)
+        run_on_computer(computer, command)
+
+    result = run_on_host(computer, host, 'wso2', 'java -version')
+    expect('"1.8' not in result.stdout and 'version' in result.stdout, 'the default Java is too new', result)
+
+    run_on_computer(computer, f'das-setup bundle {plan} --out bundles')
+    instructions = Instructions.of_bundle(computer, host)
+    result = instructions.follow('Prepare', 'Install')
+    files = product_files(host)
+    expect(f'{host.name} is running' in instructions.follow('Start').stdout, 'the start ends as the text says', result)
+    command_line = server_command_line(host)
+    expect(any(JAVA_8 in word for word in command_line), 'the server runs on Java 8', result)
+    expect(os.stat(f'/proc/{host.server_pid()}').st_uid == lab.OWNER_ID, "the server runs as the server's user", result)
+    instructions.follow('Start at boot')
+    unit = host.root / f'etc/systemd/system/das-{host.name}.service'
+    result = run_on_host(computer, host, 'wso2', 'sh /opt/das/das-setup/node.sh service --print')
+    expect(unit.read_text() == result.stdout, f'node.sh would write the same unit as root has:\n{unit.read_text()}', result)
+    result = run_on_host(computer, host, 'wso2', "cd bundle/das-setup && is_library=1 sh -c 'trap print_port_guard EXIT; . ./node.sh' ./node.sh")
+    expect(unit.with_suffix('.ports.sh').read_text() == result.stdout, 'node.sh would write the same port guard', result)
+    result = instructions.follow('Later')
+    expect(not host.server_pid() and host.database_user() != 'alice', 'the node is stopped, and has its original files', result)
+    original_files = product_files(host)
+
+    begin_again(f'das-setup bundle {plan} --out bundles')
+    instructions = Instructions.of_bundle(computer, host)
+    instructions.follow('Prepare')
+    instructions.follow('Install', lines=slice(1))
+    result = instructions.follow('Without')
+    expect('node.sh' not in ' '.join(instructions.commands['Without']), 'this way does not use node.sh', result)
+    expect(product_files(host) == files, f'both ways give the same files: {set(product_files(host).items()) ^ set(files.items())}', result)
+    log = host.installation / 'repository/logs/wso2carbon.log'
+    wait_until(lambda: log.exists() and 'WSO2 Carbon started in' in log.read_text())
+    expect(server_command_line(host) == command_line, 'both ways start the same server', result)
+    expect_later_bundle_installs(computer, host, plan, 'bob')
+    instructions.follow('Later')
+    expect(product_files(host) == files, 'an undo of the later bundle restores the first installation', result)
+    result = run_on_host(computer, host, 'wso2', 'sh /opt/das/das-setup/node.sh undo')
+    expect(product_files(host) == original_files, 'another undo restores the original files', result)
+
+    begin_again(f'das-setup bundle {plan} --out bundles --full')
+    result = Instructions.of_bundle(computer, host).follow('Prepare', 'Install', 'Start')
+    expect(product_files(host) == files and host.server_pid(), 'the whole pack gives the same node', result)
+    expect_later_bundle_installs(computer, host, plan, 'carol')
+
+    first_plan = json.dumps(dict(json.loads(first_plan), nodes=[dict(node, localFolder=f'{computer.work}/folders/{node["id"]}')
+                                                                 for node in json.loads(first_plan)['nodes']]))
+    begin_again(f'das-setup deploy {plan} --local')
+    run('cp', '-a', computer.work / 'folders' / host.name, host.installation)
+    result = Instructions(computer, host, (host.installation / 'START-HERE.txt').read_text()).follow('Prepare', 'Check', 'Start', 'Start at boot')
+    expect(product_files(host) == files and host.server_pid(), 'the written folder gives the same node', result)
+
+
+def start_database_server(computer):
+    """Starts an empty MariaDB on which the plan's user may do everything."""
+    folder = computer.work / 'mariadb'
+    options = ['--no-defaults', f'--datadir={folder}', '--user=root']
+    run('mariadb-install-db', *options, '--skip-test-db', stderr=subprocess.STDOUT)
+    (folder / 'init.sql').write_text("GRANT ALL ON *.* TO 'alice'@'%' IDENTIFIED BY 'mysql-secret';\n")
+    log = folder / 'server.log'
+    subprocess.Popen(['/usr/sbin/mariadbd', *options, f'--bind-address={lab.SERVICES_ADDRESS}', f'--port={DATABASE_PORT}', '--skip-name-resolve',
+                      f'--socket={folder}/socket', f'--init-file={folder}/init.sql', f'--log-error={log}'], stderr=subprocess.DEVNULL)
+    wait_until(lambda: log.exists() and 'ready for connections' in log.read_text())
+
+
+class Runbook:
+    def __init__(self, computer):
+        self.folder = computer.work / 'bundles/cluster'
+        self.body = ElementTree.parse(self.folder / 'runbook.html').find('body')
+        rows = self.body.findall("ol[@class='order']/li")
+        self.files_in_order = [[span.text for span in row.iter('span') if span.get('class').startswith('file')] for row in rows]
+
+    def commands_below(self, heading_id):
+        """Returns the blocks of commands between that heading and the next one, or None if the page has no such heading."""
+        blocks = None
+        for element in self.body:
+            if element.get('id') == heading_id:
+                blocks = []
+            elif blocks is not None and element.tag in ('h2', 'h3'):
+                break
+            elif blocks is not None and element.tag == 'pre':
+                blocks.append(element.text)
+        return blocks
+
+
+def runbook(computer):
+    """Takes three empty hosts through the first start, a changed setting and a renewed certificate."""
+    plan = prepare_cluster(computer, 3)
+    edit_plan(plan, lambda content: content['connections']['main'].update(port=DATABASE_PORT))
+    start_database_server(computer)
+    pack, = (computer.work / 'plan').glob('*.zip')
+    with zipfile.ZipFile(pack, 'a') as archive:  # The sample pack has no scripts for the tables.
+        for folder in ('dbscripts', 'dbscripts/metrics'):
+            archive.writestr(f'{pack.stem}/{folder}/mysql.sql', 'CREATE TABLE sample (id INT);\n')
+    test_and_bundle = f'das-setup test {plan} --only databases || :; das-setup bundle {plan} --out bundles'
+    result = run_on_computer(computer, f'DAS_SETUP_MYSQL_PASSWORD=mistyped; {test_and_bundle}')
+    expect(re.search('^failing +Database server.*refused', result.stdout, re.M), 'bundle reports the refused password', result)
+    result = run_on_computer(computer, test_and_bundle)
+    expect(re.search('^failing +Database server.*missing', result.stdout, re.M), 'bundle reports the missing databases', result)
+
+    page = Runbook(computer)
+    run_on_computer(computer, page.commands_below('databases')[0].replace('PACK', str(pack)), page.folder, 'mysql-secret\n')
+    result = run_on_computer(computer, test_and_bundle)
+    page = Runbook(computer)
+    expect(page.commands_below('databases') is None, 'the runbook no longer lists the step that is done', result)
+
+    host_by_bundle = {f'{host.name}.zip': host for host in computer.hosts}
+    hosts = [host_by_bundle[name] for row in page.files_in_order for name in row if name in host_by_bundle]
+    expect(len(hosts) == 3, 'the runbook hands over each bundle once', result)
+    for host in hosts:
+        result = Instructions.of_bundle(computer, host).follow('Prepare', 'Install', 'Start')
+        expect(host.server_pid() and 'must run first' not in result.stdout, f'{host.name} starts in its turn', result)
+
+    def update_nodes():
+        for host in hosts:
+            send(host, computer.work / f'bundles/{host.name}.zip')
+            old_server = host.server_pid()
+            result = run_on_host(computer, host, 'wso2', on_node.replace('NODE', host.name).replace('DAS_HOME', '/opt/das'))
+            expect(host.server_pid() not in (None, old_server), f'{host.name} has restarted', result)
+        return result
+
+    on_computer, on_node = page.commands_below('change')
+    edit_plan(plan, lambda content: content['eventStore'].update(keepDays=30))
+    run_on_computer(computer, on_computer.replace('PLAN', str(plan)))
+    result = update_nodes()
+    expect(all('<data-retention-days>30<' in (host.installation / 'repository/conf/analytics/analytics-config.xml').read_text() for host in hosts),
+           'all nodes have the new setting', result)
+
+    def keystores():
+        return {(host.installation / 'repository/resources/security/wso2carbon.jks').read_bytes() for host in hosts}
+
+    old_keystores = keystores()
+    run_on_computer(computer, page.commands_below('renewal')[0].replace('PLAN', str(plan)))
+    result = update_nodes()
+    renewed_keystore = (plan.parent / json.loads(plan.read_text())['security']['keystore']).read_bytes()
+    expect(keystores() == {renewed_keystore} != old_keystores, 'all nodes have the renewed certificate', result)
+
+
+SCENARIOS = (start_here, runbook)
