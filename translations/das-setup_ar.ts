@@ -119,34 +119,6 @@
         <translation>ليس قائمة ملفات لنسخة احتياطية من das-setup</translation>
     </message>
     <message>
-        <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
-        <translation>يجب أن يكون %1 بالصيغة FILE//XPATH,false؛ صحّح السطر أو أزله</translation>
-    </message>
-    <message>
-        <source>%1 refers to %2, which is missing from the product pack; correct or remove the line. Otherwise ciphertool.sh fails</source>
-        <translation>يشير %1 إلى %2، وهو غير موجود في حزمة المنتج؛ صحّح السطر أو أزله، وإلا فشل ciphertool.sh</translation>
-    </message>
-    <message>
-        <source>the XPath of %1 is not supported; use a plain path to the element</source>
-        <translation>تعبير XPath الخاص بـ %1 غير مدعوم؛ استخدم مسارًا بسيطًا إلى العنصر</translation>
-    </message>
-    <message>
-        <source>the XPath of %1 matches nothing in %2; correct or remove the line. Otherwise ciphertool.sh fails</source>
-        <translation>تعبير XPath الخاص بـ %1 لا يطابق شيئًا في %2؛ صحّح السطر أو أزله، وإلا فشل ciphertool.sh</translation>
-    </message>
-    <message>
-        <source>%1 is missing from cipher-text.properties; add it, or remove the alias. Otherwise the alias becomes the password</source>
-        <translation>%1 غير موجود في cipher-text.properties؛ أضفه، أو أزل الاسم المستعار، وإلا أصبح الاسم المستعار هو كلمة المرور</translation>
-    </message>
-    <message>
-        <source>%1 is missing from cipher-tool.properties; add it, or remove the password. Otherwise ciphertool.sh fails</source>
-        <translation>%1 غير موجود في cipher-tool.properties؛ أضفه، أو أزل كلمة المرور، وإلا فشل ciphertool.sh</translation>
-    </message>
-    <message>
-        <source>contains more than %1 aliases, which is not supported</source>
-        <translation>يتجاوز عدد الأسماء المستعارة فيه %1، وهذا غير مدعوم</translation>
-    </message>
-    <message>
         <source>%1 is missing from the product pack; the start command replaces it</source>
         <translation>%1 غير موجود في حزمة المنتج؛ يحل أمر التشغيل محله</translation>
     </message>
@@ -155,24 +127,12 @@
         <translation>%1 غير موجود في حزمة المنتج؛ اضبط على العقدة: %2</translation>
     </message>
     <message>
-        <source>%1 contains %2 encrypted passwords, which are not changed. To change one, run ciphertool.sh -Dchange</source>
-        <translation>يحتوي %1 على كلمات مرور مشفرة عددها %2، ولن تتغير. لتغيير إحداها، شغّل ciphertool.sh -Dchange</translation>
-    </message>
-    <message>
         <source>%1 contains ${, which the product replaces; choose another password</source>
         <translation>تحتوي %1 على ${ التي يستبدلها المنتج؛ اختر كلمة مرور أخرى</translation>
     </message>
     <message>
         <source>%1 contains a line break or another unsupported character; choose another password</source>
         <translation>تحتوي %1 على فاصل أسطر أو حرف آخر غير مدعوم؛ اختر كلمة مرور أخرى</translation>
-    </message>
-    <message>
-        <source>enter a password for %1: Secure Vault does not support empty ones</source>
-        <translation>أدخل كلمة مرور لـ %1: لا يدعم Secure Vault كلمات المرور الفارغة</translation>
-    </message>
-    <message>
-        <source>choose a password without ] for %1: Secure Vault does not support it</source>
-        <translation>اختر لـ %1 كلمة مرور خالية من ]: لا يدعم Secure Vault هذا الحرف</translation>
     </message>
     <message>
         <source>is too long; the limit is %1 MB</source>
@@ -2229,14 +2189,6 @@
     <message>
         <source>Let each node list all others</source>
         <translation>اجعل كل عقدة تدرج كل العقد الأخرى</translation>
-    </message>
-    <message>
-        <source>In %1, Spark cannot read encrypted passwords.</source>
-        <translation>في %1، لا يستطيع Spark قراءة كلمات المرور المشفرة.</translation>
-    </message>
-    <message>
-        <source>Allow only the server&apos;s user to read that file</source>
-        <translation>اسمح لمستخدم الخادم وحده بقراءة ذلك الملف</translation>
     </message>
     <message>
         <source>Each of %1 nodes has all others as well-known members</source>
@@ -4950,10 +4902,6 @@
         <translation>يتطلب Java، وبرنامج تشغيل JDBC في الخطة</translation>
     </message>
     <message>
-        <source>On %1, the passwords in %2 are not encrypted</source>
-        <translation>على %1، كلمات المرور في %2 غير مشفرة</translation>
-    </message>
-    <message>
         <source>API Manager and all nodes share it, so it must be on %1.</source>
         <translation>يتشاركها API Manager وكل العقد، لذا يجب أن تكون على %1.</translation>
     </message>
@@ -5000,14 +4948,6 @@
     <message>
         <source>With --create: also creates the tables</source>
         <translation>مع --create: ينشئ الجداول أيضًا</translation>
-    </message>
-    <message>
-        <source>Creates a report about the cluster</source>
-        <translation>ينشئ تقريرًا عن العنقود</translation>
-    </message>
-    <message>
-        <source>It contains the topology, nodes, databases, services and past deployments, but no passwords.</source>
-        <translation>يحتوي على الطوبولوجيا والعقد وقواعد البيانات والخدمات وعمليات النشر السابقة، دون كلمات مرور.</translation>
     </message>
     <message>
         <source>The HTML file to create</source>
@@ -5196,18 +5136,6 @@
         <translation>أزالتها آخر عملية نشر وتبقى متوقفة: لإضافتها من جديد، انشر خطة تحتوي عليها</translation>
     </message>
     <message>
-        <source>%1 cannot use Secure Vault</source>
-        <translation>لا يستطيع %1 استخدام Secure Vault</translation>
-    </message>
-    <message>
-        <source>Its ciphertool.sh requires %1, which is missing in wso2/analytics/conf.</source>
-        <translation>يتطلب ciphertool.sh فيه %1، وهو غير موجود في wso2/analytics/conf.</translation>
-    </message>
-    <message>
-        <source>Turn off Secure Vault</source>
-        <translation>عطّل Secure Vault</translation>
-    </message>
-    <message>
         <source>More Spark masters than analyzers: %1 for %2</source>
         <translation>خوادم Spark الرئيسية أكثر من المحللات: %1 مقابل %2</translation>
     </message>
@@ -5237,10 +5165,6 @@
             <numerusform>%n عقدة ليست في الخطة. هل تريد إيقاف خوادمها واستعادة الملفات الأصلية؟</numerusform>
             <numerusform>%n عقدة ليست في الخطة. هل تريد إيقاف خوادمها واستعادة الملفات الأصلية؟</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>the XPath of %1 matches different passwords in %2; use a separate alias and path for each</source>
-        <translation>تعبير XPath الخاص بـ %1 يطابق كلمات مرور مختلفة في %2؛ استخدم اسمًا مستعارًا ومسارًا منفصلين لكل منها</translation>
     </message>
     <message>
         <source>These secrets are not in Secure Vault and stay plain text: %1</source>
@@ -5760,14 +5684,6 @@
     <message>
         <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
         <translation>يعيّن نطاق العنقود في axis2.xml. لا تنضم العقد ذات النطاق المختلف.</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>تشفير كلمات المرور (Secure Vault)(&amp;V)</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>عندئذ تحتوي ملفات التكوين على أسماء مستعارة بدلًا من كلمات المرور. شغّل ciphertool.sh على كل عقدة قبل أول تشغيل لها.</translation>
     </message>
     <message>
         <source>Spark &amp;masters</source>
@@ -6773,10 +6689,6 @@
     <message>
         <source>Test the connection with das-setup test. Compare the datasource with cipher-text.properties</source>
         <translation>اختبر الاتصال باستخدام das-setup test. قارن مصدر البيانات بالملف cipher-text.properties</translation>
-    </message>
-    <message>
-        <source>The bundles are ready. Continue with %1</source>
-        <translation>الرزم جاهزة. تابع بالاطلاع على %1</translation>
     </message>
     <message>
         <source>The product pack %1 does not exist, so its files and jars are not checked</source>
@@ -8068,10 +7980,6 @@
         <translation>يثق بشهادة العنقود بدلًا من شهادة WSO2 الافتراضية</translation>
     </message>
     <message>
-        <source>Secure Vault has encrypted these passwords with the node&apos;s current key, and a different key cannot decrypt them. Enter them here as plain text in square brackets, with the new keystore password. Then deploy, and encrypt them again</source>
-        <translation>شفّر Secure Vault كلمات المرور هذه بمفتاح العقدة الحالي، ولا يمكن لمفتاح آخر فك تشفيرها. أدخلها هنا نصًا عاديًا بين قوسين مربعين، مع كلمة مرور مخزن المفاتيح الجديدة. ثم انشر، وشفّرها من جديد</translation>
-    </message>
-    <message>
         <source>A keystore in the PKCS12 format cannot be read without its password; convert it with `das-setup keys`</source>
         <translation>لا يمكن قراءة مخزن مفاتيح بتنسيق PKCS12 دون كلمة مروره؛ حوّله باستخدام `das-setup keys`</translation>
     </message>
@@ -8418,30 +8326,6 @@
     <message>
         <source>Give the key the password of the keystore with keytool -keypasswd</source>
         <translation>عيّن للمفتاح كلمة مرور مخزن المفاتيح باستخدام keytool -keypasswd</translation>
-    </message>
-    <message>
-        <source>Secure Vault needs an RSA key, and the keystore has none</source>
-        <translation>يحتاج Secure Vault إلى مفتاح RSA، ولا يوجد واحد في مخزن المفاتيح</translation>
-    </message>
-    <message>
-        <source>EC and DSA keys cannot encrypt, so ciphertool.sh fails.</source>
-        <translation>لا تصلح مفاتيح EC وDSA للتشفير، لذا يفشل ciphertool.sh.</translation>
-    </message>
-    <message>
-        <source>Use a keystore with an RSA key, or turn Secure Vault off</source>
-        <translation>استخدم مخزن مفاتيح فيه مفتاح RSA، أو عطّل Secure Vault</translation>
-    </message>
-    <message>
-        <source>The key usage of the certificate does not let Secure Vault encrypt</source>
-        <translation>استخدام المفتاح المحدد في الشهادة لا يسمح لـ Secure Vault بالتشفير</translation>
-    </message>
-    <message>
-        <source>ciphertool.sh fails with &quot;Wrong key usage&quot;.</source>
-        <translation>يفشل ciphertool.sh بالرسالة &quot;Wrong key usage&quot;.</translation>
-    </message>
-    <message>
-        <source>Request a certificate whose key usage includes dataEncipherment. Otherwise turn Secure Vault off, or set it up by hand with a separate key</source>
-        <translation>اطلب شهادة يشمل استخدام المفتاح فيها dataEncipherment. وإلا فعطّل Secure Vault، أو أعدّه يدويًا بمفتاح منفصل</translation>
     </message>
     <message>
         <source>Cannot create a temporary folder for keytool: %1</source>
@@ -9084,10 +8968,6 @@
         </translation>
     </message>
     <message>
-        <source>%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup undo --force`, or remove svns:secretAlias</source>
-        <translation>%1 في Secure Vault باسم %2. فعّل Secure Vault، أو شغّل `das-setup undo --force`، أو أزل svns:secretAlias</translation>
-    </message>
-    <message>
         <source>Enter one of these URLs as the receiver URL in your event publisher. Also enter the name and password of a user who exists on the nodes.</source>
         <translation>أدخل أحد عناوين URL هذه بوصفه عنوان المستقبِل في ناشر الأحداث لديك. وأدخل أيضًا اسم مستخدم موجود على العقد وكلمة مروره.</translation>
     </message>
@@ -9400,10 +9280,6 @@
     <message>
         <source>Only restores the files in folders on this computer, and stops or starts no server</source>
         <translation>يستعيد الملفات فقط في مجلدات على هذا الحاسوب، ولا يوقف أي خادم ولا يشغّله</translation>
-    </message>
-    <message>
-        <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
-        <translation>cluster/secureVault: لا يدعم النشر عبر SSH ميزة Secure Vault، التي تطلب كلمة مرور مخزن المفاتيح على كل مضيف؛ أنشئ رزمًا واتبع دليل التشغيل، أو عطّل Secure Vault</translation>
     </message>
     <message>
         <source>restarts</source>
@@ -11291,10 +11167,6 @@
         <translation>تحتفظ العقدة التي سبق النشر عليها بمفتاحها وشهادتها القديمة. لتثبيت شهادة مجدَّدة أو مفتاح آخر، أضف --accept key-change.</translation>
     </message>
     <message>
-        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key and certificate unless --accept key-change is given.</source>
-        <translation>تحتوي ملفات zip على كلمات مرور. لا تشاركها إلا عبر قناة آمنة. تابع وفق cluster/RUNBOOK.md. تحتفظ العقدة التي سبق النشر عليها بكلمة مرور المسؤول ما لم ترد واحدة في --secrets أو في البيئة، وبمفتاحها وشهادتها ما لم يُحدَّد --accept key-change.</translation>
-    </message>
-    <message>
         <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs, or if edited values are overwritten</source>
         <translation>يؤكد المراجعة دون سؤال: قد يُعاد تشغيل خوادم، وقد تُزال عقد. مع --local: ينشر حتى لو كان أحد الخوادم يعمل أو استُبدلت قيم معدَّلة</translation>
     </message>
@@ -11433,10 +11305,6 @@
     <message>
         <source>No backup has the embedded database of %1; enter it in %2 by hand</source>
         <translation>لا توجد نسخة احتياطية فيها قاعدة البيانات المضمّنة لـ %1؛ أدخلها يدويًا في %2</translation>
-    </message>
-    <message>
-        <source>Secure Vault has encrypted the passwords of %1, so it cannot be turned off. Turn it on again, or run `das-setup undo --force`</source>
-        <translation>شفّر Secure Vault كلمات مرور %1، لذا لا يمكن إيقافه. شغّله من جديد، أو نفّذ `das-setup undo --force`</translation>
     </message>
     <message>
         <source>It gets these passwords, which its snapshot does not show: %1</source>
@@ -11682,6 +11550,242 @@
         <source>Nothing was undone, because only the last five deployments can be undone, and %1 has merged the earlier ones. Deploy an earlier plan instead</source>
         <translation>لم يُتراجع عن شيء، لأن التراجع ممكن عن آخر خمس عمليات نشر فقط، وقد دمجت %1 ما سبقها. انشر خطة أقدم بدلًا من ذلك</translation>
     </message>
+    <message>
+        <source>The bundles were created. Open this page in a browser to continue: %1</source>
+        <translation>أُنشئت الرزم. افتح هذه الصفحة في متصفح للمتابعة: %1</translation>
+    </message>
+    <message>
+        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/runbook.html. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key and certificate unless --accept key-change is given.</source>
+        <translation>تحتوي ملفات zip على كلمات مرور. لا تشاركها إلا عبر قناة آمنة. تابع وفق cluster/runbook.html. تحتفظ العقدة التي سبق النشر عليها بكلمة مرور المسؤول ما لم ترد واحدة في --secrets أو في البيئة، وبمفتاحها وشهادتها ما لم يُحدَّد --accept key-change.</translation>
+    </message>
+    <message>
+        <source>To test the connections, run: %1</source>
+        <translation>لاختبار الاتصالات، شغّل: %1</translation>
+    </message>
+    <message>
+        <source>Correct the user or the password, and repeat this command after: %1</source>
+        <translation>صحّح المستخدم أو كلمة المرور، ثم كرّر هذا الأمر بعد: %1</translation>
+    </message>
+    <message>
+        <source>To give the nodes the tested password, repeat this command with it in --secrets or in the environment.</source>
+        <translation>لإعطاء العقد كلمة المرور المختبرة، كرّر هذا الأمر مع تمريرها في --secrets أو في البيئة.</translation>
+    </message>
+    <message>
+        <source>To create them, run: %1</source>
+        <translation>لإنشائها، شغّل: %1</translation>
+    </message>
+    <message>
+        <source>Add these jars to the plan, and repeat this command. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
+        <translation>أضف ملفات jar هذه إلى الخطة وكرّر هذا الأمر. وإلا فعلى مسؤول كل عقدة أن يضيفها كما يشرح START-HERE.txt.</translation>
+    </message>
+    <message>
+        <source>Each node&apos;s administrator checks the host, as START-HERE.txt describes.</source>
+        <translation>يفحص مسؤول كل عقدة المضيف كما يشرح START-HERE.txt.</translation>
+    </message>
+    <message>
+        <source>Will the nodes start?</source>
+        <translation>هل ستبدأ العقد؟</translation>
+    </message>
+    <message>
+        <source>Creates the runbook, a page about the cluster for the browser</source>
+        <translation>ينشئ دليل التشغيل، وهو صفحة عن العنقود للمتصفح</translation>
+    </message>
+    <message>
+        <source>It contains the drawing, who gets what in which order, the steps that are still to do, and the nodes, databases, services and past deployments. It contains no passwords.</source>
+        <translation>يحتوي على الرسم، ومن يستلم ماذا وبأي ترتيب، والخطوات المتبقية، والعقد وقواعد البيانات والخدمات وعمليات النشر السابقة. لا يحتوي على كلمات مرور.</translation>
+    </message>
+    <message>
+        <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or run `das-setup deploy --local` on each host.</source>
+        <translation>cluster/secureVault: لا يدعم النشر عبر SSH ميزة Secure Vault، التي تطلب كلمة مرور مخزن المفاتيح على كل مضيف. إذا كان لدى العقد Secure Vault، فأنشئ رزمًا، أو شغّل `das-setup deploy --local` على كل مضيف.</translation>
+    </message>
+    <message>
+        <source>Optional: list single messages</source>
+        <translation>اختياري: عرض الرسائل المفردة</translation>
+    </message>
+    <message>
+        <source>Without this step, the dashboard counts messages, but does not list them. Replace these lines in the same file, and restart the ESB. In its management console, click Enable Tracing for each proxy service and API whose messages you need. The cluster then stores a record for each mediator that such a message passes, which takes far more space than the counts. The first line stores the content of the message, and the second its properties and HTTP headers. Dashboard users can read both, including personal data, passwords and tokens. WSO2 advises against tracing in production. To delete old messages, set eventStore/keepDays in the plan.</source>
+        <translation>من دون هذه الخطوة، تعدّ لوحة المعلومات الرسائل لكنها لا تعرضها. استبدل هذه الأسطر في الملف نفسه، ثم أعد تشغيل ESB. في وحدة تحكم الإدارة الخاصة به، انقر Enable Tracing لكل خدمة وكيلة وكل API تحتاج إلى رسائلها. يخزّن العنقود عندئذٍ سجلًا لكل وسيط تمر به رسالة كهذه، وهذا يشغل مساحة أكبر بكثير من الأعداد. يخزّن السطر الأول محتوى الرسالة، والثاني خصائصها وترويسات HTTP. يستطيع مستخدمو لوحات المعلومات قراءة كليهما، بما في ذلك البيانات الشخصية وكلمات المرور والرموز المميزة. لا تنصح WSO2 بالتتبع في بيئة الإنتاج. لحذف الرسائل القديمة، عيّن eventStore/keepDays في الخطة.</translation>
+    </message>
+    <message>
+        <source>Check the result</source>
+        <translation>التحقق من النتيجة</translation>
+    </message>
+    <message>
+        <source>Call a proxy service or an API of the ESB. Then open this dashboard, and sign in as admin. Within a few minutes, the page Overview counts the requests. With tracing, the page of that service or API also lists each message.</source>
+        <translation>استدعِ خدمة وكيلة أو API في ESB. ثم افتح لوحة المعلومات هذه وسجّل الدخول باسم admin. خلال دقائق قليلة، تعدّ صفحة Overview الطلبات. ومع التتبع، تعرض صفحة تلك الخدمة أو API كل رسالة أيضًا.</translation>
+    </message>
+    <message>
+        <source>Send some events. Then sign in to the management console as admin, open Data Explorer, and search the table of your stream. It lists the events if the stream is persisted. The portal shows the dashboards that you create or deploy.</source>
+        <translation>أرسل بعض الأحداث. ثم سجّل الدخول إلى وحدة تحكم الإدارة باسم admin، وافتح Data Explorer، وابحث في جدول التدفق الخاص بك. يعرض الجدول الأحداث إذا كان التدفق يُخزَّن. تعرض البوابة لوحات المعلومات التي تنشئها أو تنشرها.</translation>
+    </message>
+    <message>
+        <source>Optional: send the log of API Manager</source>
+        <translation>اختياري: إرسال سجل API Manager</translation>
+    </message>
+    <message>
+        <source>Without this step, API Manager&apos;s Log Analyzer stays empty. On every API Manager node, replace these lines in repository/conf/log4j.properties, and add DAS_AGENT to the list in log4j.rootLogger. Then restart API Manager. The cluster stores each message of the log, with any personal data in it.</source>
+        <translation>من دون هذه الخطوة، يبقى Log Analyzer في API Manager فارغًا. على كل عقدة API Manager، استبدل هذه الأسطر في repository/conf/log4j.properties، وأضف DAS_AGENT إلى القائمة في log4j.rootLogger. ثم أعد تشغيل API Manager. يخزّن العنقود كل رسالة في السجل، بما فيها من بيانات شخصية.</translation>
+    </message>
+    <message>
+        <source>Call an API through the gateway, and wait ten minutes for the cluster to summarize the calls. Then sign in to API Manager&apos;s Publisher, and open API Usage in the menu Analytics, which is called Statistics in version 2.0. It should count your calls. Sample data means that analytics is still off. The statistics by location also need IP address ranges in the datasource GEO_LOCATION_DATA, which DAS Setup does not load.</source>
+        <translation>استدعِ API عبر البوابة، وانتظر عشر دقائق حتى يلخّص العنقود الاستدعاءات. ثم سجّل الدخول إلى Publisher في API Manager، وافتح API Usage في قائمة Analytics، واسمها Statistics في الإصدار 2.0. ينبغي أن تُعدّ استدعاءاتك هناك. ظهور بيانات نموذجية يعني أن التحليلات ما زالت معطّلة. تحتاج الإحصاءات حسب الموقع أيضًا إلى نطاقات عناوين IP في مصدر البيانات GEO_LOCATION_DATA، ولا يحمّلها DAS Setup.</translation>
+    </message>
+    <message>
+        <source>Sign in to an application through Identity Server, and wait ten minutes for the cluster to summarize the events. Then open this dashboard, and sign in as admin. The pages Login Attempts and Login Sessions should count that sign-in. The map of countries also needs IP address ranges in the datasource GEO_LOCATION_DATA, which DAS Setup does not load.</source>
+        <translation>سجّل الدخول إلى تطبيق عبر Identity Server، وانتظر عشر دقائق حتى يلخّص العنقود الأحداث. ثم افتح لوحة المعلومات هذه وسجّل الدخول باسم admin. ينبغي أن تعدّ صفحتا Login Attempts و Login Sessions تسجيل الدخول هذا. تحتاج خريطة البلدان أيضًا إلى نطاقات عناوين IP في مصدر البيانات GEO_LOCATION_DATA، ولا يحمّلها DAS Setup.</translation>
+    </message>
+    <message>
+        <source>No jar is missing.</source>
+        <translation>لا ينقص أي ملف jar.</translation>
+    </message>
+    <message>
+        <source>The connection test passed.</source>
+        <translation>نجح اختبار الاتصال.</translation>
+    </message>
+    <message>
+        <source>The connection test passed with warnings.</source>
+        <translation>نجح اختبار الاتصال مع تحذيرات.</translation>
+    </message>
+    <message>
+        <source>The password is right, but the databases were not checked.</source>
+        <translation>كلمة المرور صحيحة، لكن قواعد البيانات لم تُفحص.</translation>
+    </message>
+    <message>
+        <source>The nodes keep another password than the one that was tested.</source>
+        <translation>تحتفظ العقد بكلمة مرور غير التي اختُبرت.</translation>
+    </message>
+    <message>
+        <source>The connection test failed.</source>
+        <translation>فشل اختبار الاتصال.</translation>
+    </message>
+    <message>
+        <source>The server refused the sign-in with this user and password.</source>
+        <translation>رفض الخادم تسجيل الدخول بهذا المستخدم وكلمة المرور هذه.</translation>
+    </message>
+    <message>
+        <source>These databases are missing, or have no tables: %1.</source>
+        <translation>قواعد البيانات هذه مفقودة أو بلا جداول: %1.</translation>
+    </message>
+    <message>
+        <source>The nodes will lack %1.</source>
+        <translation>سينقص العقد: %1.</translation>
+    </message>
+    <message>
+        <source>Java, disk space, names and ports were not checked.</source>
+        <translation>لم تُفحص Java ومساحة القرص والأسماء والمنافذ.</translation>
+    </message>
+    <message>
+        <source>The connection was not tested.</source>
+        <translation>لم يُختبر الاتصال.</translation>
+    </message>
+    <message>
+        <source>The connection and its password were not tested.</source>
+        <translation>لم يُختبر الاتصال ولا كلمة مروره.</translation>
+    </message>
+    <message>
+        <source>Database server %1</source>
+        <translation>خادم قاعدة البيانات %1</translation>
+    </message>
+    <message>
+        <source>Jars</source>
+        <translation>ملفات jar</translation>
+    </message>
+    <message>
+        <source>Time of the test: %1.</source>
+        <translation>وقت الاختبار: %1.</translation>
+    </message>
+    <message>
+        <source>%1 has no Secure Vault</source>
+        <translation>لا يوجد Secure Vault في %1</translation>
+    </message>
+    <message>
+        <source>%1 would start from the product pack, and lack the cluster&apos;s Secure Vault. For a new node, choose the node whose settings it takes (&quot;like&quot;). For the bundle of an existing node, import its snapshot</source>
+        <translation>ستبدأ %1 من حزمة المنتج، وسينقصها Secure Vault الخاص بالعنقود. للعقدة الجديدة، اختر العقدة التي تأخذ إعداداتها (&quot;like&quot;). ولرزمة عقدة موجودة، استورد لقطتها</translation>
+    </message>
+    <message>
+        <source>Secure Vault needs the node&apos;s current key, with its alias and password. To replace them, first enter all passwords here as plain text in square brackets, with the new keystore password. Then deploy, and run ciphertool.sh again</source>
+        <translation>يحتاج Secure Vault إلى مفتاح العقدة الحالي مع اسمه المستعار وكلمة مروره. لاستبدالها، أدخل أولًا كل كلمات المرور هنا نصًا عاديًا بين قوسين مربعين، مع كلمة مرور مخزن المفاتيح الجديدة. ثم انشر، وشغّل ciphertool.sh من جديد</translation>
+    </message>
+    <message>
+        <source>%1 has these passwords in Secure Vault, where DAS Setup cannot change or compare them: %2. Change them, and any new user, on the node, and run ciphertool.sh. Then deploy without passing these passwords</source>
+        <translation>لدى %1 كلمات المرور هذه في Secure Vault، حيث لا يستطيع DAS Setup تغييرها أو مقارنتها: %2. غيّرها على العقدة مع أي مستخدم جديد، وشغّل ciphertool.sh. ثم انشر من دون تمرير كلمات المرور هذه</translation>
+    </message>
+    <message>
+        <source>The folder %1 still has passwords of Secure Vault in plain text. Delete it, and any earlier bundles. The earlier deployments can then no longer be undone</source>
+        <translation>لا يزال المجلد %1 يحتوي على كلمات مرور Secure Vault نصًا عاديًا. احذفه واحذف أي رزم سابقة. لن يمكن بعد ذلك التراجع عن عمليات النشر السابقة</translation>
+    </message>
+    <message>
+        <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again, or set cluster/secureVault</source>
+        <translation>تحتفظ العقدة بميزة Secure Vault التي لا تذكرها الخطة. استورد العنقود من جديد، أو عيّن cluster/secureVault</translation>
+    </message>
+    <message>
+        <source>The passwords in Secure Vault are not changed. If a datasource now needs another one, change it with ciphertool.sh</source>
+        <translation>لا تتغير كلمات المرور في Secure Vault. إذا احتاج مصدر بيانات الآن إلى كلمة مرور أخرى، فغيّرها باستخدام ciphertool.sh</translation>
+    </message>
+    <message>
+        <source>%1 leaves the plan, but has a password in Secure Vault. First remove its alias here, in cipher-tool.properties and in cipher-text.properties</source>
+        <translation>سيخرج %1 من الخطة، لكن له كلمة مرور في Secure Vault. أزل أولًا اسمها المستعار من هنا ومن cipher-tool.properties ومن cipher-text.properties</translation>
+    </message>
+    <message>
+        <source>%1 was deleted; it contained only the product pack</source>
+        <translation>حُذف %1؛ لم يكن يحتوي إلا على حزمة المنتج</translation>
+    </message>
+    <message>
+        <source>the product pack was deleted from %1</source>
+        <translation>حُذفت حزمة المنتج من %1</translation>
+    </message>
+    <message>
+        <source>Each folder has its instructions in START-HERE.txt. The runbook is %1</source>
+        <translation>تعليمات كل مجلد في START-HERE.txt. دليل التشغيل هو %1</translation>
+    </message>
+    <message>
+        <source>To restart a running node, run this in its folder: %1</source>
+        <translation>لإعادة تشغيل عقدة عاملة، شغّل هذا في مجلدها: %1</translation>
+    </message>
+    <message>
+        <source>To start a node with its roles, run this in its folder on its host: %1</source>
+        <translation>لبدء عقدة بأدوارها، شغّل هذا في مجلدها على مضيفها: %1</translation>
+    </message>
+    <message>
+        <source>Start the nodes in this order: %1</source>
+        <translation>ابدأ العقد بهذا الترتيب: %1</translation>
+    </message>
+    <message>
+        <source>The folders that this deployment created are deleted, or renamed if they contain more than the product pack.</source>
+        <translation>تُحذف المجلدات التي أنشأتها عملية النشر هذه، أو تُعاد تسميتها إذا احتوت على أكثر من حزمة المنتج.</translation>
+    </message>
+    <message>
+        <source>%1 has backups from before Secure Vault</source>
+        <translation>لدى %1 نسخ احتياطية سابقة لتفعيل Secure Vault</translation>
+    </message>
+    <message>
+        <source>has changed while it was copied; deploy again</source>
+        <translation>تغيّر أثناء نسخه؛ أعد النشر</translation>
+    </message>
+    <message>
+        <source>Choose an installation folder outside the product pack. %1 would change the pack while it is copied</source>
+        <translation>اختر مجلد تثبيت خارج حزمة المنتج. سيغيّر %1 الحزمة أثناء نسخها</translation>
+    </message>
+    <message>
+        <source>Choose the zip from WSO2, or a newly unpacked folder. A server has run in %1, so its copies would share its node ID and its data</source>
+        <translation>اختر ملف zip من WSO2 أو مجلدًا فُك ضغطه حديثًا. سبق تشغيل خادم في %1، لذا ستتشارك نسخه معرّف العقدة الخاص به وبياناته</translation>
+    </message>
+    <message>
+        <source>Choose the zip from WSO2, or a newly unpacked folder. %1 was deployed as a node, so its copies would get that node&apos;s settings</source>
+        <translation>اختر ملف zip من WSO2 أو مجلدًا فُك ضغطه حديثًا. نُشر %1 كعقدة، لذا ستأخذ نسخه إعدادات تلك العقدة</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not turn Secure Vault on. Deploy without cluster/secureVault, run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
+        <translation>لا يفعّل DAS Setup ميزة Secure Vault. انشر من دون cluster/secureVault، وشغّل ciphertool.sh من WSO2 على كل عقدة، ثم استورد العنقود</translation>
+    </message>
+    <message>
+        <source>Secure Vault</source>
+        <translation>Secure Vault</translation>
+    </message>
+    <message>
+        <source>Remove Secure Vault from the plan</source>
+        <translation>أزل Secure Vault من الخطة</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -11802,14 +11906,6 @@
         <translation>تُنشأ الرزم من الملفات الأصلية.</translation>
     </message>
     <message>
-        <source>Cannot open the runbook</source>
-        <translation>يتعذر فتح دليل التشغيل</translation>
-    </message>
-    <message>
-        <source>Runbook</source>
-        <translation>دليل التشغيل</translation>
-    </message>
-    <message>
         <source>Replace files that this plan did not create?</source>
         <translation>هل تريد استبدال ملفات لم تنشئها هذه الخطة؟</translation>
     </message>
@@ -11852,17 +11948,6 @@
     <message>
         <source>Open &amp;runbook</source>
         <translation>فتح دليل التشغيل(&amp;R)</translation>
-    </message>
-    <message numerus="yes">
-        <source>The nodes also need %n jars that the bundles lack.</source>
-        <translation>
-            <numerusform>لا تحتاج العقد إلى ملفات jar من خارج الرزم.</numerusform>
-            <numerusform>تحتاج العقد أيضًا إلى ملف jar واحد ليس في الرزم.</numerusform>
-            <numerusform>تحتاج العقد أيضًا إلى ملفي jar ليسا في الرزم.</numerusform>
-            <numerusform>تحتاج العقد أيضًا إلى %n ملفات jar ليست في الرزم.</numerusform>
-            <numerusform>تحتاج العقد أيضًا إلى %n ملف jar ليست في الرزم.</numerusform>
-            <numerusform>تحتاج العقد أيضًا إلى %n ملف jar ليست في الرزم.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Replace the administrator password of deployed nodes</source>
@@ -12857,6 +12942,10 @@ before: %2</source>
         <source>If you stop, no incomplete files remain.</source>
         <translation>إذا أوقفت العملية، فلن تبقى ملفات غير مكتملة.</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
 </context>
 <context>
     <name>das::DeploymentState</name>
@@ -13039,6 +13128,18 @@ before: %2</source>
     <message>
         <source>User&apos;s guide</source>
         <translation>دليل المستخدم</translation>
+    </message>
+    <message>
+        <source>Cannot open the page</source>
+        <translation>يتعذر فتح الصفحة</translation>
+    </message>
+    <message>
+        <source>The file no longer exists</source>
+        <translation>لم يعد الملف موجودًا</translation>
+    </message>
+    <message>
+        <source>Open this file in a browser yourself</source>
+        <translation>افتح هذا الملف في متصفح بنفسك</translation>
     </message>
 </context>
 <context>
@@ -13712,10 +13813,6 @@ before: %2</source>
         <translation>اختر مجلدًا يحتوي على تكوين هذه العقدة</translation>
     </message>
     <message>
-        <source>Choose the zip of the product pack, which is unpacked into this folder</source>
-        <translation>اختر ملف zip لحزمة المنتج، ليُفك ضغطه في هذا المجلد</translation>
-    </message>
-    <message>
         <source>no folder chosen</source>
         <translation>لم يُختر مجلد</translation>
     </message>
@@ -13849,8 +13946,12 @@ before: %2</source>
         <translation>اضغط Enter في صف لاختيار مجلده.</translation>
     </message>
     <message>
-        <source>Next, start each node on its host with &quot;sh das-setup/node.sh start&quot;. Nodes on this computer can also be started on the Cluster page.</source>
-        <translation>بعد ذلك، شغّل كل عقدة على مضيفها بالأمر &quot;sh das-setup/node.sh start&quot;. يمكن أيضًا تشغيل عقد هذا الحاسوب من صفحة العنقود.</translation>
+        <source>Choose the product pack, which is needed to fill this folder</source>
+        <translation>اختر حزمة المنتج، فهي لازمة لملء هذا المجلد</translation>
+    </message>
+    <message>
+        <source>Open &amp;runbook</source>
+        <translation>فتح دليل التشغيل(&amp;R)</translation>
     </message>
 </context>
 <context>
@@ -14171,10 +14272,6 @@ before: %2</source>
         <translation>تستأنف المستقبِلات في وضع HA استعلاماتها بعد إعادة التشغيل.</translation>
     </message>
     <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>يشفّر كلمات المرور في ملفات التكوين. يتطلب كل تشغيل كلمة مرور مخزن المفاتيح.</translation>
-    </message>
-    <message>
         <source>One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows below it.</source>
         <translation>صف لكل عقدة. إدخال مدى مثل ‎192.0.2.[21-27]‎ في خلية يملأ الصفوف التي تحتها.</translation>
     </message>
@@ -14379,14 +14476,6 @@ before: %2</source>
         <translation>إظهار كلمة المرور</translation>
     </message>
     <message>
-        <source>The password in every datasource, or in Secure Vault. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation>كلمة المرور في كل مصدر بيانات، أو في Secure Vault. لا تُحفظ في الخطة. اضغط Ctrl+E لإظهارها.</translation>
-    </message>
-    <message>
-        <source>Sets SvnPassword in carbon.xml or in Secure Vault. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation>يعيّن SvnPassword في carbon.xml أو في Secure Vault. لا تُحفظ كلمة المرور في الخطة. اضغط Ctrl+E لإظهارها.</translation>
-    </message>
-    <message>
         <source>Sets the password of AdminUser in user-mgt.xml. Press Ctrl+E to show it, or Ctrl+G in the empty field to generate one.</source>
         <translation>يعيّن كلمة مرور AdminUser في user-mgt.xml. اضغط Ctrl+E لإظهارها، أو Ctrl+G في الحقل الفارغ لتوليد واحدة.</translation>
     </message>
@@ -14401,6 +14490,14 @@ before: %2</source>
     <message>
         <source>Enter it, or click + to generate one</source>
         <translation>أدخلها، أو انقر على + لتوليدها</translation>
+    </message>
+    <message>
+        <source>Sets SvnPassword in carbon.xml. It is not saved in the plan. Press Ctrl+E to show it.</source>
+        <translation>يعيّن SvnPassword في carbon.xml. لا تُحفظ كلمة المرور في الخطة. اضغط Ctrl+E لإظهارها.</translation>
+    </message>
+    <message>
+        <source>The password in every datasource. It is not saved in the plan. Press Ctrl+E to show it.</source>
+        <translation>كلمة المرور في كل مصدر بيانات. لا تُحفظ في الخطة. اضغط Ctrl+E لإظهارها.</translation>
     </message>
 </context>
 <context>
@@ -15932,10 +16029,6 @@ before: %2</source>
         <translation>كلتا العقدتين، كما في دليل WSO2</translation>
     </message>
     <message>
-        <source>Declares the prefix of the aliases</source>
-        <translation>يعلن بادئة الأسماء المستعارة</translation>
-    </message>
-    <message>
         <source>EVENT_STORE is in HBase</source>
         <translation>يوجد EVENT_STORE في HBase</translation>
     </message>
@@ -16128,16 +16221,8 @@ before: %2</source>
         <translation>كلمة مرور Subversion</translation>
     </message>
     <message>
-        <source>The Subversion password, before ciphertool.sh encrypts it</source>
-        <translation>كلمة مرور Subversion، قبل أن يشفّرها ciphertool.sh</translation>
-    </message>
-    <message>
         <source>The address that this node announces to the others</source>
         <translation>العنوان الذي تعلنه هذه العقدة للعقد الأخرى</translation>
-    </message>
-    <message>
-        <source>The password&apos;s alias in Secure Vault</source>
-        <translation>الاسم المستعار لكلمة المرور في Secure Vault</translation>
     </message>
     <message>
         <source>The analyzers create their own Spark cluster</source>
@@ -16172,10 +16257,6 @@ before: %2</source>
         <translation>اسم المضيف للمستخدمين والعملاء</translation>
     </message>
     <message>
-        <source>The alias that the server expects</source>
-        <translation>الاسم المستعار الذي يتوقعه الخادم</translation>
-    </message>
-    <message>
         <source>Port for cluster members, without port offset</source>
         <translation>منفذ أعضاء العنقود، دون إزاحة المنافذ</translation>
     </message>
@@ -16190,10 +16271,6 @@ before: %2</source>
     <message>
         <source>The original 11000 is also the port of the Spark worker</source>
         <translation>المنفذ الأصلي 11000 هو أيضًا منفذ عامل Spark</translation>
-    </message>
-    <message>
-        <source>The original path does not exist</source>
-        <translation>المسار الأصلي غير موجود</translation>
     </message>
     <message>
         <source>Shared users and roles</source>
@@ -16234,10 +16311,6 @@ before: %2</source>
     <message>
         <source>Web console and services (HTTPS)</source>
         <translation>وحدة تحكم الويب والخدمات (HTTPS)</translation>
-    </message>
-    <message>
-        <source>The location of the password, for ciphertool.sh</source>
-        <translation>موضع كلمة المرور، من أجل ciphertool.sh</translation>
     </message>
     <message>
         <source>Address for state requests of the other receiver</source>
@@ -16314,10 +16387,6 @@ before: %2</source>
     <message>
         <source>The password of the database</source>
         <translation>كلمة مرور قاعدة البيانات</translation>
-    </message>
-    <message>
-        <source>The password, before ciphertool.sh encrypts it</source>
-        <translation>كلمة المرور، قبل أن يشفّرها ciphertool.sh</translation>
     </message>
     <message>
         <source>The port of the ZooKeeper quorum</source>

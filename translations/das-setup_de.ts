@@ -115,34 +115,6 @@
         <translation>ist keine Dateiliste einer Sicherung von das-setup</translation>
     </message>
     <message>
-        <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
-        <translation>%1 muss die Form FILE//XPATH,false haben; korrigieren oder entfernen Sie die Zeile</translation>
-    </message>
-    <message>
-        <source>%1 refers to %2, which is missing from the product pack; correct or remove the line. Otherwise ciphertool.sh fails</source>
-        <translation>%1 verweist auf die Datei %2, die im Produktpaket fehlt; korrigieren oder entfernen Sie die Zeile. Andernfalls schlägt ciphertool.sh fehl</translation>
-    </message>
-    <message>
-        <source>the XPath of %1 is not supported; use a plain path to the element</source>
-        <translation>der XPath von %1 wird nicht unterstützt; verwenden Sie einen einfachen Pfad zum Element</translation>
-    </message>
-    <message>
-        <source>the XPath of %1 matches nothing in %2; correct or remove the line. Otherwise ciphertool.sh fails</source>
-        <translation>der XPath von %1 hat in %2 keinen Treffer; korrigieren oder entfernen Sie die Zeile. Andernfalls schlägt ciphertool.sh fehl</translation>
-    </message>
-    <message>
-        <source>%1 is missing from cipher-text.properties; add it, or remove the alias. Otherwise the alias becomes the password</source>
-        <translation>%1 fehlt in cipher-text.properties; ergänzen Sie den Eintrag oder entfernen Sie den Alias. Andernfalls wird der Alias zum Passwort</translation>
-    </message>
-    <message>
-        <source>%1 is missing from cipher-tool.properties; add it, or remove the password. Otherwise ciphertool.sh fails</source>
-        <translation>%1 fehlt in cipher-tool.properties; ergänzen Sie den Eintrag oder entfernen Sie das Passwort. Andernfalls schlägt ciphertool.sh fehl</translation>
-    </message>
-    <message>
-        <source>contains more than %1 aliases, which is not supported</source>
-        <translation>enthält mehr als %1 Aliasse, was nicht unterstützt wird</translation>
-    </message>
-    <message>
         <source>%1 is missing from the product pack; the start command replaces it</source>
         <translation>%1 fehlt im Produktpaket; der Startbefehl dient als Ersatz</translation>
     </message>
@@ -151,24 +123,12 @@
         <translation>%1 fehlt im Produktpaket; setzen Sie auf dem Knoten: %2</translation>
     </message>
     <message>
-        <source>%1 contains %2 encrypted passwords, which are not changed. To change one, run ciphertool.sh -Dchange</source>
-        <translation>%1 enthält %2 verschlüsselte Passwörter, die nicht geändert werden. Um eines zu ändern, führen Sie ciphertool.sh -Dchange aus</translation>
-    </message>
-    <message>
         <source>%1 contains ${, which the product replaces; choose another password</source>
         <translation>%1 enthält ${, was das Produkt ersetzt; wählen Sie ein anderes Passwort</translation>
     </message>
     <message>
         <source>%1 contains a line break or another unsupported character; choose another password</source>
         <translation>%1 enthält einen Zeilenumbruch oder ein anderes nicht unterstütztes Zeichen; wählen Sie ein anderes Passwort</translation>
-    </message>
-    <message>
-        <source>enter a password for %1: Secure Vault does not support empty ones</source>
-        <translation>geben Sie ein Passwort für %1 ein: Secure Vault unterstützt keine leeren Passwörter</translation>
-    </message>
-    <message>
-        <source>choose a password without ] for %1: Secure Vault does not support it</source>
-        <translation>wählen Sie für %1 ein Passwort ohne ]: Secure Vault unterstützt dieses Zeichen nicht</translation>
     </message>
     <message>
         <source>is too long; the limit is %1 MB</source>
@@ -2225,14 +2185,6 @@
     <message>
         <source>Let each node list all others</source>
         <translation>Auf jedem Knoten alle anderen aufführen</translation>
-    </message>
-    <message>
-        <source>In %1, Spark cannot read encrypted passwords.</source>
-        <translation>In %1 kann Spark keine verschlüsselten Passwörter lesen.</translation>
-    </message>
-    <message>
-        <source>Allow only the server&apos;s user to read that file</source>
-        <translation>Erlauben Sie nur dem Benutzer des Servers, diese Datei zu lesen</translation>
     </message>
     <message>
         <source>Each of %1 nodes has all others as well-known members</source>
@@ -4942,10 +4894,6 @@
         <translation>Erfordert Java und den JDBC-Treiber im Plan</translation>
     </message>
     <message>
-        <source>On %1, the passwords in %2 are not encrypted</source>
-        <translation>Auf %1 sind die Passwörter in %2 nicht verschlüsselt</translation>
-    </message>
-    <message>
         <source>API Manager and all nodes share it, so it must be on %1.</source>
         <translation>API Manager und alle Knoten nutzen sie gemeinsam, daher muss sie auf %1 liegen.</translation>
     </message>
@@ -4992,14 +4940,6 @@
     <message>
         <source>With --create: also creates the tables</source>
         <translation>Mit --create: erstellt auch die Tabellen</translation>
-    </message>
-    <message>
-        <source>Creates a report about the cluster</source>
-        <translation>Erstellt einen Bericht über den Cluster</translation>
-    </message>
-    <message>
-        <source>It contains the topology, nodes, databases, services and past deployments, but no passwords.</source>
-        <translation>Er enthält Topologie, Knoten, Datenbanken, Dienste und frühere Bereitstellungen, aber keine Passwörter.</translation>
     </message>
     <message>
         <source>The HTML file to create</source>
@@ -5180,18 +5120,6 @@
         <translation>wurde bei der letzten Bereitstellung entfernt und bleibt gestoppt: Stellen Sie einen Plan bereit, der ihn enthält, um ihn wieder hinzuzufügen</translation>
     </message>
     <message>
-        <source>%1 cannot use Secure Vault</source>
-        <translation>%1 kann Secure Vault nicht verwenden</translation>
-    </message>
-    <message>
-        <source>Its ciphertool.sh requires %1, which is missing in wso2/analytics/conf.</source>
-        <translation>Sein ciphertool.sh benötigt die Datei %1, die in wso2/analytics/conf fehlt.</translation>
-    </message>
-    <message>
-        <source>Turn off Secure Vault</source>
-        <translation>Secure Vault deaktivieren</translation>
-    </message>
-    <message>
         <source>More Spark masters than analyzers: %1 for %2</source>
         <translation>Mehr Spark-Master als Analyzer: %1 gegenüber %2</translation>
     </message>
@@ -5217,10 +5145,6 @@
             <numerusform>%n Knoten ist nicht im Plan enthalten. Seinen Server stoppen und die Originaldateien wiederherstellen?</numerusform>
             <numerusform>%n Knoten sind nicht im Plan enthalten. Ihre Server stoppen und die Originaldateien wiederherstellen?</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>the XPath of %1 matches different passwords in %2; use a separate alias and path for each</source>
-        <translation>der XPath von %1 trifft in %2 auf verschiedene Passwörter zu; verwenden Sie für jedes einen eigenen Alias und Pfad</translation>
     </message>
     <message>
         <source>These secrets are not in Secure Vault and stay plain text: %1</source>
@@ -5736,14 +5660,6 @@
     <message>
         <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
         <translation>Setzt die Cluster-Domäne in axis2.xml. Knoten mit einer anderen Domäne treten nicht bei.</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>&amp;Passwörter verschlüsseln (Secure Vault)</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>Konfigurationsdateien enthalten dann Aliasse statt Passwörter. Führen Sie auf jedem Knoten vor dem ersten Start ciphertool.sh aus.</translation>
     </message>
     <message>
         <source>Spark &amp;masters</source>
@@ -6733,10 +6649,6 @@
     <message>
         <source>Test the connection with das-setup test. Compare the datasource with cipher-text.properties</source>
         <translation>Testen Sie die Verbindung mit das-setup test. Vergleichen Sie die Datenquelle mit cipher-text.properties</translation>
-    </message>
-    <message>
-        <source>The bundles are ready. Continue with %1</source>
-        <translation>Die Bundles sind fertig. Fahren Sie mit %1 fort</translation>
     </message>
     <message>
         <source>The product pack %1 does not exist, so its files and jars are not checked</source>
@@ -7996,10 +7908,6 @@
         <translation>Vertraut dem Zertifikat des Clusters statt dem Standardzertifikat von WSO2</translation>
     </message>
     <message>
-        <source>Secure Vault has encrypted these passwords with the node&apos;s current key, and a different key cannot decrypt them. Enter them here as plain text in square brackets, with the new keystore password. Then deploy, and encrypt them again</source>
-        <translation>Secure Vault hat diese Passwörter mit dem aktuellen Schlüssel des Knotens verschlüsselt, und ein anderer Schlüssel kann sie nicht entschlüsseln. Tragen Sie sie hier im Klartext in eckigen Klammern ein, mit dem neuen Keystore-Passwort. Stellen Sie dann bereit und verschlüsseln Sie sie erneut</translation>
-    </message>
-    <message>
         <source>A keystore in the PKCS12 format cannot be read without its password; convert it with `das-setup keys`</source>
         <translation>Ein Keystore im PKCS12-Format kann ohne sein Passwort nicht gelesen werden; konvertieren Sie ihn mit `das-setup keys`</translation>
     </message>
@@ -8346,30 +8254,6 @@
     <message>
         <source>Give the key the password of the keystore with keytool -keypasswd</source>
         <translation>Geben Sie dem Schlüssel mit keytool -keypasswd das Passwort des Keystores</translation>
-    </message>
-    <message>
-        <source>Secure Vault needs an RSA key, and the keystore has none</source>
-        <translation>Secure Vault benötigt einen RSA-Schlüssel, der Keystore enthält aber keinen</translation>
-    </message>
-    <message>
-        <source>EC and DSA keys cannot encrypt, so ciphertool.sh fails.</source>
-        <translation>EC- und DSA-Schlüssel können nicht verschlüsseln, daher schlägt ciphertool.sh fehl.</translation>
-    </message>
-    <message>
-        <source>Use a keystore with an RSA key, or turn Secure Vault off</source>
-        <translation>Verwenden Sie einen Keystore mit einem RSA-Schlüssel oder deaktivieren Sie Secure Vault</translation>
-    </message>
-    <message>
-        <source>The key usage of the certificate does not let Secure Vault encrypt</source>
-        <translation>Die Schlüsselverwendung des Zertifikats erlaubt Secure Vault das Verschlüsseln nicht</translation>
-    </message>
-    <message>
-        <source>ciphertool.sh fails with &quot;Wrong key usage&quot;.</source>
-        <translation>ciphertool.sh schlägt mit „Wrong key usage“ fehl.</translation>
-    </message>
-    <message>
-        <source>Request a certificate whose key usage includes dataEncipherment. Otherwise turn Secure Vault off, or set it up by hand with a separate key</source>
-        <translation>Beantragen Sie ein Zertifikat, dessen Schlüsselverwendung dataEncipherment einschließt. Deaktivieren Sie andernfalls Secure Vault oder richten Sie es manuell mit einem separaten Schlüssel ein</translation>
     </message>
     <message>
         <source>Cannot create a temporary folder for keytool: %1</source>
@@ -8996,10 +8880,6 @@
         </translation>
     </message>
     <message>
-        <source>%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup undo --force`, or remove svns:secretAlias</source>
-        <translation>%1 liegt als %2 in Secure Vault. Aktivieren Sie Secure Vault, führen Sie `das-setup undo --force` aus oder entfernen Sie svns:secretAlias</translation>
-    </message>
-    <message>
         <source>Enter one of these URLs as the receiver URL in your event publisher. Also enter the name and password of a user who exists on the nodes.</source>
         <translation>Tragen Sie eine dieser URLs in Ihrem Ereignis-Publisher als Receiver-URL ein. Tragen Sie außerdem Namen und Passwort eines Benutzers ein, der auf den Knoten existiert.</translation>
     </message>
@@ -9300,10 +9180,6 @@
     <message>
         <source>Only restores the files in folders on this computer, and stops or starts no server</source>
         <translation>Stellt nur die Dateien in Ordnern auf diesem Computer wieder her und stoppt oder startet keinen Server</translation>
-    </message>
-    <message>
-        <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
-        <translation>cluster/secureVault: Eine Bereitstellung über SSH unterstützt Secure Vault nicht, da es auf jedem Host das Keystore-Passwort abfragt; erstellen Sie Bundles und folgen Sie dem Runbook oder deaktivieren Sie Secure Vault</translation>
     </message>
     <message>
         <source>restarts</source>
@@ -11139,10 +11015,6 @@
         <translation>Ein bereits bereitgestellter Knoten behält seinen Schlüssel und sein altes Zertifikat. Um ein erneuertes Zertifikat oder einen anderen Schlüssel zu installieren, fügen Sie --accept key-change hinzu.</translation>
     </message>
     <message>
-        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key and certificate unless --accept key-change is given.</source>
-        <translation>Die ZIP-Dateien enthalten Passwörter. Geben Sie sie nur über einen sicheren Kanal weiter. Fahren Sie mit cluster/RUNBOOK.md fort. Ein bereits bereitgestellter Knoten behält sein Administratorpasswort, sofern --secrets oder die Umgebung keines enthält, und seinen Schlüssel und sein Zertifikat, sofern --accept key-change nicht angegeben ist.</translation>
-    </message>
-    <message>
         <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs, or if edited values are overwritten</source>
         <translation>Bestätigt die Überprüfung ohne Rückfrage: Server können neu gestartet und Knoten entfernt werden. Mit --local: stellt auch bereit, wenn ein Server läuft oder bearbeitete Werte überschrieben werden</translation>
     </message>
@@ -11281,10 +11153,6 @@
     <message>
         <source>No backup has the embedded database of %1; enter it in %2 by hand</source>
         <translation>Keine Sicherung enthält die eingebettete Datenbank von %1; tragen Sie sie von Hand in %2 ein</translation>
-    </message>
-    <message>
-        <source>Secure Vault has encrypted the passwords of %1, so it cannot be turned off. Turn it on again, or run `das-setup undo --force`</source>
-        <translation>Secure Vault hat die Passwörter von %1 verschlüsselt und kann daher nicht ausgeschaltet werden. Schalten Sie es wieder ein, oder führen Sie `das-setup undo --force` aus</translation>
     </message>
     <message>
         <source>It gets these passwords, which its snapshot does not show: %1</source>
@@ -11530,6 +11398,242 @@
         <source>Nothing was undone, because only the last five deployments can be undone, and %1 has merged the earlier ones. Deploy an earlier plan instead</source>
         <translation>Es wurde nichts rückgängig gemacht, weil das nur für die letzten fünf Bereitstellungen möglich ist und %1 die früheren zusammengeführt hat. Stellen Sie stattdessen einen früheren Plan bereit</translation>
     </message>
+    <message>
+        <source>The bundles were created. Open this page in a browser to continue: %1</source>
+        <translation>Die Bundles wurden erstellt. Öffnen Sie diese Seite in einem Browser, um fortzufahren: %1</translation>
+    </message>
+    <message>
+        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/runbook.html. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key and certificate unless --accept key-change is given.</source>
+        <translation>Die ZIP-Dateien enthalten Passwörter. Geben Sie sie nur über einen sicheren Kanal weiter. Fahren Sie mit cluster/runbook.html fort. Ein bereits bereitgestellter Knoten behält sein Administratorpasswort, sofern --secrets oder die Umgebung keines enthält, und seinen Schlüssel und sein Zertifikat, sofern --accept key-change nicht angegeben ist.</translation>
+    </message>
+    <message>
+        <source>To test the connections, run: %1</source>
+        <translation>Um die Verbindungen zu testen, führen Sie aus: %1</translation>
+    </message>
+    <message>
+        <source>Correct the user or the password, and repeat this command after: %1</source>
+        <translation>Korrigieren Sie den Benutzer oder das Passwort, und wiederholen Sie diesen Befehl nach: %1</translation>
+    </message>
+    <message>
+        <source>To give the nodes the tested password, repeat this command with it in --secrets or in the environment.</source>
+        <translation>Um den Knoten das getestete Passwort zu geben, wiederholen Sie diesen Befehl mit dem Passwort in --secrets oder in der Umgebung.</translation>
+    </message>
+    <message>
+        <source>To create them, run: %1</source>
+        <translation>Um sie zu erstellen, führen Sie aus: %1</translation>
+    </message>
+    <message>
+        <source>Add these jars to the plan, and repeat this command. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
+        <translation>Fügen Sie diese JAR-Dateien dem Plan hinzu, und wiederholen Sie diesen Befehl. Sonst muss der Administrator jedes Knotens sie hinzufügen, wie in START-HERE.txt beschrieben.</translation>
+    </message>
+    <message>
+        <source>Each node&apos;s administrator checks the host, as START-HERE.txt describes.</source>
+        <translation>Der Administrator jedes Knotens prüft den Host, wie in START-HERE.txt beschrieben.</translation>
+    </message>
+    <message>
+        <source>Will the nodes start?</source>
+        <translation>Werden die Knoten starten?</translation>
+    </message>
+    <message>
+        <source>Creates the runbook, a page about the cluster for the browser</source>
+        <translation>Erstellt das Runbook, eine Seite über den Cluster für den Browser</translation>
+    </message>
+    <message>
+        <source>It contains the drawing, who gets what in which order, the steps that are still to do, and the nodes, databases, services and past deployments. It contains no passwords.</source>
+        <translation>Es enthält die Zeichnung, wer was in welcher Reihenfolge bekommt, die noch offenen Schritte sowie die Knoten, Datenbanken, Dienste und bisherigen Bereitstellungen. Es enthält keine Passwörter.</translation>
+    </message>
+    <message>
+        <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or run `das-setup deploy --local` on each host.</source>
+        <translation>cluster/secureVault: Eine Bereitstellung über SSH unterstützt Secure Vault nicht, da es auf jedem Host das Keystore-Passwort abfragt. Wenn die Knoten Secure Vault haben, erstellen Sie Bundles oder führen Sie auf jedem Host `das-setup deploy --local` aus.</translation>
+    </message>
+    <message>
+        <source>Optional: list single messages</source>
+        <translation>Optional: einzelne Nachrichten auflisten</translation>
+    </message>
+    <message>
+        <source>Without this step, the dashboard counts messages, but does not list them. Replace these lines in the same file, and restart the ESB. In its management console, click Enable Tracing for each proxy service and API whose messages you need. The cluster then stores a record for each mediator that such a message passes, which takes far more space than the counts. The first line stores the content of the message, and the second its properties and HTTP headers. Dashboard users can read both, including personal data, passwords and tokens. WSO2 advises against tracing in production. To delete old messages, set eventStore/keepDays in the plan.</source>
+        <translation>Ohne diesen Schritt zählt das Dashboard die Nachrichten, listet sie aber nicht auf. Ersetzen Sie diese Zeilen in derselben Datei und starten Sie den ESB neu. Klicken Sie in seiner Managementkonsole bei jedem Proxy-Dienst und jeder API, deren Nachrichten Sie benötigen, auf Enable Tracing. Der Cluster speichert dann einen Datensatz für jeden Mediator, den eine solche Nachricht durchläuft; das braucht weit mehr Platz als die Zählwerte. Die erste Zeile speichert den Inhalt der Nachricht, die zweite ihre Eigenschaften und HTTP-Header. Dashboard-Benutzer können beides lesen, auch personenbezogene Daten, Passwörter und Token. WSO2 rät vom Tracing im Produktivbetrieb ab. Um alte Nachrichten zu löschen, setzen Sie eventStore/keepDays im Plan.</translation>
+    </message>
+    <message>
+        <source>Check the result</source>
+        <translation>Ergebnis prüfen</translation>
+    </message>
+    <message>
+        <source>Call a proxy service or an API of the ESB. Then open this dashboard, and sign in as admin. Within a few minutes, the page Overview counts the requests. With tracing, the page of that service or API also lists each message.</source>
+        <translation>Rufen Sie einen Proxy-Dienst oder eine API des ESB auf. Öffnen Sie dann dieses Dashboard und melden Sie sich als admin an. Nach wenigen Minuten zählt die Seite Overview die Anfragen. Mit Tracing listet die Seite dieses Dienstes oder dieser API auch jede Nachricht auf.</translation>
+    </message>
+    <message>
+        <source>Send some events. Then sign in to the management console as admin, open Data Explorer, and search the table of your stream. It lists the events if the stream is persisted. The portal shows the dashboards that you create or deploy.</source>
+        <translation>Senden Sie einige Ereignisse. Melden Sie sich dann als admin an der Managementkonsole an, öffnen Sie Data Explorer und durchsuchen Sie die Tabelle Ihres Streams. Sie listet die Ereignisse auf, wenn der Stream gespeichert wird. Das Portal zeigt die Dashboards, die Sie erstellen oder bereitstellen.</translation>
+    </message>
+    <message>
+        <source>Optional: send the log of API Manager</source>
+        <translation>Optional: das Protokoll von API Manager senden</translation>
+    </message>
+    <message>
+        <source>Without this step, API Manager&apos;s Log Analyzer stays empty. On every API Manager node, replace these lines in repository/conf/log4j.properties, and add DAS_AGENT to the list in log4j.rootLogger. Then restart API Manager. The cluster stores each message of the log, with any personal data in it.</source>
+        <translation>Ohne diesen Schritt bleibt der Log Analyzer von API Manager leer. Ersetzen Sie auf jedem Knoten von API Manager diese Zeilen in repository/conf/log4j.properties und ergänzen Sie DAS_AGENT in der Liste in log4j.rootLogger. Starten Sie dann API Manager neu. Der Cluster speichert jede Meldung des Protokolls, samt personenbezogenen Daten darin.</translation>
+    </message>
+    <message>
+        <source>Call an API through the gateway, and wait ten minutes for the cluster to summarize the calls. Then sign in to API Manager&apos;s Publisher, and open API Usage in the menu Analytics, which is called Statistics in version 2.0. It should count your calls. Sample data means that analytics is still off. The statistics by location also need IP address ranges in the datasource GEO_LOCATION_DATA, which DAS Setup does not load.</source>
+        <translation>Rufen Sie eine API über das Gateway auf und warten Sie zehn Minuten, bis der Cluster die Aufrufe zusammengefasst hat. Melden Sie sich dann am Publisher von API Manager an und öffnen Sie API Usage im Menü Analytics, das in Version 2.0 Statistics heißt. Dort sollten Ihre Aufrufe gezählt sein. Beispieldaten bedeuten, dass Analytics noch ausgeschaltet ist. Die Statistiken nach Standort benötigen außerdem IP-Adressbereiche in der Datenquelle GEO_LOCATION_DATA, die DAS Setup nicht lädt.</translation>
+    </message>
+    <message>
+        <source>Sign in to an application through Identity Server, and wait ten minutes for the cluster to summarize the events. Then open this dashboard, and sign in as admin. The pages Login Attempts and Login Sessions should count that sign-in. The map of countries also needs IP address ranges in the datasource GEO_LOCATION_DATA, which DAS Setup does not load.</source>
+        <translation>Melden Sie sich über Identity Server an einer Anwendung an und warten Sie zehn Minuten, bis der Cluster die Ereignisse zusammengefasst hat. Öffnen Sie dann dieses Dashboard und melden Sie sich als admin an. Die Seiten Login Attempts und Login Sessions sollten diese Anmeldung zählen. Die Länderkarte benötigt außerdem IP-Adressbereiche in der Datenquelle GEO_LOCATION_DATA, die DAS Setup nicht lädt.</translation>
+    </message>
+    <message>
+        <source>No jar is missing.</source>
+        <translation>Es fehlt keine JAR-Datei.</translation>
+    </message>
+    <message>
+        <source>The connection test passed.</source>
+        <translation>Der Verbindungstest wurde bestanden.</translation>
+    </message>
+    <message>
+        <source>The connection test passed with warnings.</source>
+        <translation>Der Verbindungstest wurde mit Warnungen bestanden.</translation>
+    </message>
+    <message>
+        <source>The password is right, but the databases were not checked.</source>
+        <translation>Das Passwort stimmt, aber die Datenbanken wurden nicht geprüft.</translation>
+    </message>
+    <message>
+        <source>The nodes keep another password than the one that was tested.</source>
+        <translation>Die Knoten behalten ein anderes Passwort als das getestete.</translation>
+    </message>
+    <message>
+        <source>The connection test failed.</source>
+        <translation>Der Verbindungstest ist fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>The server refused the sign-in with this user and password.</source>
+        <translation>Der Server hat die Anmeldung mit diesem Benutzer und Passwort abgelehnt.</translation>
+    </message>
+    <message>
+        <source>These databases are missing, or have no tables: %1.</source>
+        <translation>Diese Datenbanken fehlen oder haben keine Tabellen: %1.</translation>
+    </message>
+    <message>
+        <source>The nodes will lack %1.</source>
+        <translation>Den Knoten wird Folgendes fehlen: %1.</translation>
+    </message>
+    <message>
+        <source>Java, disk space, names and ports were not checked.</source>
+        <translation>Java, Speicherplatz, Namen und Ports wurden nicht geprüft.</translation>
+    </message>
+    <message>
+        <source>The connection was not tested.</source>
+        <translation>Die Verbindung wurde nicht getestet.</translation>
+    </message>
+    <message>
+        <source>The connection and its password were not tested.</source>
+        <translation>Die Verbindung und ihr Passwort wurden nicht getestet.</translation>
+    </message>
+    <message>
+        <source>Database server %1</source>
+        <translation>Datenbankserver %1</translation>
+    </message>
+    <message>
+        <source>Jars</source>
+        <translation>JAR-Dateien</translation>
+    </message>
+    <message>
+        <source>Time of the test: %1.</source>
+        <translation>Zeit des Tests: %1.</translation>
+    </message>
+    <message>
+        <source>%1 has no Secure Vault</source>
+        <translation>%1 hat kein Secure Vault</translation>
+    </message>
+    <message>
+        <source>%1 would start from the product pack, and lack the cluster&apos;s Secure Vault. For a new node, choose the node whose settings it takes (&quot;like&quot;). For the bundle of an existing node, import its snapshot</source>
+        <translation>%1 würde vom Produktpaket ausgehen, und das Secure Vault des Clusters würde fehlen. Wählen Sie für einen neuen Knoten den Knoten, dessen Einstellungen übernommen werden (&quot;like&quot;). Importieren Sie für das Bundle eines vorhandenen Knotens dessen Snapshot</translation>
+    </message>
+    <message>
+        <source>Secure Vault needs the node&apos;s current key, with its alias and password. To replace them, first enter all passwords here as plain text in square brackets, with the new keystore password. Then deploy, and run ciphertool.sh again</source>
+        <translation>Secure Vault braucht den aktuellen Schlüssel des Knotens mit dessen Alias und Passwort. Um sie zu ersetzen, tragen Sie zuerst alle Passwörter hier im Klartext in eckigen Klammern ein, mit dem neuen Keystore-Passwort. Stellen Sie dann bereit und führen Sie ciphertool.sh erneut aus</translation>
+    </message>
+    <message>
+        <source>%1 has these passwords in Secure Vault, where DAS Setup cannot change or compare them: %2. Change them, and any new user, on the node, and run ciphertool.sh. Then deploy without passing these passwords</source>
+        <translation>%1 hat diese Passwörter in Secure Vault, wo DAS Setup sie weder ändern noch vergleichen kann: %2. Ändern Sie sie und gegebenenfalls den Benutzer auf dem Knoten und führen Sie ciphertool.sh aus. Stellen Sie dann bereit, ohne diese Passwörter anzugeben</translation>
+    </message>
+    <message>
+        <source>The folder %1 still has passwords of Secure Vault in plain text. Delete it, and any earlier bundles. The earlier deployments can then no longer be undone</source>
+        <translation>Der Ordner %1 enthält noch Passwörter von Secure Vault im Klartext. Löschen Sie ihn und alle früheren Bundles. Die früheren Bereitstellungen lassen sich dann nicht mehr rückgängig machen</translation>
+    </message>
+    <message>
+        <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again, or set cluster/secureVault</source>
+        <translation>Der Knoten behält sein Secure Vault, das der Plan nicht nennt. Importieren Sie den Cluster erneut oder setzen Sie cluster/secureVault</translation>
+    </message>
+    <message>
+        <source>The passwords in Secure Vault are not changed. If a datasource now needs another one, change it with ciphertool.sh</source>
+        <translation>Die Passwörter in Secure Vault werden nicht geändert. Wenn eine Datenquelle jetzt ein anderes braucht, ändern Sie es mit ciphertool.sh</translation>
+    </message>
+    <message>
+        <source>%1 leaves the plan, but has a password in Secure Vault. First remove its alias here, in cipher-tool.properties and in cipher-text.properties</source>
+        <translation>%1 entfällt im Plan, hat aber ein Passwort in Secure Vault. Entfernen Sie zuerst dessen Alias hier, in cipher-tool.properties und in cipher-text.properties</translation>
+    </message>
+    <message>
+        <source>%1 was deleted; it contained only the product pack</source>
+        <translation>%1 wurde gelöscht; der Ordner enthielt nur das Produktpaket</translation>
+    </message>
+    <message>
+        <source>the product pack was deleted from %1</source>
+        <translation>das Produktpaket wurde aus %1 gelöscht</translation>
+    </message>
+    <message>
+        <source>Each folder has its instructions in START-HERE.txt. The runbook is %1</source>
+        <translation>Jeder Ordner hat seine Anleitung in START-HERE.txt. Das Runbook ist %1</translation>
+    </message>
+    <message>
+        <source>To restart a running node, run this in its folder: %1</source>
+        <translation>Um einen laufenden Knoten neu zu starten, führen Sie in seinem Ordner aus: %1</translation>
+    </message>
+    <message>
+        <source>To start a node with its roles, run this in its folder on its host: %1</source>
+        <translation>Um einen Knoten mit seinen Rollen zu starten, führen Sie auf seinem Host in seinem Ordner aus: %1</translation>
+    </message>
+    <message>
+        <source>Start the nodes in this order: %1</source>
+        <translation>Starten Sie die Knoten in dieser Reihenfolge: %1</translation>
+    </message>
+    <message>
+        <source>The folders that this deployment created are deleted, or renamed if they contain more than the product pack.</source>
+        <translation>Die Ordner, die diese Bereitstellung angelegt hat, werden gelöscht, oder umbenannt, falls sie mehr als das Produktpaket enthalten.</translation>
+    </message>
+    <message>
+        <source>%1 has backups from before Secure Vault</source>
+        <translation>%1 hat Sicherungen aus der Zeit vor Secure Vault</translation>
+    </message>
+    <message>
+        <source>has changed while it was copied; deploy again</source>
+        <translation>hat sich während des Kopierens geändert; stellen Sie erneut bereit</translation>
+    </message>
+    <message>
+        <source>Choose an installation folder outside the product pack. %1 would change the pack while it is copied</source>
+        <translation>Wählen Sie einen Installationsordner außerhalb des Produktpakets. %1 würde das Paket ändern, während es kopiert wird</translation>
+    </message>
+    <message>
+        <source>Choose the zip from WSO2, or a newly unpacked folder. A server has run in %1, so its copies would share its node ID and its data</source>
+        <translation>Wählen Sie die ZIP-Datei von WSO2 oder einen neu entpackten Ordner. In %1 ist ein Server gelaufen, daher hätten alle Kopien dessen Knoten-ID und Daten</translation>
+    </message>
+    <message>
+        <source>Choose the zip from WSO2, or a newly unpacked folder. %1 was deployed as a node, so its copies would get that node&apos;s settings</source>
+        <translation>Wählen Sie die ZIP-Datei von WSO2 oder einen neu entpackten Ordner. %1 wurde als Knoten bereitgestellt, daher bekämen alle Kopien dessen Einstellungen</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not turn Secure Vault on. Deploy without cluster/secureVault, run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
+        <translation>DAS Setup aktiviert Secure Vault nicht. Stellen Sie ohne cluster/secureVault bereit, führen Sie auf jedem Knoten ciphertool.sh von WSO2 aus und importieren Sie dann den Cluster</translation>
+    </message>
+    <message>
+        <source>Secure Vault</source>
+        <translation>Secure Vault</translation>
+    </message>
+    <message>
+        <source>Remove Secure Vault from the plan</source>
+        <translation>Secure Vault aus dem Plan entfernen</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -11638,14 +11742,6 @@
         <translation>Bundles werden aus den Originaldateien erstellt.</translation>
     </message>
     <message>
-        <source>Cannot open the runbook</source>
-        <translation>Das Runbook kann nicht geöffnet werden</translation>
-    </message>
-    <message>
-        <source>Runbook</source>
-        <translation>Runbook</translation>
-    </message>
-    <message>
         <source>Replace files that this plan did not create?</source>
         <translation>Dateien ersetzen, die nicht von diesem Plan stammen?</translation>
     </message>
@@ -11688,13 +11784,6 @@
     <message>
         <source>Open &amp;runbook</source>
         <translation>&amp;Runbook öffnen</translation>
-    </message>
-    <message numerus="yes">
-        <source>The nodes also need %n jars that the bundles lack.</source>
-        <translation>
-            <numerusform>Die Knoten benötigen außerdem %n JAR-Datei, die in den Bundles fehlt.</numerusform>
-            <numerusform>Die Knoten benötigen außerdem %n JAR-Dateien, die in den Bundles fehlen.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Replace the administrator password of deployed nodes</source>
@@ -12629,6 +12718,10 @@ vorher: %2</translation>
         <source>If you stop, no incomplete files remain.</source>
         <translation>Wenn Sie anhalten, bleiben keine unvollständigen Dateien zurück.</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
 </context>
 <context>
     <name>das::DeploymentState</name>
@@ -12811,6 +12904,18 @@ vorher: %2</translation>
     <message>
         <source>User&apos;s guide</source>
         <translation>Benutzerhandbuch</translation>
+    </message>
+    <message>
+        <source>Cannot open the page</source>
+        <translation>Die Seite kann nicht geöffnet werden</translation>
+    </message>
+    <message>
+        <source>The file no longer exists</source>
+        <translation>Die Datei existiert nicht mehr</translation>
+    </message>
+    <message>
+        <source>Open this file in a browser yourself</source>
+        <translation>Öffnen Sie diese Datei selbst in einem Browser</translation>
     </message>
 </context>
 <context>
@@ -13432,10 +13537,6 @@ vorher: %2</translation>
         <translation>Wählen Sie einen Ordner, der die Konfiguration dieses Knotens enthält</translation>
     </message>
     <message>
-        <source>Choose the zip of the product pack, which is unpacked into this folder</source>
-        <translation>Wählen Sie die ZIP-Datei des Produktpakets; sie wird in diesen Ordner entpackt</translation>
-    </message>
-    <message>
         <source>no folder chosen</source>
         <translation>kein Ordner gewählt</translation>
     </message>
@@ -13557,8 +13658,12 @@ vorher: %2</translation>
         <translation>Drücken Sie in einer Zeile die Eingabetaste, um ihren Ordner zu wählen.</translation>
     </message>
     <message>
-        <source>Next, start each node on its host with &quot;sh das-setup/node.sh start&quot;. Nodes on this computer can also be started on the Cluster page.</source>
-        <translation>Starten Sie nun jeden Knoten auf seinem Host mit &quot;sh das-setup/node.sh start&quot;. Knoten auf diesem Computer lassen sich auch auf der Seite Cluster starten.</translation>
+        <source>Choose the product pack, which is needed to fill this folder</source>
+        <translation>Wählen Sie das Produktpaket; es wird benötigt, um diesen Ordner zu füllen</translation>
+    </message>
+    <message>
+        <source>Open &amp;runbook</source>
+        <translation>&amp;Runbook öffnen</translation>
     </message>
 </context>
 <context>
@@ -13831,10 +13936,6 @@ vorher: %2</translation>
         <translation>Receiver im HA-Modus setzen ihre Abfragen nach einem Neustart fort.</translation>
     </message>
     <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>Verschlüsselt die Passwörter in Konfigurationsdateien. Jeder Start erfordert das Keystore-Passwort.</translation>
-    </message>
-    <message>
         <source>One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows below it.</source>
         <translation>Eine Zeile pro Knoten. Ein Bereich wie 192.0.2.[21-27] in einer Zelle füllt die Zeilen darunter.</translation>
     </message>
@@ -14039,14 +14140,6 @@ vorher: %2</translation>
         <translation>Passwort anzeigen</translation>
     </message>
     <message>
-        <source>The password in every datasource, or in Secure Vault. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation>Das Passwort in jeder Datenquelle oder in Secure Vault. Es wird nicht im Plan gespeichert. Drücken Sie Strg+E, um es anzuzeigen.</translation>
-    </message>
-    <message>
-        <source>Sets SvnPassword in carbon.xml or in Secure Vault. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation>Setzt SvnPassword in carbon.xml oder in Secure Vault. Es wird nicht im Plan gespeichert. Drücken Sie Strg+E, um es anzuzeigen.</translation>
-    </message>
-    <message>
         <source>Sets the password of AdminUser in user-mgt.xml. Press Ctrl+E to show it, or Ctrl+G in the empty field to generate one.</source>
         <translation>Setzt das Passwort von AdminUser in user-mgt.xml. Drücken Sie Strg+E, um es anzuzeigen, oder im leeren Feld Strg+G, um eines zu generieren.</translation>
     </message>
@@ -14061,6 +14154,14 @@ vorher: %2</translation>
     <message>
         <source>Enter it, or click + to generate one</source>
         <translation>Eingeben oder mit + generieren</translation>
+    </message>
+    <message>
+        <source>Sets SvnPassword in carbon.xml. It is not saved in the plan. Press Ctrl+E to show it.</source>
+        <translation>Setzt SvnPassword in carbon.xml. Es wird nicht im Plan gespeichert. Drücken Sie Strg+E, um es anzuzeigen.</translation>
+    </message>
+    <message>
+        <source>The password in every datasource. It is not saved in the plan. Press Ctrl+E to show it.</source>
+        <translation>Das Passwort in jeder Datenquelle. Es wird nicht im Plan gespeichert. Drücken Sie Strg+E, um es anzuzeigen.</translation>
     </message>
 </context>
 <context>
@@ -15532,10 +15633,6 @@ vorher: %2</translation>
         <translation>Beide Knoten, wie in der Anleitung von WSO2</translation>
     </message>
     <message>
-        <source>Declares the prefix of the aliases</source>
-        <translation>Deklariert das Präfix der Aliasse</translation>
-    </message>
-    <message>
         <source>EVENT_STORE is in HBase</source>
         <translation>EVENT_STORE liegt in HBase</translation>
     </message>
@@ -15728,16 +15825,8 @@ vorher: %2</translation>
         <translation>Das Subversion-Passwort</translation>
     </message>
     <message>
-        <source>The Subversion password, before ciphertool.sh encrypts it</source>
-        <translation>Das Subversion-Passwort, bevor ciphertool.sh es verschlüsselt</translation>
-    </message>
-    <message>
         <source>The address that this node announces to the others</source>
         <translation>Die Adresse, die dieser Knoten den anderen bekannt gibt</translation>
-    </message>
-    <message>
-        <source>The password&apos;s alias in Secure Vault</source>
-        <translation>Der Alias des Passworts in Secure Vault</translation>
     </message>
     <message>
         <source>The analyzers create their own Spark cluster</source>
@@ -15772,10 +15861,6 @@ vorher: %2</translation>
         <translation>Hostname für Benutzer und Clients</translation>
     </message>
     <message>
-        <source>The alias that the server expects</source>
-        <translation>Der Alias, den der Server erwartet</translation>
-    </message>
-    <message>
         <source>Port for cluster members, without port offset</source>
         <translation>Port für Clustermitglieder, ohne Port-Offset</translation>
     </message>
@@ -15790,10 +15875,6 @@ vorher: %2</translation>
     <message>
         <source>The original 11000 is also the port of the Spark worker</source>
         <translation>Der ursprüngliche Port 11000 ist auch der des Spark-Workers</translation>
-    </message>
-    <message>
-        <source>The original path does not exist</source>
-        <translation>Der ursprüngliche Pfad existiert nicht</translation>
     </message>
     <message>
         <source>Shared users and roles</source>
@@ -15834,10 +15915,6 @@ vorher: %2</translation>
     <message>
         <source>Web console and services (HTTPS)</source>
         <translation>Webkonsole und Dienste (HTTPS)</translation>
-    </message>
-    <message>
-        <source>The location of the password, for ciphertool.sh</source>
-        <translation>Der Ort des Passworts, für ciphertool.sh</translation>
     </message>
     <message>
         <source>Address for state requests of the other receiver</source>
@@ -15914,10 +15991,6 @@ vorher: %2</translation>
     <message>
         <source>The password of the database</source>
         <translation>Das Passwort der Datenbank</translation>
-    </message>
-    <message>
-        <source>The password, before ciphertool.sh encrypts it</source>
-        <translation>Das Passwort, bevor ciphertool.sh es verschlüsselt</translation>
     </message>
     <message>
         <source>The port of the ZooKeeper quorum</source>

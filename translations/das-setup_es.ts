@@ -115,34 +115,6 @@
         <translation>no es una lista de archivos de una copia de seguridad de das-setup</translation>
     </message>
     <message>
-        <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
-        <translation>%1 debe tener la forma FILE//XPATH,false; corrija o quite la línea</translation>
-    </message>
-    <message>
-        <source>%1 refers to %2, which is missing from the product pack; correct or remove the line. Otherwise ciphertool.sh fails</source>
-        <translation>%1 hace referencia a %2, que falta en la distribución del producto; corrija o quite la línea. De lo contrario, ciphertool.sh falla</translation>
-    </message>
-    <message>
-        <source>the XPath of %1 is not supported; use a plain path to the element</source>
-        <translation>el XPath de %1 no se admite; use una ruta simple al elemento</translation>
-    </message>
-    <message>
-        <source>the XPath of %1 matches nothing in %2; correct or remove the line. Otherwise ciphertool.sh fails</source>
-        <translation>el XPath de %1 no coincide con nada en %2; corrija o quite la línea. De lo contrario, ciphertool.sh falla</translation>
-    </message>
-    <message>
-        <source>%1 is missing from cipher-text.properties; add it, or remove the alias. Otherwise the alias becomes the password</source>
-        <translation>falta %1 en cipher-text.properties; agréguelo o quite el alias. De lo contrario, el alias pasa a ser la contraseña</translation>
-    </message>
-    <message>
-        <source>%1 is missing from cipher-tool.properties; add it, or remove the password. Otherwise ciphertool.sh fails</source>
-        <translation>falta %1 en cipher-tool.properties; agréguelo o quite la contraseña. De lo contrario, ciphertool.sh falla</translation>
-    </message>
-    <message>
-        <source>contains more than %1 aliases, which is not supported</source>
-        <translation>contiene más de %1 alias, lo cual no se admite</translation>
-    </message>
-    <message>
         <source>%1 is missing from the product pack; the start command replaces it</source>
         <translation>Falta %1 en la distribución del producto; el comando de inicio lo sustituye</translation>
     </message>
@@ -151,24 +123,12 @@
         <translation>Falta %1 en la distribución del producto; establezca en el nodo: %2</translation>
     </message>
     <message>
-        <source>%1 contains %2 encrypted passwords, which are not changed. To change one, run ciphertool.sh -Dchange</source>
-        <translation>%1 contiene %2 contraseñas cifradas, que no se cambian. Para cambiar una, ejecute ciphertool.sh -Dchange</translation>
-    </message>
-    <message>
         <source>%1 contains ${, which the product replaces; choose another password</source>
         <translation>%1 contiene ${, que el producto reemplaza; elija otra contraseña</translation>
     </message>
     <message>
         <source>%1 contains a line break or another unsupported character; choose another password</source>
         <translation>%1 contiene un salto de línea u otro carácter no admitido; elija otra contraseña</translation>
-    </message>
-    <message>
-        <source>enter a password for %1: Secure Vault does not support empty ones</source>
-        <translation>introduzca una contraseña para %1: Secure Vault no admite contraseñas vacías</translation>
-    </message>
-    <message>
-        <source>choose a password without ] for %1: Secure Vault does not support it</source>
-        <translation>elija una contraseña sin ] para %1: Secure Vault no admite ese carácter</translation>
     </message>
     <message>
         <source>is too long; the limit is %1 MB</source>
@@ -2225,14 +2185,6 @@
     <message>
         <source>Let each node list all others</source>
         <translation>Incluir en cada nodo a todos los demás</translation>
-    </message>
-    <message>
-        <source>In %1, Spark cannot read encrypted passwords.</source>
-        <translation>En %1, Spark no puede leer contraseñas cifradas.</translation>
-    </message>
-    <message>
-        <source>Allow only the server&apos;s user to read that file</source>
-        <translation>Permita que solo el usuario del servidor lea ese archivo</translation>
     </message>
     <message>
         <source>Each of %1 nodes has all others as well-known members</source>
@@ -4942,10 +4894,6 @@
         <translation>Requiere Java y el controlador JDBC en el plan</translation>
     </message>
     <message>
-        <source>On %1, the passwords in %2 are not encrypted</source>
-        <translation>En %1, las contraseñas de %2 no están cifradas</translation>
-    </message>
-    <message>
         <source>API Manager and all nodes share it, so it must be on %1.</source>
         <translation>API Manager y todos los nodos la comparten, por lo que debe estar en %1.</translation>
     </message>
@@ -4992,14 +4940,6 @@
     <message>
         <source>With --create: also creates the tables</source>
         <translation>Con --create: crea también las tablas</translation>
-    </message>
-    <message>
-        <source>Creates a report about the cluster</source>
-        <translation>Crea un informe sobre el clúster</translation>
-    </message>
-    <message>
-        <source>It contains the topology, nodes, databases, services and past deployments, but no passwords.</source>
-        <translation>Contiene la topología, los nodos, las bases de datos, los servicios y los despliegues anteriores, pero ninguna contraseña.</translation>
     </message>
     <message>
         <source>The HTML file to create</source>
@@ -5180,18 +5120,6 @@
         <translation>se quitó en el último despliegue y sigue detenido: para volver a agregarlo, despliegue un plan que lo contenga</translation>
     </message>
     <message>
-        <source>%1 cannot use Secure Vault</source>
-        <translation>%1 no puede usar Secure Vault</translation>
-    </message>
-    <message>
-        <source>Its ciphertool.sh requires %1, which is missing in wso2/analytics/conf.</source>
-        <translation>Su ciphertool.sh requiere %1, que falta en wso2/analytics/conf.</translation>
-    </message>
-    <message>
-        <source>Turn off Secure Vault</source>
-        <translation>Desactivar Secure Vault</translation>
-    </message>
-    <message>
         <source>More Spark masters than analyzers: %1 for %2</source>
         <translation>Hay más maestros de Spark que analizadores: %1 para %2</translation>
     </message>
@@ -5217,10 +5145,6 @@
             <numerusform>%n nodo no está en el plan. ¿Detener su servidor y restaurar los archivos originales?</numerusform>
             <numerusform>%n nodos no están en el plan. ¿Detener sus servidores y restaurar los archivos originales?</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>the XPath of %1 matches different passwords in %2; use a separate alias and path for each</source>
-        <translation>el XPath de %1 coincide con contraseñas distintas en %2; use un alias y una ruta para cada una</translation>
     </message>
     <message>
         <source>These secrets are not in Secure Vault and stay plain text: %1</source>
@@ -5736,14 +5660,6 @@
     <message>
         <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
         <translation>Establece el dominio del clúster en axis2.xml. Los nodos con otro dominio no se unen.</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>Cifrar contraseñas (Secure &amp;Vault)</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>Los archivos de configuración contendrán alias en lugar de contraseñas. Ejecute ciphertool.sh en cada nodo antes de su primer inicio.</translation>
     </message>
     <message>
         <source>Spark &amp;masters</source>
@@ -6733,10 +6649,6 @@
     <message>
         <source>Test the connection with das-setup test. Compare the datasource with cipher-text.properties</source>
         <translation>Pruebe la conexión con das-setup test. Compare la fuente de datos con cipher-text.properties</translation>
-    </message>
-    <message>
-        <source>The bundles are ready. Continue with %1</source>
-        <translation>Los paquetes están listos. Continúe con %1</translation>
     </message>
     <message>
         <source>The product pack %1 does not exist, so its files and jars are not checked</source>
@@ -7996,10 +7908,6 @@
         <translation>Confía en el certificado del clúster en lugar del predeterminado de WSO2</translation>
     </message>
     <message>
-        <source>Secure Vault has encrypted these passwords with the node&apos;s current key, and a different key cannot decrypt them. Enter them here as plain text in square brackets, with the new keystore password. Then deploy, and encrypt them again</source>
-        <translation>Secure Vault cifró estas contraseñas con la clave actual del nodo, y otra clave no puede descifrarlas. Introdúzcalas aquí en texto plano entre corchetes, con la nueva contraseña del keystore. Después despliegue y vuelva a cifrarlas</translation>
-    </message>
-    <message>
         <source>A keystore in the PKCS12 format cannot be read without its password; convert it with `das-setup keys`</source>
         <translation>Un keystore en formato PKCS12 no se puede leer sin su contraseña; conviértalo con `das-setup keys`</translation>
     </message>
@@ -8346,30 +8254,6 @@
     <message>
         <source>Give the key the password of the keystore with keytool -keypasswd</source>
         <translation>Asigne a la clave la contraseña del keystore con keytool -keypasswd</translation>
-    </message>
-    <message>
-        <source>Secure Vault needs an RSA key, and the keystore has none</source>
-        <translation>Secure Vault necesita una clave RSA y el keystore no tiene ninguna</translation>
-    </message>
-    <message>
-        <source>EC and DSA keys cannot encrypt, so ciphertool.sh fails.</source>
-        <translation>Las claves EC y DSA no pueden cifrar, por lo que ciphertool.sh falla.</translation>
-    </message>
-    <message>
-        <source>Use a keystore with an RSA key, or turn Secure Vault off</source>
-        <translation>Use un keystore con una clave RSA o desactive Secure Vault</translation>
-    </message>
-    <message>
-        <source>The key usage of the certificate does not let Secure Vault encrypt</source>
-        <translation>El uso de clave del certificado no permite que Secure Vault cifre</translation>
-    </message>
-    <message>
-        <source>ciphertool.sh fails with &quot;Wrong key usage&quot;.</source>
-        <translation>ciphertool.sh falla con &quot;Wrong key usage&quot;.</translation>
-    </message>
-    <message>
-        <source>Request a certificate whose key usage includes dataEncipherment. Otherwise turn Secure Vault off, or set it up by hand with a separate key</source>
-        <translation>Solicite un certificado cuyo uso de clave incluya dataEncipherment. Si no, desactive Secure Vault o configúrelo a mano con una clave aparte</translation>
     </message>
     <message>
         <source>Cannot create a temporary folder for keytool: %1</source>
@@ -8996,10 +8880,6 @@
         </translation>
     </message>
     <message>
-        <source>%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup undo --force`, or remove svns:secretAlias</source>
-        <translation>%1 está en Secure Vault como %2. Active Secure Vault, ejecute `das-setup undo --force` o quite svns:secretAlias</translation>
-    </message>
-    <message>
         <source>Enter one of these URLs as the receiver URL in your event publisher. Also enter the name and password of a user who exists on the nodes.</source>
         <translation>Introduzca una de estas URL como URL del receptor en su publicador de eventos. Introduzca también el nombre y la contraseña de un usuario que exista en los nodos.</translation>
     </message>
@@ -9300,10 +9180,6 @@
     <message>
         <source>Only restores the files in folders on this computer, and stops or starts no server</source>
         <translation>Solo restaura los archivos en carpetas de este equipo, y no detiene ni inicia ningún servidor</translation>
-    </message>
-    <message>
-        <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
-        <translation>cluster/secureVault: un despliegue por SSH no admite Secure Vault, que pide la contraseña del keystore en cada host; cree paquetes y siga el runbook, o desactive Secure Vault</translation>
     </message>
     <message>
         <source>restarts</source>
@@ -11139,10 +11015,6 @@
         <translation>Un nodo ya desplegado conserva su clave y su certificado antiguo. Para instalar un certificado renovado u otra clave, añada --accept key-change.</translation>
     </message>
     <message>
-        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key and certificate unless --accept key-change is given.</source>
-        <translation>Los zips contienen contraseñas. Compártalos solo por un canal seguro. Continúe con cluster/RUNBOOK.md. Un nodo ya desplegado conserva su contraseña del administrador, salvo que --secrets o el entorno contengan una, y su clave y su certificado, salvo que se indique --accept key-change.</translation>
-    </message>
-    <message>
         <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs, or if edited values are overwritten</source>
         <translation>Confirma la revisión sin preguntar: pueden reiniciarse servidores y quitarse nodos. Con --local: despliega aunque haya un servidor en ejecución o se sobrescriban valores editados</translation>
     </message>
@@ -11281,10 +11153,6 @@
     <message>
         <source>No backup has the embedded database of %1; enter it in %2 by hand</source>
         <translation>Ninguna copia de seguridad tiene la base de datos integrada de %1; introdúzcala a mano en %2</translation>
-    </message>
-    <message>
-        <source>Secure Vault has encrypted the passwords of %1, so it cannot be turned off. Turn it on again, or run `das-setup undo --force`</source>
-        <translation>Secure Vault ha cifrado las contraseñas de %1, por lo que no se puede desactivar. Vuelva a activarlo o ejecute `das-setup undo --force`</translation>
     </message>
     <message>
         <source>It gets these passwords, which its snapshot does not show: %1</source>
@@ -11530,6 +11398,242 @@
         <source>Nothing was undone, because only the last five deployments can be undone, and %1 has merged the earlier ones. Deploy an earlier plan instead</source>
         <translation>No se deshizo nada, porque solo se pueden deshacer los últimos cinco despliegues y %1 ha fusionado los anteriores. En su lugar, despliegue un plan anterior</translation>
     </message>
+    <message>
+        <source>The bundles were created. Open this page in a browser to continue: %1</source>
+        <translation>Se han creado los paquetes. Abra esta página en un navegador para continuar: %1</translation>
+    </message>
+    <message>
+        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/runbook.html. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key and certificate unless --accept key-change is given.</source>
+        <translation>Los zips contienen contraseñas. Compártalos solo por un canal seguro. Continúe con cluster/runbook.html. Un nodo ya desplegado conserva su contraseña del administrador, salvo que --secrets o el entorno contengan una, y su clave y su certificado, salvo que se indique --accept key-change.</translation>
+    </message>
+    <message>
+        <source>To test the connections, run: %1</source>
+        <translation>Para probar las conexiones, ejecute: %1</translation>
+    </message>
+    <message>
+        <source>Correct the user or the password, and repeat this command after: %1</source>
+        <translation>Corrija el usuario o la contraseña y repita este comando después de: %1</translation>
+    </message>
+    <message>
+        <source>To give the nodes the tested password, repeat this command with it in --secrets or in the environment.</source>
+        <translation>Para dar a los nodos la contraseña probada, repita este comando con ella en --secrets o en el entorno.</translation>
+    </message>
+    <message>
+        <source>To create them, run: %1</source>
+        <translation>Para crearlas, ejecute: %1</translation>
+    </message>
+    <message>
+        <source>Add these jars to the plan, and repeat this command. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
+        <translation>Añada estos jars al plan y repita este comando. Si no, el administrador de cada nodo debe añadirlos, como describe START-HERE.txt.</translation>
+    </message>
+    <message>
+        <source>Each node&apos;s administrator checks the host, as START-HERE.txt describes.</source>
+        <translation>El administrador de cada nodo comprueba el host, como describe START-HERE.txt.</translation>
+    </message>
+    <message>
+        <source>Will the nodes start?</source>
+        <translation>¿Arrancarán los nodos?</translation>
+    </message>
+    <message>
+        <source>Creates the runbook, a page about the cluster for the browser</source>
+        <translation>Crea el runbook, una página sobre el clúster para el navegador</translation>
+    </message>
+    <message>
+        <source>It contains the drawing, who gets what in which order, the steps that are still to do, and the nodes, databases, services and past deployments. It contains no passwords.</source>
+        <translation>Contiene el diagrama, quién recibe qué y en qué orden, los pasos pendientes y los nodos, las bases de datos, los servicios y los despliegues anteriores. No contiene contraseñas.</translation>
+    </message>
+    <message>
+        <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or run `das-setup deploy --local` on each host.</source>
+        <translation>cluster/secureVault: un despliegue por SSH no admite Secure Vault, que pide la contraseña del keystore en cada host. Si los nodos tienen Secure Vault, cree paquetes o ejecute `das-setup deploy --local` en cada host.</translation>
+    </message>
+    <message>
+        <source>Optional: list single messages</source>
+        <translation>Opcional: listar los mensajes individuales</translation>
+    </message>
+    <message>
+        <source>Without this step, the dashboard counts messages, but does not list them. Replace these lines in the same file, and restart the ESB. In its management console, click Enable Tracing for each proxy service and API whose messages you need. The cluster then stores a record for each mediator that such a message passes, which takes far more space than the counts. The first line stores the content of the message, and the second its properties and HTTP headers. Dashboard users can read both, including personal data, passwords and tokens. WSO2 advises against tracing in production. To delete old messages, set eventStore/keepDays in the plan.</source>
+        <translation>Sin este paso, el panel cuenta los mensajes, pero no los lista. Reemplace estas líneas en el mismo archivo y reinicie el ESB. En su consola de administración, haga clic en Enable Tracing en cada servicio proxy y API cuyos mensajes necesite. El clúster guarda entonces un registro por cada mediador por el que pasa uno de esos mensajes, lo que ocupa mucho más espacio que los recuentos. La primera línea guarda el contenido del mensaje, y la segunda, sus propiedades y cabeceras HTTP. Los usuarios de los paneles pueden leer ambos, incluidos datos personales, contraseñas y tokens. WSO2 desaconseja el rastreo en producción. Para eliminar los mensajes antiguos, defina eventStore/keepDays en el plan.</translation>
+    </message>
+    <message>
+        <source>Check the result</source>
+        <translation>Comprobar el resultado</translation>
+    </message>
+    <message>
+        <source>Call a proxy service or an API of the ESB. Then open this dashboard, and sign in as admin. Within a few minutes, the page Overview counts the requests. With tracing, the page of that service or API also lists each message.</source>
+        <translation>Llame a un servicio proxy o a una API del ESB. Después abra este panel e inicie sesión como admin. En pocos minutos, la página Overview cuenta las solicitudes. Con el rastreo, la página de ese servicio o API también lista cada mensaje.</translation>
+    </message>
+    <message>
+        <source>Send some events. Then sign in to the management console as admin, open Data Explorer, and search the table of your stream. It lists the events if the stream is persisted. The portal shows the dashboards that you create or deploy.</source>
+        <translation>Envíe algunos eventos. Después inicie sesión en la consola de administración como admin, abra Data Explorer y busque en la tabla de su flujo. Lista los eventos si el flujo se almacena. El portal muestra los paneles que usted cree o despliegue.</translation>
+    </message>
+    <message>
+        <source>Optional: send the log of API Manager</source>
+        <translation>Opcional: enviar el registro de API Manager</translation>
+    </message>
+    <message>
+        <source>Without this step, API Manager&apos;s Log Analyzer stays empty. On every API Manager node, replace these lines in repository/conf/log4j.properties, and add DAS_AGENT to the list in log4j.rootLogger. Then restart API Manager. The cluster stores each message of the log, with any personal data in it.</source>
+        <translation>Sin este paso, el Log Analyzer de API Manager queda vacío. En cada nodo de API Manager, reemplace estas líneas en repository/conf/log4j.properties y añada DAS_AGENT a la lista de log4j.rootLogger. Después reinicie API Manager. El clúster guarda cada mensaje del registro, con los datos personales que contenga.</translation>
+    </message>
+    <message>
+        <source>Call an API through the gateway, and wait ten minutes for the cluster to summarize the calls. Then sign in to API Manager&apos;s Publisher, and open API Usage in the menu Analytics, which is called Statistics in version 2.0. It should count your calls. Sample data means that analytics is still off. The statistics by location also need IP address ranges in the datasource GEO_LOCATION_DATA, which DAS Setup does not load.</source>
+        <translation>Llame a una API a través del gateway y espere diez minutos a que el clúster resuma las llamadas. Después inicie sesión en el Publisher de API Manager y abra API Usage en el menú Analytics, que en la versión 2.0 se llama Statistics. Debería contar sus llamadas. Los datos de ejemplo indican que la analítica sigue desactivada. Las estadísticas por ubicación necesitan además rangos de direcciones IP en la fuente de datos GEO_LOCATION_DATA, que DAS Setup no carga.</translation>
+    </message>
+    <message>
+        <source>Sign in to an application through Identity Server, and wait ten minutes for the cluster to summarize the events. Then open this dashboard, and sign in as admin. The pages Login Attempts and Login Sessions should count that sign-in. The map of countries also needs IP address ranges in the datasource GEO_LOCATION_DATA, which DAS Setup does not load.</source>
+        <translation>Inicie sesión en una aplicación a través de Identity Server y espere diez minutos a que el clúster resuma los eventos. Después abra este panel e inicie sesión como admin. Las páginas Login Attempts y Login Sessions deberían contar ese inicio de sesión. El mapa de países necesita además rangos de direcciones IP en la fuente de datos GEO_LOCATION_DATA, que DAS Setup no carga.</translation>
+    </message>
+    <message>
+        <source>No jar is missing.</source>
+        <translation>No falta ningún jar.</translation>
+    </message>
+    <message>
+        <source>The connection test passed.</source>
+        <translation>Se superó la prueba de conexión.</translation>
+    </message>
+    <message>
+        <source>The connection test passed with warnings.</source>
+        <translation>Se superó la prueba de conexión con advertencias.</translation>
+    </message>
+    <message>
+        <source>The password is right, but the databases were not checked.</source>
+        <translation>La contraseña es correcta, pero no se comprobaron las bases de datos.</translation>
+    </message>
+    <message>
+        <source>The nodes keep another password than the one that was tested.</source>
+        <translation>Los nodos conservan una contraseña distinta de la probada.</translation>
+    </message>
+    <message>
+        <source>The connection test failed.</source>
+        <translation>La prueba de conexión falló.</translation>
+    </message>
+    <message>
+        <source>The server refused the sign-in with this user and password.</source>
+        <translation>El servidor rechazó el inicio de sesión con este usuario y esta contraseña.</translation>
+    </message>
+    <message>
+        <source>These databases are missing, or have no tables: %1.</source>
+        <translation>Estas bases de datos faltan o no tienen tablas: %1.</translation>
+    </message>
+    <message>
+        <source>The nodes will lack %1.</source>
+        <translation>A los nodos les faltará: %1.</translation>
+    </message>
+    <message>
+        <source>Java, disk space, names and ports were not checked.</source>
+        <translation>No se comprobaron Java, el espacio en disco, los nombres ni los puertos.</translation>
+    </message>
+    <message>
+        <source>The connection was not tested.</source>
+        <translation>No se probó la conexión.</translation>
+    </message>
+    <message>
+        <source>The connection and its password were not tested.</source>
+        <translation>No se probaron la conexión ni su contraseña.</translation>
+    </message>
+    <message>
+        <source>Database server %1</source>
+        <translation>Servidor de base de datos %1</translation>
+    </message>
+    <message>
+        <source>Jars</source>
+        <translation>Archivos jar</translation>
+    </message>
+    <message>
+        <source>Time of the test: %1.</source>
+        <translation>Hora de la prueba: %1.</translation>
+    </message>
+    <message>
+        <source>%1 has no Secure Vault</source>
+        <translation>%1 no tiene Secure Vault</translation>
+    </message>
+    <message>
+        <source>%1 would start from the product pack, and lack the cluster&apos;s Secure Vault. For a new node, choose the node whose settings it takes (&quot;like&quot;). For the bundle of an existing node, import its snapshot</source>
+        <translation>%1 partiría de la distribución del producto y le faltaría el Secure Vault del clúster. Para un nodo nuevo, elija el nodo del que tomará la configuración (&quot;like&quot;). Para el paquete de un nodo existente, importe su instantánea</translation>
+    </message>
+    <message>
+        <source>Secure Vault needs the node&apos;s current key, with its alias and password. To replace them, first enter all passwords here as plain text in square brackets, with the new keystore password. Then deploy, and run ciphertool.sh again</source>
+        <translation>Secure Vault necesita la clave actual del nodo, con su alias y su contraseña. Para reemplazarlos, introduzca primero aquí todas las contraseñas en texto plano entre corchetes, con la nueva contraseña del keystore. Después despliegue y vuelva a ejecutar ciphertool.sh</translation>
+    </message>
+    <message>
+        <source>%1 has these passwords in Secure Vault, where DAS Setup cannot change or compare them: %2. Change them, and any new user, on the node, and run ciphertool.sh. Then deploy without passing these passwords</source>
+        <translation>%1 tiene estas contraseñas en Secure Vault, donde DAS Setup no puede cambiarlas ni compararlas: %2. Cámbielas en el nodo, junto con el usuario si es nuevo, y ejecute ciphertool.sh. Después despliegue sin indicar estas contraseñas</translation>
+    </message>
+    <message>
+        <source>The folder %1 still has passwords of Secure Vault in plain text. Delete it, and any earlier bundles. The earlier deployments can then no longer be undone</source>
+        <translation>La carpeta %1 aún contiene contraseñas de Secure Vault en texto plano. Elimínela, junto con los paquetes anteriores. Después ya no se podrán deshacer los despliegues anteriores</translation>
+    </message>
+    <message>
+        <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again, or set cluster/secureVault</source>
+        <translation>Conserva su Secure Vault, que el plan no menciona. Vuelva a importar el clúster o establezca cluster/secureVault</translation>
+    </message>
+    <message>
+        <source>The passwords in Secure Vault are not changed. If a datasource now needs another one, change it with ciphertool.sh</source>
+        <translation>Las contraseñas de Secure Vault no se cambian. Si una fuente de datos necesita ahora otra, cámbiela con ciphertool.sh</translation>
+    </message>
+    <message>
+        <source>%1 leaves the plan, but has a password in Secure Vault. First remove its alias here, in cipher-tool.properties and in cipher-text.properties</source>
+        <translation>%1 sale del plan, pero tiene una contraseña en Secure Vault. Quite primero su alias aquí, en cipher-tool.properties y en cipher-text.properties</translation>
+    </message>
+    <message>
+        <source>%1 was deleted; it contained only the product pack</source>
+        <translation>se eliminó %1; solo contenía la distribución del producto</translation>
+    </message>
+    <message>
+        <source>the product pack was deleted from %1</source>
+        <translation>se eliminó la distribución del producto de %1</translation>
+    </message>
+    <message>
+        <source>Each folder has its instructions in START-HERE.txt. The runbook is %1</source>
+        <translation>Cada carpeta tiene sus instrucciones en START-HERE.txt. El runbook es %1</translation>
+    </message>
+    <message>
+        <source>To restart a running node, run this in its folder: %1</source>
+        <translation>Para reiniciar un nodo en ejecución, ejecute esto en su carpeta: %1</translation>
+    </message>
+    <message>
+        <source>To start a node with its roles, run this in its folder on its host: %1</source>
+        <translation>Para iniciar un nodo con sus roles, ejecute esto en su carpeta, en su host: %1</translation>
+    </message>
+    <message>
+        <source>Start the nodes in this order: %1</source>
+        <translation>Inicie los nodos en este orden: %1</translation>
+    </message>
+    <message>
+        <source>The folders that this deployment created are deleted, or renamed if they contain more than the product pack.</source>
+        <translation>Las carpetas que creó este despliegue se eliminan, o se renombran si contienen algo más que la distribución del producto.</translation>
+    </message>
+    <message>
+        <source>%1 has backups from before Secure Vault</source>
+        <translation>%1 tiene copias de seguridad anteriores a Secure Vault</translation>
+    </message>
+    <message>
+        <source>has changed while it was copied; deploy again</source>
+        <translation>cambió mientras se copiaba; vuelva a desplegar</translation>
+    </message>
+    <message>
+        <source>Choose an installation folder outside the product pack. %1 would change the pack while it is copied</source>
+        <translation>Elija una carpeta de instalación fuera de la distribución del producto. %1 cambiaría la distribución mientras se copia</translation>
+    </message>
+    <message>
+        <source>Choose the zip from WSO2, or a newly unpacked folder. A server has run in %1, so its copies would share its node ID and its data</source>
+        <translation>Elija el zip de WSO2 o una carpeta recién descomprimida. En %1 se ejecutó un servidor, así que sus copias compartirían su ID de nodo y sus datos</translation>
+    </message>
+    <message>
+        <source>Choose the zip from WSO2, or a newly unpacked folder. %1 was deployed as a node, so its copies would get that node&apos;s settings</source>
+        <translation>Elija el zip de WSO2 o una carpeta recién descomprimida. %1 se desplegó como nodo, así que sus copias recibirían la configuración de ese nodo</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not turn Secure Vault on. Deploy without cluster/secureVault, run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
+        <translation>DAS Setup no activa Secure Vault. Despliegue sin cluster/secureVault, ejecute ciphertool.sh de WSO2 en cada nodo y después importe el clúster</translation>
+    </message>
+    <message>
+        <source>Secure Vault</source>
+        <translation>Secure Vault</translation>
+    </message>
+    <message>
+        <source>Remove Secure Vault from the plan</source>
+        <translation>Quitar Secure Vault del plan</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -11638,14 +11742,6 @@
         <translation>Los paquetes se crean a partir de los archivos originales.</translation>
     </message>
     <message>
-        <source>Cannot open the runbook</source>
-        <translation>No se puede abrir el runbook</translation>
-    </message>
-    <message>
-        <source>Runbook</source>
-        <translation>Runbook</translation>
-    </message>
-    <message>
         <source>Replace files that this plan did not create?</source>
         <translation>¿Reemplazar archivos que este plan no creó?</translation>
     </message>
@@ -11688,13 +11784,6 @@
     <message>
         <source>Open &amp;runbook</source>
         <translation>Abrir &amp;runbook</translation>
-    </message>
-    <message numerus="yes">
-        <source>The nodes also need %n jars that the bundles lack.</source>
-        <translation>
-            <numerusform>Los nodos también necesitan %n jar que falta en los paquetes.</numerusform>
-            <numerusform>Los nodos también necesitan %n jars que faltan en los paquetes.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Replace the administrator password of deployed nodes</source>
@@ -12629,6 +12718,10 @@ antes: %2</translation>
         <source>If you stop, no incomplete files remain.</source>
         <translation>Si detiene el proceso, no quedan archivos incompletos.</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
 </context>
 <context>
     <name>das::DeploymentState</name>
@@ -12811,6 +12904,18 @@ antes: %2</translation>
     <message>
         <source>User&apos;s guide</source>
         <translation>Guía del usuario</translation>
+    </message>
+    <message>
+        <source>Cannot open the page</source>
+        <translation>No se puede abrir la página</translation>
+    </message>
+    <message>
+        <source>The file no longer exists</source>
+        <translation>El archivo ya no existe</translation>
+    </message>
+    <message>
+        <source>Open this file in a browser yourself</source>
+        <translation>Abra usted este archivo en un navegador</translation>
     </message>
 </context>
 <context>
@@ -13432,10 +13537,6 @@ antes: %2</translation>
         <translation>Elija una carpeta que contenga la configuración de este nodo</translation>
     </message>
     <message>
-        <source>Choose the zip of the product pack, which is unpacked into this folder</source>
-        <translation>Elija el zip de la distribución del producto, que se descomprimirá en esta carpeta</translation>
-    </message>
-    <message>
         <source>no folder chosen</source>
         <translation>sin carpeta elegida</translation>
     </message>
@@ -13557,8 +13658,12 @@ antes: %2</translation>
         <translation>Pulse Intro en una fila para elegir su carpeta.</translation>
     </message>
     <message>
-        <source>Next, start each node on its host with &quot;sh das-setup/node.sh start&quot;. Nodes on this computer can also be started on the Cluster page.</source>
-        <translation>A continuación, inicie cada nodo en su host con &quot;sh das-setup/node.sh start&quot;. Los nodos de este equipo también se pueden iniciar en la página Clúster.</translation>
+        <source>Choose the product pack, which is needed to fill this folder</source>
+        <translation>Elija la distribución del producto, necesaria para llenar esta carpeta</translation>
+    </message>
+    <message>
+        <source>Open &amp;runbook</source>
+        <translation>Abrir &amp;runbook</translation>
     </message>
 </context>
 <context>
@@ -13831,10 +13936,6 @@ antes: %2</translation>
         <translation>Los receptores en modo HA reanudan sus consultas tras un reinicio.</translation>
     </message>
     <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>Cifra las contraseñas de los archivos de configuración. Cada inicio requiere la contraseña del keystore.</translation>
-    </message>
-    <message>
         <source>One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows below it.</source>
         <translation>Una fila por nodo. Un rango como 192.0.2.[21-27] en una celda rellena las filas siguientes.</translation>
     </message>
@@ -14039,14 +14140,6 @@ antes: %2</translation>
         <translation>Mostrar la contraseña</translation>
     </message>
     <message>
-        <source>The password in every datasource, or in Secure Vault. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation>La contraseña en cada fuente de datos o en Secure Vault. No se guarda en el plan. Pulse Ctrl+E para mostrarla.</translation>
-    </message>
-    <message>
-        <source>Sets SvnPassword in carbon.xml or in Secure Vault. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation>Establece SvnPassword en carbon.xml o en Secure Vault. No se guarda en el plan. Pulse Ctrl+E para mostrarla.</translation>
-    </message>
-    <message>
         <source>Sets the password of AdminUser in user-mgt.xml. Press Ctrl+E to show it, or Ctrl+G in the empty field to generate one.</source>
         <translation>Establece la contraseña de AdminUser en user-mgt.xml. Pulse Ctrl+E para mostrarla, o Ctrl+G en el campo vacío para generar una.</translation>
     </message>
@@ -14061,6 +14154,14 @@ antes: %2</translation>
     <message>
         <source>Enter it, or click + to generate one</source>
         <translation>Introdúzcala o haga clic en + para generar una</translation>
+    </message>
+    <message>
+        <source>Sets SvnPassword in carbon.xml. It is not saved in the plan. Press Ctrl+E to show it.</source>
+        <translation>Establece SvnPassword en carbon.xml. No se guarda en el plan. Pulse Ctrl+E para mostrarla.</translation>
+    </message>
+    <message>
+        <source>The password in every datasource. It is not saved in the plan. Press Ctrl+E to show it.</source>
+        <translation>La contraseña en cada fuente de datos. No se guarda en el plan. Pulse Ctrl+E para mostrarla.</translation>
     </message>
 </context>
 <context>
@@ -15532,10 +15633,6 @@ antes: %2</translation>
         <translation>Ambos nodos, como en la guía de WSO2</translation>
     </message>
     <message>
-        <source>Declares the prefix of the aliases</source>
-        <translation>Declara el prefijo de los alias</translation>
-    </message>
-    <message>
         <source>EVENT_STORE is in HBase</source>
         <translation>EVENT_STORE está en HBase</translation>
     </message>
@@ -15728,16 +15825,8 @@ antes: %2</translation>
         <translation>La contraseña de Subversion</translation>
     </message>
     <message>
-        <source>The Subversion password, before ciphertool.sh encrypts it</source>
-        <translation>La contraseña de Subversion, antes de que ciphertool.sh la cifre</translation>
-    </message>
-    <message>
         <source>The address that this node announces to the others</source>
         <translation>La dirección que este nodo anuncia a los demás</translation>
-    </message>
-    <message>
-        <source>The password&apos;s alias in Secure Vault</source>
-        <translation>El alias de la contraseña en Secure Vault</translation>
     </message>
     <message>
         <source>The analyzers create their own Spark cluster</source>
@@ -15772,10 +15861,6 @@ antes: %2</translation>
         <translation>Nombre de host para usuarios y clientes</translation>
     </message>
     <message>
-        <source>The alias that the server expects</source>
-        <translation>El alias que espera el servidor</translation>
-    </message>
-    <message>
         <source>Port for cluster members, without port offset</source>
         <translation>Puerto para los miembros del clúster, sin offset de puertos</translation>
     </message>
@@ -15790,10 +15875,6 @@ antes: %2</translation>
     <message>
         <source>The original 11000 is also the port of the Spark worker</source>
         <translation>El 11000 original también es el puerto del worker de Spark</translation>
-    </message>
-    <message>
-        <source>The original path does not exist</source>
-        <translation>La ruta original no existe</translation>
     </message>
     <message>
         <source>Shared users and roles</source>
@@ -15834,10 +15915,6 @@ antes: %2</translation>
     <message>
         <source>Web console and services (HTTPS)</source>
         <translation>Consola web y servicios (HTTPS)</translation>
-    </message>
-    <message>
-        <source>The location of the password, for ciphertool.sh</source>
-        <translation>La ubicación de la contraseña, para ciphertool.sh</translation>
     </message>
     <message>
         <source>Address for state requests of the other receiver</source>
@@ -15914,10 +15991,6 @@ antes: %2</translation>
     <message>
         <source>The password of the database</source>
         <translation>La contraseña de la base de datos</translation>
-    </message>
-    <message>
-        <source>The password, before ciphertool.sh encrypts it</source>
-        <translation>La contraseña, antes de que ciphertool.sh la cifre</translation>
     </message>
     <message>
         <source>The port of the ZooKeeper quorum</source>

@@ -115,34 +115,6 @@
         <translation>não é uma lista de arquivos de um backup do das-setup</translation>
     </message>
     <message>
-        <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
-        <translation>%1 deve ter o formato FILE//XPATH,false; corrija ou remova a linha</translation>
-    </message>
-    <message>
-        <source>%1 refers to %2, which is missing from the product pack; correct or remove the line. Otherwise ciphertool.sh fails</source>
-        <translation>%1 se refere a %2, que não existe no pacote do produto; corrija ou remova a linha. Caso contrário, o ciphertool.sh falha</translation>
-    </message>
-    <message>
-        <source>the XPath of %1 is not supported; use a plain path to the element</source>
-        <translation>não há suporte para o XPath de %1; use um caminho simples até o elemento</translation>
-    </message>
-    <message>
-        <source>the XPath of %1 matches nothing in %2; correct or remove the line. Otherwise ciphertool.sh fails</source>
-        <translation>o XPath de %1 não corresponde a nada em %2; corrija ou remova a linha. Caso contrário, o ciphertool.sh falha</translation>
-    </message>
-    <message>
-        <source>%1 is missing from cipher-text.properties; add it, or remove the alias. Otherwise the alias becomes the password</source>
-        <translation>falta %1 em cipher-text.properties; adicione-o ou remova o alias. Caso contrário, o alias passa a ser a senha</translation>
-    </message>
-    <message>
-        <source>%1 is missing from cipher-tool.properties; add it, or remove the password. Otherwise ciphertool.sh fails</source>
-        <translation>falta %1 em cipher-tool.properties; adicione-o ou remova a senha. Caso contrário, o ciphertool.sh falha</translation>
-    </message>
-    <message>
-        <source>contains more than %1 aliases, which is not supported</source>
-        <translation>contém mais de %1 aliases, e não há suporte para isso</translation>
-    </message>
-    <message>
         <source>%1 is missing from the product pack; the start command replaces it</source>
         <translation>%1 não existe no pacote do produto; o comando de inicialização o substitui</translation>
     </message>
@@ -151,24 +123,12 @@
         <translation>%1 não existe no pacote do produto; defina no nó: %2</translation>
     </message>
     <message>
-        <source>%1 contains %2 encrypted passwords, which are not changed. To change one, run ciphertool.sh -Dchange</source>
-        <translation>%1 contém %2 senhas criptografadas, que não são alteradas. Para alterar uma, execute ciphertool.sh -Dchange</translation>
-    </message>
-    <message>
         <source>%1 contains ${, which the product replaces; choose another password</source>
         <translation>%1 contém ${, que o produto substitui; escolha outra senha</translation>
     </message>
     <message>
         <source>%1 contains a line break or another unsupported character; choose another password</source>
         <translation>%1 contém uma quebra de linha ou outro caractere sem suporte; escolha outra senha</translation>
-    </message>
-    <message>
-        <source>enter a password for %1: Secure Vault does not support empty ones</source>
-        <translation>informe uma senha para %1: o Secure Vault não aceita senhas vazias</translation>
-    </message>
-    <message>
-        <source>choose a password without ] for %1: Secure Vault does not support it</source>
-        <translation>escolha uma senha sem ] para %1: o Secure Vault não aceita esse caractere</translation>
     </message>
     <message>
         <source>is too long; the limit is %1 MB</source>
@@ -2225,14 +2185,6 @@
     <message>
         <source>Let each node list all others</source>
         <translation>Fazer cada nó listar todos os outros</translation>
-    </message>
-    <message>
-        <source>In %1, Spark cannot read encrypted passwords.</source>
-        <translation>No %1, o Spark não consegue ler senhas criptografadas.</translation>
-    </message>
-    <message>
-        <source>Allow only the server&apos;s user to read that file</source>
-        <translation>Permita que somente o usuário do servidor leia esse arquivo</translation>
     </message>
     <message>
         <source>Each of %1 nodes has all others as well-known members</source>
@@ -4942,10 +4894,6 @@
         <translation>Requer o Java e o driver JDBC no plano</translation>
     </message>
     <message>
-        <source>On %1, the passwords in %2 are not encrypted</source>
-        <translation>Em %1, as senhas em %2 não são criptografadas</translation>
-    </message>
-    <message>
         <source>API Manager and all nodes share it, so it must be on %1.</source>
         <translation>Ele é compartilhado pelo API Manager e por todos os nós, por isso deve ficar no %1.</translation>
     </message>
@@ -4992,14 +4940,6 @@
     <message>
         <source>With --create: also creates the tables</source>
         <translation>Com --create: também cria as tabelas</translation>
-    </message>
-    <message>
-        <source>Creates a report about the cluster</source>
-        <translation>Cria um relatório sobre o cluster</translation>
-    </message>
-    <message>
-        <source>It contains the topology, nodes, databases, services and past deployments, but no passwords.</source>
-        <translation>Ele contém a topologia, os nós, os bancos de dados, os serviços e as implantações anteriores, mas nenhuma senha.</translation>
     </message>
     <message>
         <source>The HTML file to create</source>
@@ -5180,18 +5120,6 @@
         <translation>foi removido pela última implantação e permanece parado: para adicioná-lo novamente, implante um plano que o contenha</translation>
     </message>
     <message>
-        <source>%1 cannot use Secure Vault</source>
-        <translation>%1 não pode usar o Secure Vault</translation>
-    </message>
-    <message>
-        <source>Its ciphertool.sh requires %1, which is missing in wso2/analytics/conf.</source>
-        <translation>O ciphertool.sh dele requer %1, que não existe em wso2/analytics/conf.</translation>
-    </message>
-    <message>
-        <source>Turn off Secure Vault</source>
-        <translation>Desativar o Secure Vault</translation>
-    </message>
-    <message>
         <source>More Spark masters than analyzers: %1 for %2</source>
         <translation>Mais masters do Spark do que analisadores: %1 para %2</translation>
     </message>
@@ -5217,10 +5145,6 @@
             <numerusform>%n nó não está no plano. Parar seu servidor e restaurar os arquivos originais?</numerusform>
             <numerusform>%n nós não estão no plano. Parar seus servidores e restaurar os arquivos originais?</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>the XPath of %1 matches different passwords in %2; use a separate alias and path for each</source>
-        <translation>o XPath de %1 corresponde a senhas diferentes em %2; use um alias e um caminho separados para cada uma</translation>
     </message>
     <message>
         <source>These secrets are not in Secure Vault and stay plain text: %1</source>
@@ -5736,14 +5660,6 @@
     <message>
         <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
         <translation>Define o domínio do cluster em axis2.xml. Nós com outro domínio não ingressam.</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>&amp;Criptografar senhas (Secure Vault)</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>Os arquivos de configuração passam a conter aliases em vez de senhas. Execute o ciphertool.sh em cada nó antes da primeira inicialização.</translation>
     </message>
     <message>
         <source>Spark &amp;masters</source>
@@ -6733,10 +6649,6 @@
     <message>
         <source>Test the connection with das-setup test. Compare the datasource with cipher-text.properties</source>
         <translation>Teste a conexão com das-setup test. Compare o datasource com cipher-text.properties</translation>
-    </message>
-    <message>
-        <source>The bundles are ready. Continue with %1</source>
-        <translation>Os bundles estão prontos. Continue com %1</translation>
     </message>
     <message>
         <source>The product pack %1 does not exist, so its files and jars are not checked</source>
@@ -7996,10 +7908,6 @@
         <translation>Confia no certificado do cluster em vez do certificado padrão da WSO2</translation>
     </message>
     <message>
-        <source>Secure Vault has encrypted these passwords with the node&apos;s current key, and a different key cannot decrypt them. Enter them here as plain text in square brackets, with the new keystore password. Then deploy, and encrypt them again</source>
-        <translation>O Secure Vault criptografou estas senhas com a chave atual do nó, e outra chave não consegue descriptografá-las. Informe-as aqui em texto simples entre colchetes, com a nova senha do keystore. Depois, implante e criptografe-as novamente</translation>
-    </message>
-    <message>
         <source>A keystore in the PKCS12 format cannot be read without its password; convert it with `das-setup keys`</source>
         <translation>Um keystore no formato PKCS12 não pode ser lido sem a senha; converta-o com `das-setup keys`</translation>
     </message>
@@ -8346,30 +8254,6 @@
     <message>
         <source>Give the key the password of the keystore with keytool -keypasswd</source>
         <translation>Atribua à chave a senha do keystore com keytool -keypasswd</translation>
-    </message>
-    <message>
-        <source>Secure Vault needs an RSA key, and the keystore has none</source>
-        <translation>O Secure Vault precisa de uma chave RSA, e o keystore não tem nenhuma</translation>
-    </message>
-    <message>
-        <source>EC and DSA keys cannot encrypt, so ciphertool.sh fails.</source>
-        <translation>Chaves EC e DSA não podem criptografar, por isso o ciphertool.sh falha.</translation>
-    </message>
-    <message>
-        <source>Use a keystore with an RSA key, or turn Secure Vault off</source>
-        <translation>Use um keystore com uma chave RSA ou desative o Secure Vault</translation>
-    </message>
-    <message>
-        <source>The key usage of the certificate does not let Secure Vault encrypt</source>
-        <translation>O uso de chave do certificado não permite que o Secure Vault criptografe</translation>
-    </message>
-    <message>
-        <source>ciphertool.sh fails with &quot;Wrong key usage&quot;.</source>
-        <translation>O ciphertool.sh falha com &quot;Wrong key usage&quot;.</translation>
-    </message>
-    <message>
-        <source>Request a certificate whose key usage includes dataEncipherment. Otherwise turn Secure Vault off, or set it up by hand with a separate key</source>
-        <translation>Solicite um certificado cujo uso de chave inclua dataEncipherment. Caso contrário, desative o Secure Vault ou configure-o manualmente com uma chave separada</translation>
     </message>
     <message>
         <source>Cannot create a temporary folder for keytool: %1</source>
@@ -8996,10 +8880,6 @@
         </translation>
     </message>
     <message>
-        <source>%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup undo --force`, or remove svns:secretAlias</source>
-        <translation>%1 está no Secure Vault como %2. Ative o Secure Vault, execute `das-setup undo --force` ou remova svns:secretAlias</translation>
-    </message>
-    <message>
         <source>Enter one of these URLs as the receiver URL in your event publisher. Also enter the name and password of a user who exists on the nodes.</source>
         <translation>Informe uma destas URLs como URL do receptor no seu publicador de eventos. Informe também o nome e a senha de um usuário que exista nos nós.</translation>
     </message>
@@ -9300,10 +9180,6 @@
     <message>
         <source>Only restores the files in folders on this computer, and stops or starts no server</source>
         <translation>Apenas restaura os arquivos em pastas deste computador, sem parar nem iniciar nenhum servidor</translation>
-    </message>
-    <message>
-        <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
-        <translation>cluster/secureVault: uma implantação via SSH não oferece suporte ao Secure Vault, que pede a senha do keystore em cada host; crie bundles e siga o runbook, ou desative o Secure Vault</translation>
     </message>
     <message>
         <source>restarts</source>
@@ -11139,10 +11015,6 @@
         <translation>Um nó já implantado mantém sua chave e seu certificado antigo. Para instalar um certificado renovado ou outra chave, adicione --accept key-change.</translation>
     </message>
     <message>
-        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key and certificate unless --accept key-change is given.</source>
-        <translation>Os zips contêm senhas. Compartilhe-os somente por um canal seguro. Continue com cluster/RUNBOOK.md. Um nó já implantado mantém a senha do administrador, a menos que --secrets ou o ambiente tenha uma, e mantém a chave e o certificado, a menos que --accept key-change seja informado.</translation>
-    </message>
-    <message>
         <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs, or if edited values are overwritten</source>
         <translation>Confirma a revisão sem perguntar: servidores podem ser reiniciados e nós podem ser removidos. Com --local: implanta mesmo que um servidor esteja em execução ou que valores editados sejam sobrescritos</translation>
     </message>
@@ -11281,10 +11153,6 @@
     <message>
         <source>No backup has the embedded database of %1; enter it in %2 by hand</source>
         <translation>Nenhum backup tem o banco de dados embutido de %1; informe-o manualmente em %2</translation>
-    </message>
-    <message>
-        <source>Secure Vault has encrypted the passwords of %1, so it cannot be turned off. Turn it on again, or run `das-setup undo --force`</source>
-        <translation>O Secure Vault criptografou as senhas de %1, por isso não pode ser desativado. Ative-o de novo ou execute `das-setup undo --force`</translation>
     </message>
     <message>
         <source>It gets these passwords, which its snapshot does not show: %1</source>
@@ -11530,6 +11398,242 @@
         <source>Nothing was undone, because only the last five deployments can be undone, and %1 has merged the earlier ones. Deploy an earlier plan instead</source>
         <translation>Nada foi desfeito, porque só as últimas cinco implantações podem ser desfeitas e %1 mesclou as anteriores. Em vez disso, implante um plano anterior</translation>
     </message>
+    <message>
+        <source>The bundles were created. Open this page in a browser to continue: %1</source>
+        <translation>Os bundles foram criados. Abra esta página em um navegador para continuar: %1</translation>
+    </message>
+    <message>
+        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/runbook.html. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key and certificate unless --accept key-change is given.</source>
+        <translation>Os zips contêm senhas. Compartilhe-os somente por um canal seguro. Continue com cluster/runbook.html. Um nó já implantado mantém a senha do administrador, a menos que --secrets ou o ambiente tenha uma, e mantém a chave e o certificado, a menos que --accept key-change seja informado.</translation>
+    </message>
+    <message>
+        <source>To test the connections, run: %1</source>
+        <translation>Para testar as conexões, execute: %1</translation>
+    </message>
+    <message>
+        <source>Correct the user or the password, and repeat this command after: %1</source>
+        <translation>Corrija o usuário ou a senha e repita este comando depois de: %1</translation>
+    </message>
+    <message>
+        <source>To give the nodes the tested password, repeat this command with it in --secrets or in the environment.</source>
+        <translation>Para dar aos nós a senha testada, repita este comando com ela em --secrets ou no ambiente.</translation>
+    </message>
+    <message>
+        <source>To create them, run: %1</source>
+        <translation>Para criá-los, execute: %1</translation>
+    </message>
+    <message>
+        <source>Add these jars to the plan, and repeat this command. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
+        <translation>Adicione estes jars ao plano e repita este comando. Caso contrário, o administrador de cada nó deve adicioná-los, como descreve o START-HERE.txt.</translation>
+    </message>
+    <message>
+        <source>Each node&apos;s administrator checks the host, as START-HERE.txt describes.</source>
+        <translation>O administrador de cada nó verifica o host, como descreve o START-HERE.txt.</translation>
+    </message>
+    <message>
+        <source>Will the nodes start?</source>
+        <translation>Os nós vão iniciar?</translation>
+    </message>
+    <message>
+        <source>Creates the runbook, a page about the cluster for the browser</source>
+        <translation>Cria o runbook, uma página sobre o cluster para o navegador</translation>
+    </message>
+    <message>
+        <source>It contains the drawing, who gets what in which order, the steps that are still to do, and the nodes, databases, services and past deployments. It contains no passwords.</source>
+        <translation>Contém o diagrama, quem recebe o quê e em que ordem, as etapas pendentes e os nós, bancos de dados, serviços e implantações anteriores. Não contém senhas.</translation>
+    </message>
+    <message>
+        <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or run `das-setup deploy --local` on each host.</source>
+        <translation>cluster/secureVault: uma implantação via SSH não oferece suporte ao Secure Vault, que pede a senha do keystore em cada host. Se os nós tiverem o Secure Vault, crie bundles ou execute `das-setup deploy --local` em cada host.</translation>
+    </message>
+    <message>
+        <source>Optional: list single messages</source>
+        <translation>Opcional: listar mensagens individuais</translation>
+    </message>
+    <message>
+        <source>Without this step, the dashboard counts messages, but does not list them. Replace these lines in the same file, and restart the ESB. In its management console, click Enable Tracing for each proxy service and API whose messages you need. The cluster then stores a record for each mediator that such a message passes, which takes far more space than the counts. The first line stores the content of the message, and the second its properties and HTTP headers. Dashboard users can read both, including personal data, passwords and tokens. WSO2 advises against tracing in production. To delete old messages, set eventStore/keepDays in the plan.</source>
+        <translation>Sem esta etapa, o dashboard conta as mensagens, mas não as lista. Substitua estas linhas no mesmo arquivo e reinicie o ESB. No console de gerenciamento dele, clique em Enable Tracing em cada serviço proxy e API de cujas mensagens você precisa. O cluster passa a armazenar um registro para cada mediador pelo qual uma dessas mensagens passa, o que ocupa muito mais espaço do que as contagens. A primeira linha armazena o conteúdo da mensagem, e a segunda, suas propriedades e cabeçalhos HTTP. Os usuários dos dashboards podem ler ambos, inclusive dados pessoais, senhas e tokens. A WSO2 desaconselha o rastreamento em produção. Para excluir mensagens antigas, defina eventStore/keepDays no plano.</translation>
+    </message>
+    <message>
+        <source>Check the result</source>
+        <translation>Verificar o resultado</translation>
+    </message>
+    <message>
+        <source>Call a proxy service or an API of the ESB. Then open this dashboard, and sign in as admin. Within a few minutes, the page Overview counts the requests. With tracing, the page of that service or API also lists each message.</source>
+        <translation>Chame um serviço proxy ou uma API do ESB. Depois abra este dashboard e faça login como admin. Em poucos minutos, a página Overview conta as requisições. Com o rastreamento, a página desse serviço ou API também lista cada mensagem.</translation>
+    </message>
+    <message>
+        <source>Send some events. Then sign in to the management console as admin, open Data Explorer, and search the table of your stream. It lists the events if the stream is persisted. The portal shows the dashboards that you create or deploy.</source>
+        <translation>Envie alguns eventos. Depois faça login no console de gerenciamento como admin, abra o Data Explorer e pesquise a tabela do seu stream. Ela lista os eventos se o stream for persistido. O portal mostra os dashboards que você criar ou implantar.</translation>
+    </message>
+    <message>
+        <source>Optional: send the log of API Manager</source>
+        <translation>Opcional: enviar o log do API Manager</translation>
+    </message>
+    <message>
+        <source>Without this step, API Manager&apos;s Log Analyzer stays empty. On every API Manager node, replace these lines in repository/conf/log4j.properties, and add DAS_AGENT to the list in log4j.rootLogger. Then restart API Manager. The cluster stores each message of the log, with any personal data in it.</source>
+        <translation>Sem esta etapa, o Log Analyzer do API Manager fica vazio. Em cada nó do API Manager, substitua estas linhas em repository/conf/log4j.properties e adicione DAS_AGENT à lista em log4j.rootLogger. Depois reinicie o API Manager. O cluster armazena cada mensagem do log, com os dados pessoais que ela contiver.</translation>
+    </message>
+    <message>
+        <source>Call an API through the gateway, and wait ten minutes for the cluster to summarize the calls. Then sign in to API Manager&apos;s Publisher, and open API Usage in the menu Analytics, which is called Statistics in version 2.0. It should count your calls. Sample data means that analytics is still off. The statistics by location also need IP address ranges in the datasource GEO_LOCATION_DATA, which DAS Setup does not load.</source>
+        <translation>Chame uma API pelo gateway e aguarde dez minutos para o cluster resumir as chamadas. Depois faça login no Publisher do API Manager e abra API Usage no menu Analytics, chamado Statistics na versão 2.0. Ele deve contar suas chamadas. Dados de exemplo indicam que o analytics ainda está desativado. As estatísticas por localização também precisam de faixas de endereços IP no datasource GEO_LOCATION_DATA, que o DAS Setup não carrega.</translation>
+    </message>
+    <message>
+        <source>Sign in to an application through Identity Server, and wait ten minutes for the cluster to summarize the events. Then open this dashboard, and sign in as admin. The pages Login Attempts and Login Sessions should count that sign-in. The map of countries also needs IP address ranges in the datasource GEO_LOCATION_DATA, which DAS Setup does not load.</source>
+        <translation>Faça login em um aplicativo pelo Identity Server e aguarde dez minutos para o cluster resumir os eventos. Depois abra este dashboard e faça login como admin. As páginas Login Attempts e Login Sessions devem contar esse login. O mapa de países também precisa de faixas de endereços IP no datasource GEO_LOCATION_DATA, que o DAS Setup não carrega.</translation>
+    </message>
+    <message>
+        <source>No jar is missing.</source>
+        <translation>Não falta nenhum jar.</translation>
+    </message>
+    <message>
+        <source>The connection test passed.</source>
+        <translation>O teste de conexão foi aprovado.</translation>
+    </message>
+    <message>
+        <source>The connection test passed with warnings.</source>
+        <translation>O teste de conexão foi aprovado com avisos.</translation>
+    </message>
+    <message>
+        <source>The password is right, but the databases were not checked.</source>
+        <translation>A senha está correta, mas os bancos de dados não foram verificados.</translation>
+    </message>
+    <message>
+        <source>The nodes keep another password than the one that was tested.</source>
+        <translation>Os nós mantêm uma senha diferente da que foi testada.</translation>
+    </message>
+    <message>
+        <source>The connection test failed.</source>
+        <translation>O teste de conexão falhou.</translation>
+    </message>
+    <message>
+        <source>The server refused the sign-in with this user and password.</source>
+        <translation>O servidor recusou o login com este usuário e esta senha.</translation>
+    </message>
+    <message>
+        <source>These databases are missing, or have no tables: %1.</source>
+        <translation>Estes bancos de dados não existem ou não têm tabelas: %1.</translation>
+    </message>
+    <message>
+        <source>The nodes will lack %1.</source>
+        <translation>Faltará nos nós: %1.</translation>
+    </message>
+    <message>
+        <source>Java, disk space, names and ports were not checked.</source>
+        <translation>O Java, o espaço em disco, os nomes e as portas não foram verificados.</translation>
+    </message>
+    <message>
+        <source>The connection was not tested.</source>
+        <translation>A conexão não foi testada.</translation>
+    </message>
+    <message>
+        <source>The connection and its password were not tested.</source>
+        <translation>A conexão e sua senha não foram testadas.</translation>
+    </message>
+    <message>
+        <source>Database server %1</source>
+        <translation>Servidor de banco de dados %1</translation>
+    </message>
+    <message>
+        <source>Jars</source>
+        <translation>Arquivos jar</translation>
+    </message>
+    <message>
+        <source>Time of the test: %1.</source>
+        <translation>Hora do teste: %1.</translation>
+    </message>
+    <message>
+        <source>%1 has no Secure Vault</source>
+        <translation>%1 não tem Secure Vault</translation>
+    </message>
+    <message>
+        <source>%1 would start from the product pack, and lack the cluster&apos;s Secure Vault. For a new node, choose the node whose settings it takes (&quot;like&quot;). For the bundle of an existing node, import its snapshot</source>
+        <translation>%1 partiria do pacote do produto e ficaria sem o Secure Vault do cluster. Para um nó novo, escolha o nó do qual ele recebe as configurações (&quot;like&quot;). Para o bundle de um nó existente, importe o snapshot dele</translation>
+    </message>
+    <message>
+        <source>Secure Vault needs the node&apos;s current key, with its alias and password. To replace them, first enter all passwords here as plain text in square brackets, with the new keystore password. Then deploy, and run ciphertool.sh again</source>
+        <translation>O Secure Vault precisa da chave atual do nó, com seu alias e sua senha. Para substituí-los, primeiro informe aqui todas as senhas em texto simples entre colchetes, com a nova senha do keystore. Depois, implante e execute o ciphertool.sh novamente</translation>
+    </message>
+    <message>
+        <source>%1 has these passwords in Secure Vault, where DAS Setup cannot change or compare them: %2. Change them, and any new user, on the node, and run ciphertool.sh. Then deploy without passing these passwords</source>
+        <translation>%1 tem estas senhas no Secure Vault, onde o DAS Setup não pode alterá-las nem compará-las: %2. Altere-as no nó, junto com o usuário, se for novo, e execute o ciphertool.sh. Depois, implante sem informar essas senhas</translation>
+    </message>
+    <message>
+        <source>The folder %1 still has passwords of Secure Vault in plain text. Delete it, and any earlier bundles. The earlier deployments can then no longer be undone</source>
+        <translation>A pasta %1 ainda contém senhas do Secure Vault em texto simples. Exclua-a, assim como os bundles anteriores. Depois disso, as implantações anteriores não poderão mais ser desfeitas</translation>
+    </message>
+    <message>
+        <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again, or set cluster/secureVault</source>
+        <translation>Ele mantém seu Secure Vault, que o plano não menciona. Importe o cluster novamente ou defina cluster/secureVault</translation>
+    </message>
+    <message>
+        <source>The passwords in Secure Vault are not changed. If a datasource now needs another one, change it with ciphertool.sh</source>
+        <translation>As senhas no Secure Vault não são alteradas. Se um datasource agora precisar de outra, altere-a com o ciphertool.sh</translation>
+    </message>
+    <message>
+        <source>%1 leaves the plan, but has a password in Secure Vault. First remove its alias here, in cipher-tool.properties and in cipher-text.properties</source>
+        <translation>%1 sai do plano, mas tem uma senha no Secure Vault. Primeiro remova o alias dela aqui, em cipher-tool.properties e em cipher-text.properties</translation>
+    </message>
+    <message>
+        <source>%1 was deleted; it contained only the product pack</source>
+        <translation>%1 foi excluída; continha apenas o pacote do produto</translation>
+    </message>
+    <message>
+        <source>the product pack was deleted from %1</source>
+        <translation>o pacote do produto foi excluído de %1</translation>
+    </message>
+    <message>
+        <source>Each folder has its instructions in START-HERE.txt. The runbook is %1</source>
+        <translation>Cada pasta tem suas instruções em START-HERE.txt. O runbook é %1</translation>
+    </message>
+    <message>
+        <source>To restart a running node, run this in its folder: %1</source>
+        <translation>Para reiniciar um nó em execução, execute isto na pasta dele: %1</translation>
+    </message>
+    <message>
+        <source>To start a node with its roles, run this in its folder on its host: %1</source>
+        <translation>Para iniciar um nó com suas funções, execute isto na pasta dele, no host dele: %1</translation>
+    </message>
+    <message>
+        <source>Start the nodes in this order: %1</source>
+        <translation>Inicie os nós nesta ordem: %1</translation>
+    </message>
+    <message>
+        <source>The folders that this deployment created are deleted, or renamed if they contain more than the product pack.</source>
+        <translation>As pastas que esta implantação criou são excluídas, ou renomeadas se contiverem mais do que o pacote do produto.</translation>
+    </message>
+    <message>
+        <source>%1 has backups from before Secure Vault</source>
+        <translation>%1 tem backups anteriores ao Secure Vault</translation>
+    </message>
+    <message>
+        <source>has changed while it was copied; deploy again</source>
+        <translation>foi alterado durante a cópia; implante novamente</translation>
+    </message>
+    <message>
+        <source>Choose an installation folder outside the product pack. %1 would change the pack while it is copied</source>
+        <translation>Escolha uma pasta de instalação fora do pacote do produto. %1 alteraria o pacote durante a cópia</translation>
+    </message>
+    <message>
+        <source>Choose the zip from WSO2, or a newly unpacked folder. A server has run in %1, so its copies would share its node ID and its data</source>
+        <translation>Escolha o zip da WSO2 ou uma pasta recém-descompactada. Um servidor foi executado em %1, então suas cópias compartilhariam o ID de nó e os dados dele</translation>
+    </message>
+    <message>
+        <source>Choose the zip from WSO2, or a newly unpacked folder. %1 was deployed as a node, so its copies would get that node&apos;s settings</source>
+        <translation>Escolha o zip da WSO2 ou uma pasta recém-descompactada. %1 foi implantada como nó, então suas cópias receberiam as configurações desse nó</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not turn Secure Vault on. Deploy without cluster/secureVault, run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
+        <translation>O DAS Setup não ativa o Secure Vault. Implante sem cluster/secureVault, execute o ciphertool.sh da WSO2 em cada nó e depois importe o cluster</translation>
+    </message>
+    <message>
+        <source>Secure Vault</source>
+        <translation>Secure Vault</translation>
+    </message>
+    <message>
+        <source>Remove Secure Vault from the plan</source>
+        <translation>Remover o Secure Vault do plano</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -11638,14 +11742,6 @@
         <translation>Os bundles são criados a partir dos arquivos originais.</translation>
     </message>
     <message>
-        <source>Cannot open the runbook</source>
-        <translation>Não é possível abrir o runbook</translation>
-    </message>
-    <message>
-        <source>Runbook</source>
-        <translation>Runbook</translation>
-    </message>
-    <message>
         <source>Replace files that this plan did not create?</source>
         <translation>Substituir arquivos que este plano não criou?</translation>
     </message>
@@ -11688,13 +11784,6 @@
     <message>
         <source>Open &amp;runbook</source>
         <translation>Abrir runboo&amp;k</translation>
-    </message>
-    <message numerus="yes">
-        <source>The nodes also need %n jars that the bundles lack.</source>
-        <translation>
-            <numerusform>Os nós também precisam de %n jar que não está nos bundles.</numerusform>
-            <numerusform>Os nós também precisam de %n jars que não estão nos bundles.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Replace the administrator password of deployed nodes</source>
@@ -12629,6 +12718,10 @@ antes: %2</translation>
         <source>If you stop, no incomplete files remain.</source>
         <translation>Se você parar, não restarão arquivos incompletos.</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
 </context>
 <context>
     <name>das::DeploymentState</name>
@@ -12811,6 +12904,18 @@ antes: %2</translation>
     <message>
         <source>User&apos;s guide</source>
         <translation>Guia do usuário</translation>
+    </message>
+    <message>
+        <source>Cannot open the page</source>
+        <translation>Não é possível abrir a página</translation>
+    </message>
+    <message>
+        <source>The file no longer exists</source>
+        <translation>O arquivo não existe mais</translation>
+    </message>
+    <message>
+        <source>Open this file in a browser yourself</source>
+        <translation>Abra você mesmo este arquivo em um navegador</translation>
     </message>
 </context>
 <context>
@@ -13432,10 +13537,6 @@ antes: %2</translation>
         <translation>Escolha uma pasta que contenha a configuração deste nó</translation>
     </message>
     <message>
-        <source>Choose the zip of the product pack, which is unpacked into this folder</source>
-        <translation>Escolha o zip do pacote do produto, que será descompactado nesta pasta</translation>
-    </message>
-    <message>
         <source>no folder chosen</source>
         <translation>nenhuma pasta escolhida</translation>
     </message>
@@ -13557,8 +13658,12 @@ antes: %2</translation>
         <translation>Pressione Enter em uma linha para escolher a pasta.</translation>
     </message>
     <message>
-        <source>Next, start each node on its host with &quot;sh das-setup/node.sh start&quot;. Nodes on this computer can also be started on the Cluster page.</source>
-        <translation>Em seguida, inicie cada nó no seu host com &quot;sh das-setup/node.sh start&quot;. Os nós deste computador também podem ser iniciados na página Cluster.</translation>
+        <source>Choose the product pack, which is needed to fill this folder</source>
+        <translation>Escolha o pacote do produto, necessário para preencher esta pasta</translation>
+    </message>
+    <message>
+        <source>Open &amp;runbook</source>
+        <translation>Abrir runboo&amp;k</translation>
     </message>
 </context>
 <context>
@@ -13831,10 +13936,6 @@ antes: %2</translation>
         <translation>Os receptores no modo HA retomam suas consultas após uma reinicialização.</translation>
     </message>
     <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>Criptografa as senhas nos arquivos de configuração. Cada inicialização requer a senha do keystore.</translation>
-    </message>
-    <message>
         <source>One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows below it.</source>
         <translation>Uma linha por nó. Um intervalo como 192.0.2.[21-27] em uma célula preenche as linhas abaixo dela.</translation>
     </message>
@@ -14039,14 +14140,6 @@ antes: %2</translation>
         <translation>Mostrar a senha</translation>
     </message>
     <message>
-        <source>The password in every datasource, or in Secure Vault. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation>A senha em todos os datasources ou no Secure Vault. Ela não é salva no plano. Pressione Ctrl+E para mostrá-la.</translation>
-    </message>
-    <message>
-        <source>Sets SvnPassword in carbon.xml or in Secure Vault. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation>Define SvnPassword em carbon.xml ou no Secure Vault. Ela não é salva no plano. Pressione Ctrl+E para mostrá-la.</translation>
-    </message>
-    <message>
         <source>Sets the password of AdminUser in user-mgt.xml. Press Ctrl+E to show it, or Ctrl+G in the empty field to generate one.</source>
         <translation>Define a senha de AdminUser em user-mgt.xml. Pressione Ctrl+E para mostrá-la ou Ctrl+G no campo vazio para gerar uma.</translation>
     </message>
@@ -14061,6 +14154,14 @@ antes: %2</translation>
     <message>
         <source>Enter it, or click + to generate one</source>
         <translation>Digite-a ou clique em + para gerar uma</translation>
+    </message>
+    <message>
+        <source>Sets SvnPassword in carbon.xml. It is not saved in the plan. Press Ctrl+E to show it.</source>
+        <translation>Define SvnPassword em carbon.xml. Ela não é salva no plano. Pressione Ctrl+E para mostrá-la.</translation>
+    </message>
+    <message>
+        <source>The password in every datasource. It is not saved in the plan. Press Ctrl+E to show it.</source>
+        <translation>A senha em todos os datasources. Ela não é salva no plano. Pressione Ctrl+E para mostrá-la.</translation>
     </message>
 </context>
 <context>
@@ -15532,10 +15633,6 @@ antes: %2</translation>
         <translation>Os dois nós, como no guia da WSO2</translation>
     </message>
     <message>
-        <source>Declares the prefix of the aliases</source>
-        <translation>Declara o prefixo dos aliases</translation>
-    </message>
-    <message>
         <source>EVENT_STORE is in HBase</source>
         <translation>EVENT_STORE fica no HBase</translation>
     </message>
@@ -15728,16 +15825,8 @@ antes: %2</translation>
         <translation>A senha do Subversion</translation>
     </message>
     <message>
-        <source>The Subversion password, before ciphertool.sh encrypts it</source>
-        <translation>A senha do Subversion, antes de ser criptografada pelo ciphertool.sh</translation>
-    </message>
-    <message>
         <source>The address that this node announces to the others</source>
         <translation>O endereço que este nó anuncia aos outros</translation>
-    </message>
-    <message>
-        <source>The password&apos;s alias in Secure Vault</source>
-        <translation>O alias da senha no Secure Vault</translation>
     </message>
     <message>
         <source>The analyzers create their own Spark cluster</source>
@@ -15772,10 +15861,6 @@ antes: %2</translation>
         <translation>Nome de host para usuários e clientes</translation>
     </message>
     <message>
-        <source>The alias that the server expects</source>
-        <translation>O alias que o servidor espera</translation>
-    </message>
-    <message>
         <source>Port for cluster members, without port offset</source>
         <translation>Porta para os membros do cluster, sem offset de porta</translation>
     </message>
@@ -15790,10 +15875,6 @@ antes: %2</translation>
     <message>
         <source>The original 11000 is also the port of the Spark worker</source>
         <translation>A porta original, 11000, também é a do worker do Spark</translation>
-    </message>
-    <message>
-        <source>The original path does not exist</source>
-        <translation>O caminho original não existe</translation>
     </message>
     <message>
         <source>Shared users and roles</source>
@@ -15834,10 +15915,6 @@ antes: %2</translation>
     <message>
         <source>Web console and services (HTTPS)</source>
         <translation>Console web e serviços (HTTPS)</translation>
-    </message>
-    <message>
-        <source>The location of the password, for ciphertool.sh</source>
-        <translation>O local da senha, para o ciphertool.sh</translation>
     </message>
     <message>
         <source>Address for state requests of the other receiver</source>
@@ -15914,10 +15991,6 @@ antes: %2</translation>
     <message>
         <source>The password of the database</source>
         <translation>A senha do banco de dados</translation>
-    </message>
-    <message>
-        <source>The password, before ciphertool.sh encrypts it</source>
-        <translation>A senha, antes de ser criptografada pelo ciphertool.sh</translation>
     </message>
     <message>
         <source>The port of the ZooKeeper quorum</source>

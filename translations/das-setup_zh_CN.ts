@@ -114,34 +114,6 @@
         <translation>不是 das-setup 备份的文件列表</translation>
     </message>
     <message>
-        <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
-        <translation>%1 的格式必须为 FILE//XPATH,false；请更正或删除该行</translation>
-    </message>
-    <message>
-        <source>%1 refers to %2, which is missing from the product pack; correct or remove the line. Otherwise ciphertool.sh fails</source>
-        <translation>%1 引用了产品包中不存在的 %2；请更正或删除该行，否则 ciphertool.sh 会失败</translation>
-    </message>
-    <message>
-        <source>the XPath of %1 is not supported; use a plain path to the element</source>
-        <translation>不支持 %1 的 XPath；请使用指向该元素的简单路径</translation>
-    </message>
-    <message>
-        <source>the XPath of %1 matches nothing in %2; correct or remove the line. Otherwise ciphertool.sh fails</source>
-        <translation>%1 的 XPath 在 %2 中没有匹配项；请更正或删除该行，否则 ciphertool.sh 会失败</translation>
-    </message>
-    <message>
-        <source>%1 is missing from cipher-text.properties; add it, or remove the alias. Otherwise the alias becomes the password</source>
-        <translation>cipher-text.properties 中缺少 %1；请添加它或删除该别名，否则别名会被当作密码</translation>
-    </message>
-    <message>
-        <source>%1 is missing from cipher-tool.properties; add it, or remove the password. Otherwise ciphertool.sh fails</source>
-        <translation>cipher-tool.properties 中缺少 %1；请添加它或删除该密码，否则 ciphertool.sh 会失败</translation>
-    </message>
-    <message>
-        <source>contains more than %1 aliases, which is not supported</source>
-        <translation>包含的别名超过 %1 个，不受支持</translation>
-    </message>
-    <message>
         <source>%1 is missing from the product pack; the start command replaces it</source>
         <translation>产品包中缺少 %1；由启动命令代替</translation>
     </message>
@@ -150,24 +122,12 @@
         <translation>产品包中缺少 %1；请在节点上设置：%2</translation>
     </message>
     <message>
-        <source>%1 contains %2 encrypted passwords, which are not changed. To change one, run ciphertool.sh -Dchange</source>
-        <translation>%1 包含 %2 个已加密的密码，不会更改。若要更改某个密码，请运行 ciphertool.sh -Dchange</translation>
-    </message>
-    <message>
         <source>%1 contains ${, which the product replaces; choose another password</source>
         <translation>%1 包含 ${，产品会将其替换；请换一个密码</translation>
     </message>
     <message>
         <source>%1 contains a line break or another unsupported character; choose another password</source>
         <translation>%1 包含换行符或其他不支持的字符；请换一个密码</translation>
-    </message>
-    <message>
-        <source>enter a password for %1: Secure Vault does not support empty ones</source>
-        <translation>请为 %1 输入密码：Secure Vault 不支持空密码</translation>
-    </message>
-    <message>
-        <source>choose a password without ] for %1: Secure Vault does not support it</source>
-        <translation>请为 %1 选择不含 ] 的密码：Secure Vault 不支持该字符</translation>
     </message>
     <message>
         <source>is too long; the limit is %1 MB</source>
@@ -2224,14 +2184,6 @@
     <message>
         <source>Let each node list all others</source>
         <translation>让每个节点列出其他所有节点</translation>
-    </message>
-    <message>
-        <source>In %1, Spark cannot read encrypted passwords.</source>
-        <translation>在 %1 中，Spark 无法读取加密的密码。</translation>
-    </message>
-    <message>
-        <source>Allow only the server&apos;s user to read that file</source>
-        <translation>请只允许服务器用户读取该文件</translation>
     </message>
     <message>
         <source>Each of %1 nodes has all others as well-known members</source>
@@ -4940,10 +4892,6 @@
         <translation>需要 Java，且方案中须有 JDBC 驱动</translation>
     </message>
     <message>
-        <source>On %1, the passwords in %2 are not encrypted</source>
-        <translation>在 %1 上，%2 中的密码未加密</translation>
-    </message>
-    <message>
         <source>API Manager and all nodes share it, so it must be on %1.</source>
         <translation>它由 API Manager 和所有节点共用，因此必须位于 %1 上。</translation>
     </message>
@@ -4990,14 +4938,6 @@
     <message>
         <source>With --create: also creates the tables</source>
         <translation>与 --create 一起使用：同时创建表</translation>
-    </message>
-    <message>
-        <source>Creates a report about the cluster</source>
-        <translation>创建集群报告</translation>
-    </message>
-    <message>
-        <source>It contains the topology, nodes, databases, services and past deployments, but no passwords.</source>
-        <translation>报告包含拓扑、节点、数据库、服务和部署历史，但不含密码。</translation>
     </message>
     <message>
         <source>The HTML file to create</source>
@@ -5176,18 +5116,6 @@
         <translation>已被上次部署移除，保持停止状态：若要重新添加，请部署包含它的方案</translation>
     </message>
     <message>
-        <source>%1 cannot use Secure Vault</source>
-        <translation>%1 无法使用 Secure Vault</translation>
-    </message>
-    <message>
-        <source>Its ciphertool.sh requires %1, which is missing in wso2/analytics/conf.</source>
-        <translation>其 ciphertool.sh 需要 %1，但 wso2/analytics/conf 中没有该文件。</translation>
-    </message>
-    <message>
-        <source>Turn off Secure Vault</source>
-        <translation>停用 Secure Vault</translation>
-    </message>
-    <message>
         <source>More Spark masters than analyzers: %1 for %2</source>
         <translation>Spark Master 多于分析器：%1 个 Master，%2 个分析器</translation>
     </message>
@@ -5212,10 +5140,6 @@
         <translation>
             <numerusform>有 %n 个节点不在方案中。是否停止其服务器并还原原始文件？</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>the XPath of %1 matches different passwords in %2; use a separate alias and path for each</source>
-        <translation>%1 的 XPath 在 %2 中匹配到多个不同的密码；请为每个密码使用单独的别名和路径</translation>
     </message>
     <message>
         <source>These secrets are not in Secure Vault and stay plain text: %1</source>
@@ -5730,14 +5654,6 @@
     <message>
         <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
         <translation>设置 axis2.xml 中的集群域。集群域不同的节点不会加入。</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>使用 Secure Vault 加密密码(&amp;V)</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>启用后，配置文件中包含的是别名而非密码。请在每个节点首次启动前运行 ciphertool.sh。</translation>
     </message>
     <message>
         <source>Spark &amp;masters</source>
@@ -6723,10 +6639,6 @@
     <message>
         <source>Test the connection with das-setup test. Compare the datasource with cipher-text.properties</source>
         <translation>请用 das-setup test 测试连接，并将数据源与 cipher-text.properties 比较</translation>
-    </message>
-    <message>
-        <source>The bundles are ready. Continue with %1</source>
-        <translation>节点包已就绪。接下来请按 %1 操作</translation>
     </message>
     <message>
         <source>The product pack %1 does not exist, so its files and jars are not checked</source>
@@ -7978,10 +7890,6 @@
         <translation>信任集群的证书，而不是 WSO2 的默认证书</translation>
     </message>
     <message>
-        <source>Secure Vault has encrypted these passwords with the node&apos;s current key, and a different key cannot decrypt them. Enter them here as plain text in square brackets, with the new keystore password. Then deploy, and encrypt them again</source>
-        <translation>Secure Vault 已用节点当前的密钥加密这些密码，其他密钥无法解密。请在此处以方括号括起的明文填写这些密码以及新的密钥库密码，然后部署并重新加密</translation>
-    </message>
-    <message>
         <source>A keystore in the PKCS12 format cannot be read without its password; convert it with `das-setup keys`</source>
         <translation>没有密码无法读取 PKCS12 格式的密钥库；请用 `das-setup keys` 转换</translation>
     </message>
@@ -8328,30 +8236,6 @@
     <message>
         <source>Give the key the password of the keystore with keytool -keypasswd</source>
         <translation>请用 keytool -keypasswd 将密钥密码设为密钥库密码</translation>
-    </message>
-    <message>
-        <source>Secure Vault needs an RSA key, and the keystore has none</source>
-        <translation>Secure Vault 需要 RSA 密钥，但密钥库中没有</translation>
-    </message>
-    <message>
-        <source>EC and DSA keys cannot encrypt, so ciphertool.sh fails.</source>
-        <translation>EC 和 DSA 密钥不能用于加密，因此 ciphertool.sh 会失败。</translation>
-    </message>
-    <message>
-        <source>Use a keystore with an RSA key, or turn Secure Vault off</source>
-        <translation>请使用含 RSA 密钥的密钥库，或停用 Secure Vault</translation>
-    </message>
-    <message>
-        <source>The key usage of the certificate does not let Secure Vault encrypt</source>
-        <translation>证书的密钥用途不允许 Secure Vault 进行加密</translation>
-    </message>
-    <message>
-        <source>ciphertool.sh fails with &quot;Wrong key usage&quot;.</source>
-        <translation>ciphertool.sh 会失败并报 &quot;Wrong key usage&quot;。</translation>
-    </message>
-    <message>
-        <source>Request a certificate whose key usage includes dataEncipherment. Otherwise turn Secure Vault off, or set it up by hand with a separate key</source>
-        <translation>请申请密钥用途包含 dataEncipherment 的证书。否则请停用 Secure Vault，或用单独的密钥手动配置它</translation>
     </message>
     <message>
         <source>Cannot create a temporary folder for keytool: %1</source>
@@ -8974,10 +8858,6 @@
         </translation>
     </message>
     <message>
-        <source>%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup undo --force`, or remove svns:secretAlias</source>
-        <translation>%1 以 %2 的名称存于 Secure Vault。请启用 Secure Vault、运行 `das-setup undo --force`，或删除 svns:secretAlias</translation>
-    </message>
-    <message>
         <source>Enter one of these URLs as the receiver URL in your event publisher. Also enter the name and password of a user who exists on the nodes.</source>
         <translation>在事件发布端中，将以下任一 URL 填为接收器 URL。同时填写节点上已有用户的用户名和密码。</translation>
     </message>
@@ -9275,10 +9155,6 @@
     <message>
         <source>Only restores the files in folders on this computer, and stops or starts no server</source>
         <translation>仅还原本机目录中的文件，不停止也不启动任何服务器</translation>
-    </message>
-    <message>
-        <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
-        <translation>cluster/secureVault：Secure Vault 会在每台主机上询问密钥库密码，通过 SSH 部署不支持它；请创建节点包并按操作手册操作，或停用 Secure Vault</translation>
     </message>
     <message>
         <source>restarts</source>
@@ -11101,10 +10977,6 @@
         <translation>之前部署过的节点会保留其密钥和旧证书。要安装续期后的证书或其他密钥，请添加 --accept key-change。</translation>
     </message>
     <message>
-        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key and certificate unless --accept key-change is given.</source>
-        <translation>这些 zip 包含密码，请仅通过安全渠道传递。请按 cluster/RUNBOOK.md 继续操作。之前部署过的节点会保留其管理员密码，除非 --secrets 或环境变量提供了该密码；也会保留其密钥和证书，除非指定了 --accept key-change。</translation>
-    </message>
-    <message>
         <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs, or if edited values are overwritten</source>
         <translation>不经询问直接确认审阅：服务器可能重启，节点可能被移除。与 --local 一起使用时：即使有服务器在运行或会覆盖已编辑的值，也进行部署</translation>
     </message>
@@ -11243,10 +11115,6 @@
     <message>
         <source>No backup has the embedded database of %1; enter it in %2 by hand</source>
         <translation>没有任何备份包含 %1 的嵌入式数据库；请在 %2 中手动填写</translation>
-    </message>
-    <message>
-        <source>Secure Vault has encrypted the passwords of %1, so it cannot be turned off. Turn it on again, or run `das-setup undo --force`</source>
-        <translation>Secure Vault 已加密 %1 的密码，因此无法关闭。请重新开启，或运行 `das-setup undo --force`</translation>
     </message>
     <message>
         <source>It gets these passwords, which its snapshot does not show: %1</source>
@@ -11492,6 +11360,242 @@
         <source>Nothing was undone, because only the last five deployments can be undone, and %1 has merged the earlier ones. Deploy an earlier plan instead</source>
         <translation>未撤销任何内容，因为只能撤销最近五次部署，而 %1 已合并更早的部署。请改为部署较早的方案</translation>
     </message>
+    <message>
+        <source>The bundles were created. Open this page in a browser to continue: %1</source>
+        <translation>节点包已创建。请在浏览器中打开此页面以继续：%1</translation>
+    </message>
+    <message>
+        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/runbook.html. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key and certificate unless --accept key-change is given.</source>
+        <translation>这些 zip 包含密码，请仅通过安全渠道传递。请按 cluster/runbook.html 继续操作。之前部署过的节点会保留其管理员密码，除非 --secrets 或环境变量提供了该密码；也会保留其密钥和证书，除非指定了 --accept key-change。</translation>
+    </message>
+    <message>
+        <source>To test the connections, run: %1</source>
+        <translation>要测试连接，请运行：%1</translation>
+    </message>
+    <message>
+        <source>Correct the user or the password, and repeat this command after: %1</source>
+        <translation>请更正用户或密码，并在运行以下命令后重复本命令：%1</translation>
+    </message>
+    <message>
+        <source>To give the nodes the tested password, repeat this command with it in --secrets or in the environment.</source>
+        <translation>要让节点使用已测试的密码，请通过 --secrets 或环境变量提供该密码并重复本命令。</translation>
+    </message>
+    <message>
+        <source>To create them, run: %1</source>
+        <translation>要创建它们，请运行：%1</translation>
+    </message>
+    <message>
+        <source>Add these jars to the plan, and repeat this command. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
+        <translation>请将这些 jar 添加到计划中并重复本命令。否则，每个节点的管理员必须按 START-HERE.txt 的说明添加它们。</translation>
+    </message>
+    <message>
+        <source>Each node&apos;s administrator checks the host, as START-HERE.txt describes.</source>
+        <translation>每个节点的管理员按 START-HERE.txt 的说明检查主机。</translation>
+    </message>
+    <message>
+        <source>Will the nodes start?</source>
+        <translation>节点能启动吗？</translation>
+    </message>
+    <message>
+        <source>Creates the runbook, a page about the cluster for the browser</source>
+        <translation>创建操作手册，即可在浏览器中查看的集群页面</translation>
+    </message>
+    <message>
+        <source>It contains the drawing, who gets what in which order, the steps that are still to do, and the nodes, databases, services and past deployments. It contains no passwords.</source>
+        <translation>其中包含拓扑图、各文件的接收人及顺序、尚待完成的步骤，以及节点、数据库、服务和以往的部署。不含密码。</translation>
+    </message>
+    <message>
+        <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or run `das-setup deploy --local` on each host.</source>
+        <translation>cluster/secureVault：Secure Vault 会在每台主机上询问密钥库密码，通过 SSH 部署不支持它。如果节点已有 Secure Vault，请创建节点包，或在每台主机上运行 `das-setup deploy --local`。</translation>
+    </message>
+    <message>
+        <source>Optional: list single messages</source>
+        <translation>可选：列出单条消息</translation>
+    </message>
+    <message>
+        <source>Without this step, the dashboard counts messages, but does not list them. Replace these lines in the same file, and restart the ESB. In its management console, click Enable Tracing for each proxy service and API whose messages you need. The cluster then stores a record for each mediator that such a message passes, which takes far more space than the counts. The first line stores the content of the message, and the second its properties and HTTP headers. Dashboard users can read both, including personal data, passwords and tokens. WSO2 advises against tracing in production. To delete old messages, set eventStore/keepDays in the plan.</source>
+        <translation>没有此步骤，仪表板只统计消息数量，而不列出消息。请在同一文件中替换这些行，然后重启 ESB。在其管理控制台中，对需要查看消息的每个代理服务和 API 点击 Enable Tracing。之后，此类消息每经过一个中介器，集群就存储一条记录，占用的空间远大于计数。第一行存储消息的内容，第二行存储其属性和 HTTP 标头。仪表板用户可以读取这两者，包括个人数据、密码和令牌。WSO2 不建议在生产环境中启用跟踪。要删除旧消息，请在方案中设置 eventStore/keepDays。</translation>
+    </message>
+    <message>
+        <source>Check the result</source>
+        <translation>检查结果</translation>
+    </message>
+    <message>
+        <source>Call a proxy service or an API of the ESB. Then open this dashboard, and sign in as admin. Within a few minutes, the page Overview counts the requests. With tracing, the page of that service or API also lists each message.</source>
+        <translation>调用 ESB 的一个代理服务或 API。然后打开此仪表板，以 admin 身份登录。几分钟内，Overview 页面就会统计这些请求。启用跟踪后，该服务或 API 的页面还会列出每条消息。</translation>
+    </message>
+    <message>
+        <source>Send some events. Then sign in to the management console as admin, open Data Explorer, and search the table of your stream. It lists the events if the stream is persisted. The portal shows the dashboards that you create or deploy.</source>
+        <translation>发送一些事件。然后以 admin 身份登录管理控制台，打开 Data Explorer，搜索您的流对应的表。如果该流已持久化，表中会列出这些事件。门户显示您创建或部署的仪表板。</translation>
+    </message>
+    <message>
+        <source>Optional: send the log of API Manager</source>
+        <translation>可选：发送 API Manager 的日志</translation>
+    </message>
+    <message>
+        <source>Without this step, API Manager&apos;s Log Analyzer stays empty. On every API Manager node, replace these lines in repository/conf/log4j.properties, and add DAS_AGENT to the list in log4j.rootLogger. Then restart API Manager. The cluster stores each message of the log, with any personal data in it.</source>
+        <translation>没有此步骤，API Manager 的 Log Analyzer 将一直为空。在每个 API Manager 节点上，替换 repository/conf/log4j.properties 中的这些行，并把 DAS_AGENT 添加到 log4j.rootLogger 的列表中。然后重启 API Manager。集群会存储日志中的每条消息，包括其中的个人数据。</translation>
+    </message>
+    <message>
+        <source>Call an API through the gateway, and wait ten minutes for the cluster to summarize the calls. Then sign in to API Manager&apos;s Publisher, and open API Usage in the menu Analytics, which is called Statistics in version 2.0. It should count your calls. Sample data means that analytics is still off. The statistics by location also need IP address ranges in the datasource GEO_LOCATION_DATA, which DAS Setup does not load.</source>
+        <translation>通过网关调用一个 API，等待十分钟让集群汇总这些调用。然后登录 API Manager 的 Publisher，打开 Analytics 菜单（2.0 版中名为 Statistics）中的 API Usage。其中应已统计您的调用。显示示例数据表示分析功能仍未开启。按位置的统计还需要数据源 GEO_LOCATION_DATA 中的 IP 地址范围，DAS Setup 不会加载这些数据。</translation>
+    </message>
+    <message>
+        <source>Sign in to an application through Identity Server, and wait ten minutes for the cluster to summarize the events. Then open this dashboard, and sign in as admin. The pages Login Attempts and Login Sessions should count that sign-in. The map of countries also needs IP address ranges in the datasource GEO_LOCATION_DATA, which DAS Setup does not load.</source>
+        <translation>通过 Identity Server 登录一个应用程序，等待十分钟让集群汇总这些事件。然后打开此仪表板，以 admin 身份登录。Login Attempts 和 Login Sessions 页面应已统计这次登录。国家地图还需要数据源 GEO_LOCATION_DATA 中的 IP 地址范围，DAS Setup 不会加载这些数据。</translation>
+    </message>
+    <message>
+        <source>No jar is missing.</source>
+        <translation>不缺少 jar。</translation>
+    </message>
+    <message>
+        <source>The connection test passed.</source>
+        <translation>连接测试已通过。</translation>
+    </message>
+    <message>
+        <source>The connection test passed with warnings.</source>
+        <translation>连接测试已通过，但有警告。</translation>
+    </message>
+    <message>
+        <source>The password is right, but the databases were not checked.</source>
+        <translation>密码正确，但未检查数据库。</translation>
+    </message>
+    <message>
+        <source>The nodes keep another password than the one that was tested.</source>
+        <translation>节点保留的密码与已测试的密码不同。</translation>
+    </message>
+    <message>
+        <source>The connection test failed.</source>
+        <translation>连接测试失败。</translation>
+    </message>
+    <message>
+        <source>The server refused the sign-in with this user and password.</source>
+        <translation>服务器拒绝了使用此用户和密码的登录。</translation>
+    </message>
+    <message>
+        <source>These databases are missing, or have no tables: %1.</source>
+        <translation>以下数据库不存在或没有表：%1。</translation>
+    </message>
+    <message>
+        <source>The nodes will lack %1.</source>
+        <translation>节点将缺少 %1。</translation>
+    </message>
+    <message>
+        <source>Java, disk space, names and ports were not checked.</source>
+        <translation>未检查 Java、磁盘空间、名称和端口。</translation>
+    </message>
+    <message>
+        <source>The connection was not tested.</source>
+        <translation>未测试连接。</translation>
+    </message>
+    <message>
+        <source>The connection and its password were not tested.</source>
+        <translation>未测试连接及其密码。</translation>
+    </message>
+    <message>
+        <source>Database server %1</source>
+        <translation>数据库服务器 %1</translation>
+    </message>
+    <message>
+        <source>Jars</source>
+        <translation>jar 文件</translation>
+    </message>
+    <message>
+        <source>Time of the test: %1.</source>
+        <translation>测试时间：%1。</translation>
+    </message>
+    <message>
+        <source>%1 has no Secure Vault</source>
+        <translation>%1 没有 Secure Vault</translation>
+    </message>
+    <message>
+        <source>%1 would start from the product pack, and lack the cluster&apos;s Secure Vault. For a new node, choose the node whose settings it takes (&quot;like&quot;). For the bundle of an existing node, import its snapshot</source>
+        <translation>%1 将基于产品包生成，因而缺少集群的 Secure Vault。对于新节点，请选择它要沿用哪个节点的设置（&quot;like&quot;）。对于现有节点的节点包，请导入其快照</translation>
+    </message>
+    <message>
+        <source>Secure Vault needs the node&apos;s current key, with its alias and password. To replace them, first enter all passwords here as plain text in square brackets, with the new keystore password. Then deploy, and run ciphertool.sh again</source>
+        <translation>Secure Vault 需要节点当前的密钥及其别名和密码。如需更换，请先在此处以方括号括起的明文填写所有密码以及新的密钥库密码，然后部署并重新运行 ciphertool.sh</translation>
+    </message>
+    <message>
+        <source>%1 has these passwords in Secure Vault, where DAS Setup cannot change or compare them: %2. Change them, and any new user, on the node, and run ciphertool.sh. Then deploy without passing these passwords</source>
+        <translation>%1 的以下密码保存在 Secure Vault 中，DAS Setup 无法更改或比较它们：%2。请在节点上更改这些密码（如有新用户也一并更改）并运行 ciphertool.sh，然后在不提供这些密码的情况下部署</translation>
+    </message>
+    <message>
+        <source>The folder %1 still has passwords of Secure Vault in plain text. Delete it, and any earlier bundles. The earlier deployments can then no longer be undone</source>
+        <translation>文件夹 %1 中仍有 Secure Vault 密码的明文。请删除该文件夹以及以前的所有节点包。此后将无法再撤销以前的部署</translation>
+    </message>
+    <message>
+        <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again, or set cluster/secureVault</source>
+        <translation>该节点保留其 Secure Vault，但方案中没有注明。请重新导入集群，或设置 cluster/secureVault</translation>
+    </message>
+    <message>
+        <source>The passwords in Secure Vault are not changed. If a datasource now needs another one, change it with ciphertool.sh</source>
+        <translation>Secure Vault 中的密码不会更改。如果某个数据源现在需要其他密码，请用 ciphertool.sh 更改</translation>
+    </message>
+    <message>
+        <source>%1 leaves the plan, but has a password in Secure Vault. First remove its alias here, in cipher-tool.properties and in cipher-text.properties</source>
+        <translation>%1 将从方案中移除，但它在 Secure Vault 中有密码。请先从此处、cipher-tool.properties 和 cipher-text.properties 中移除其别名</translation>
+    </message>
+    <message>
+        <source>%1 was deleted; it contained only the product pack</source>
+        <translation>已删除 %1；其中只有产品包</translation>
+    </message>
+    <message>
+        <source>the product pack was deleted from %1</source>
+        <translation>已从 %1 中删除产品包</translation>
+    </message>
+    <message>
+        <source>Each folder has its instructions in START-HERE.txt. The runbook is %1</source>
+        <translation>每个文件夹的说明都在 START-HERE.txt 中。操作手册为 %1</translation>
+    </message>
+    <message>
+        <source>To restart a running node, run this in its folder: %1</source>
+        <translation>要重启正在运行的节点，请在其文件夹中运行：%1</translation>
+    </message>
+    <message>
+        <source>To start a node with its roles, run this in its folder on its host: %1</source>
+        <translation>要按角色启动节点，请在其主机上的文件夹中运行：%1</translation>
+    </message>
+    <message>
+        <source>Start the nodes in this order: %1</source>
+        <translation>请按此顺序启动节点：%1</translation>
+    </message>
+    <message>
+        <source>The folders that this deployment created are deleted, or renamed if they contain more than the product pack.</source>
+        <translation>此次部署创建的目录将被删除；若其中不止有产品包，则改为重命名。</translation>
+    </message>
+    <message>
+        <source>%1 has backups from before Secure Vault</source>
+        <translation>%1 有启用 Secure Vault 之前的备份</translation>
+    </message>
+    <message>
+        <source>has changed while it was copied; deploy again</source>
+        <translation>在复制过程中发生了变化；请重新部署</translation>
+    </message>
+    <message>
+        <source>Choose an installation folder outside the product pack. %1 would change the pack while it is copied</source>
+        <translation>请选择产品包之外的安装目录。%1 会在复制过程中更改产品包</translation>
+    </message>
+    <message>
+        <source>Choose the zip from WSO2, or a newly unpacked folder. A server has run in %1, so its copies would share its node ID and its data</source>
+        <translation>请选择 WSO2 的 zip 或新解压的目录。%1 中曾运行过服务器，其副本会共用它的节点 ID 和数据</translation>
+    </message>
+    <message>
+        <source>Choose the zip from WSO2, or a newly unpacked folder. %1 was deployed as a node, so its copies would get that node&apos;s settings</source>
+        <translation>请选择 WSO2 的 zip 或新解压的目录。%1 已被部署为节点，其副本会得到该节点的设置</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not turn Secure Vault on. Deploy without cluster/secureVault, run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
+        <translation>DAS Setup 不会启用 Secure Vault。请先在不设置 cluster/secureVault 的情况下部署，在每个节点上运行 WSO2 的 ciphertool.sh，然后导入集群</translation>
+    </message>
+    <message>
+        <source>Secure Vault</source>
+        <translation>Secure Vault</translation>
+    </message>
+    <message>
+        <source>Remove Secure Vault from the plan</source>
+        <translation>从方案中移除 Secure Vault</translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -11597,14 +11701,6 @@
         <translation>节点包根据原始文件创建。</translation>
     </message>
     <message>
-        <source>Cannot open the runbook</source>
-        <translation>无法打开操作手册</translation>
-    </message>
-    <message>
-        <source>Runbook</source>
-        <translation>操作手册</translation>
-    </message>
-    <message>
         <source>Replace files that this plan did not create?</source>
         <translation>是否替换并非由此方案创建的文件？</translation>
     </message>
@@ -11647,12 +11743,6 @@
     <message>
         <source>Open &amp;runbook</source>
         <translation>打开操作手册(&amp;R)</translation>
-    </message>
-    <message numerus="yes">
-        <source>The nodes also need %n jars that the bundles lack.</source>
-        <translation>
-            <numerusform>节点还需要 %n 个节点包中没有的 jar。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Replace the administrator password of deployed nodes</source>
@@ -12572,6 +12662,10 @@ before: %2</source>
         <source>If you stop, no incomplete files remain.</source>
         <translation>即使停止，也不会留下不完整的文件。</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
 </context>
 <context>
     <name>das::DeploymentState</name>
@@ -12754,6 +12848,18 @@ before: %2</source>
     <message>
         <source>User&apos;s guide</source>
         <translation>用户指南</translation>
+    </message>
+    <message>
+        <source>Cannot open the page</source>
+        <translation>无法打开页面</translation>
+    </message>
+    <message>
+        <source>The file no longer exists</source>
+        <translation>文件已不存在</translation>
+    </message>
+    <message>
+        <source>Open this file in a browser yourself</source>
+        <translation>请自行在浏览器中打开此文件</translation>
     </message>
 </context>
 <context>
@@ -13362,10 +13468,6 @@ before: %2</source>
         <translation>请选择包含此节点配置的目录</translation>
     </message>
     <message>
-        <source>Choose the zip of the product pack, which is unpacked into this folder</source>
-        <translation>请选择产品包的 zip，它将被解压到此目录</translation>
-    </message>
-    <message>
         <source>no folder chosen</source>
         <translation>未选择目录</translation>
     </message>
@@ -13484,8 +13586,12 @@ before: %2</source>
         <translation>在某一行按 Enter 可选择其文件夹。</translation>
     </message>
     <message>
-        <source>Next, start each node on its host with &quot;sh das-setup/node.sh start&quot;. Nodes on this computer can also be started on the Cluster page.</source>
-        <translation>接下来，请在各主机上用 &quot;sh das-setup/node.sh start&quot; 启动节点。本机上的节点也可以在“集群”页面启动。</translation>
+        <source>Choose the product pack, which is needed to fill this folder</source>
+        <translation>请选择产品包，填充此目录需要它</translation>
+    </message>
+    <message>
+        <source>Open &amp;runbook</source>
+        <translation>打开操作手册(&amp;R)</translation>
     </message>
 </context>
 <context>
@@ -13746,10 +13852,6 @@ before: %2</source>
         <translation>HA 模式下的接收器重启后会继续执行其查询。</translation>
     </message>
     <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>加密配置文件中的密码。每次启动都需要密钥库密码。</translation>
-    </message>
-    <message>
         <source>One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows below it.</source>
         <translation>每个节点一行。在单元格中输入 192.0.2.[21-27] 这样的范围，可填充下方各行。</translation>
     </message>
@@ -13954,14 +14056,6 @@ before: %2</source>
         <translation>显示密码</translation>
     </message>
     <message>
-        <source>The password in every datasource, or in Secure Vault. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation>各数据源或 Secure Vault 中的密码。不会保存在方案中。按 Ctrl+E 可显示。</translation>
-    </message>
-    <message>
-        <source>Sets SvnPassword in carbon.xml or in Secure Vault. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation>设置 carbon.xml 或 Secure Vault 中的 SvnPassword。不会保存在方案中。按 Ctrl+E 可显示。</translation>
-    </message>
-    <message>
         <source>Sets the password of AdminUser in user-mgt.xml. Press Ctrl+E to show it, or Ctrl+G in the empty field to generate one.</source>
         <translation>设置 user-mgt.xml 中 AdminUser 的密码。按 Ctrl+E 可显示；字段为空时按 Ctrl+G 可生成密码。</translation>
     </message>
@@ -13976,6 +14070,14 @@ before: %2</source>
     <message>
         <source>Enter it, or click + to generate one</source>
         <translation>请输入，或点击 + 生成</translation>
+    </message>
+    <message>
+        <source>Sets SvnPassword in carbon.xml. It is not saved in the plan. Press Ctrl+E to show it.</source>
+        <translation>设置 carbon.xml 中的 SvnPassword。不会保存在方案中。按 Ctrl+E 可显示。</translation>
+    </message>
+    <message>
+        <source>The password in every datasource. It is not saved in the plan. Press Ctrl+E to show it.</source>
+        <translation>各数据源中的密码。不会保存在方案中。按 Ctrl+E 可显示。</translation>
     </message>
 </context>
 <context>
@@ -15432,10 +15534,6 @@ before: %2</source>
         <translation>两个节点，与 WSO2 指南一致</translation>
     </message>
     <message>
-        <source>Declares the prefix of the aliases</source>
-        <translation>声明别名的前缀</translation>
-    </message>
-    <message>
         <source>EVENT_STORE is in HBase</source>
         <translation>EVENT_STORE 位于 HBase 中</translation>
     </message>
@@ -15628,16 +15726,8 @@ before: %2</source>
         <translation>Subversion 密码</translation>
     </message>
     <message>
-        <source>The Subversion password, before ciphertool.sh encrypts it</source>
-        <translation>Subversion 密码（尚未经 ciphertool.sh 加密）</translation>
-    </message>
-    <message>
         <source>The address that this node announces to the others</source>
         <translation>此节点向其他节点通告的地址</translation>
-    </message>
-    <message>
-        <source>The password&apos;s alias in Secure Vault</source>
-        <translation>密码在 Secure Vault 中的别名</translation>
     </message>
     <message>
         <source>The analyzers create their own Spark cluster</source>
@@ -15672,10 +15762,6 @@ before: %2</source>
         <translation>供用户和客户端使用的主机名</translation>
     </message>
     <message>
-        <source>The alias that the server expects</source>
-        <translation>服务器所需的别名</translation>
-    </message>
-    <message>
         <source>Port for cluster members, without port offset</source>
         <translation>集群成员使用的端口，不叠加端口偏移量</translation>
     </message>
@@ -15690,10 +15776,6 @@ before: %2</source>
     <message>
         <source>The original 11000 is also the port of the Spark worker</source>
         <translation>原值 11000 也是 Spark Worker 的端口</translation>
-    </message>
-    <message>
-        <source>The original path does not exist</source>
-        <translation>原路径不存在</translation>
     </message>
     <message>
         <source>Shared users and roles</source>
@@ -15734,10 +15816,6 @@ before: %2</source>
     <message>
         <source>Web console and services (HTTPS)</source>
         <translation>Web 控制台和服务（HTTPS）</translation>
-    </message>
-    <message>
-        <source>The location of the password, for ciphertool.sh</source>
-        <translation>密码所在位置，供 ciphertool.sh 使用</translation>
     </message>
     <message>
         <source>Address for state requests of the other receiver</source>
@@ -15814,10 +15892,6 @@ before: %2</source>
     <message>
         <source>The password of the database</source>
         <translation>数据库密码</translation>
-    </message>
-    <message>
-        <source>The password, before ciphertool.sh encrypts it</source>
-        <translation>密码（尚未经 ciphertool.sh 加密）</translation>
     </message>
     <message>
         <source>The port of the ZooKeeper quorum</source>
