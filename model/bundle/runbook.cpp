@@ -247,6 +247,7 @@ QVariantMap settingValues(const ProductProfile &profile, const ClusterPlan &plan
         {u"hasKeystore"_s, hasKeystoreFile(plan)},
         {u"hasOwnAdminPassword"_s, plan.security.hasCustomAdminPassword},
         {u"hasClients"_s, !plan.nodesWith(Role::Receiver).isEmpty()},
+        {u"waitsForPeers"_s, profile.traits.startupWaitsForPeers},
         {u"hasStandby"_s, plan.nodesWith(Role::Receiver).size() > 1},
         {u"loadBalancer"_s, plan.cluster.loadBalancerHostName},
         {u"wellKnownRole"_s, memberRole ? roleName(*memberRole) : QString()},

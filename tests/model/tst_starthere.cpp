@@ -87,7 +87,7 @@ private slots:
         QVERIFY(textOf(u"receiver2"_s).contains("has ended on receiver1. The sender"_L1));
         const QString text = textOf(u"indexer2"_s);
         QVERIFY(text.contains("has ended on receiver1, receiver2, analyzer1, analyzer2."_L1));
-        QVERIFY(text.contains("together with indexer1,"_L1));
+        QVERIFY(text.contains("together with indexer1"_L1));
         QVERIFY(text.contains(m_plan.node(u"indexer2"_s)->database));
         QVERIFY(text.contains(m_plan.databases.users.name));
         QVERIFY(!text.contains(m_plan.node(u"indexer1"_s)->database));
