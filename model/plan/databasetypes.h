@@ -108,9 +108,6 @@ struct DatabaseType {
     QLatin1StringView driverJarPrefix;
     /// The download source of the recommended driver, which works with all supported products.
     JarDownloadInfo recommendedDriver;
-    /// Optional advice on which JDBC driver version to install. It appears in the README that is
-    /// generated for each node.
-    QLatin1StringView driverVersionAdvice;
     /// The Java class names of the JDBC driver. The first is the default. The second is the name in
     /// newer drivers, such as com.mysql.cj.jdbc.Driver in Connector/J 8.
     std::array<QLatin1StringView, 2> driverClassNames;
