@@ -232,7 +232,7 @@ is_copied() { # NAME
 
 finish_installation() {
     ensure_installation_id
-    keep_script_copy && show_documents && return
+    keep_script_copy && show_documents "$backup" && return
     rmdir -- "$home/das-setup" 2>/dev/null
     note "$home/das-setup/node.sh could not be written. Keep the bundle to undo the installation."
 }
@@ -263,14 +263,13 @@ write_files() {
     prepare_backup || { report_full_disk; print_error "failed; nothing was changed in $home" && exit 3; }
     backup=$backups/$(new_backup_name)
     mv -- "$backups/new" "$backup" || exit 3
-    if ! switch_files written || ! delete_copied_ids || ! rm -f -- "$backup/open"; then
+    if ! switch_files written || ! delete_copied_ids || ! finish_installation || ! rm -f -- "$backup/open"; then
         report_full_disk
         switch_files files || fail_incomplete_restore
         mv -- "$backup" "$backups/new" # unlock_files deletes the unused backup.
         print_error "failed; all files of $home were restored"
         exit 3
     fi
-    finish_installation
     flush_to_disk
     report changed yes
     [ -n "$porcelain" ] || say "$node: installed in $home:$newline${pending_changes}Backup: $backup. To restore it, run as $account: sh $home/das-setup/node.sh undo"

@@ -24,17 +24,21 @@ print_copied_parts() {
     [ ! -f "$home/das-setup/node.sh" ] || sed -n "/^parts='/,/'\$/p" "$home/das-setup/node.sh" | grep -o '[a-z]*\.sh'
 }
 
-# Replaces START-HERE.txt and the other documents in the installation folder with those of the backup, which may have none. Only a file
+# Replaces START-HERE.txt and the other documents in the installation folder with those of BACKUP, which may have none. Only a file
 # that equals a document of some backup is deleted, so an edited one stays. The documents are not essential, so a failure is ignored.
-show_documents() (
+show_documents() ( # BACKUP
     # shellcheck disable=SC2086 # The command can have options.
-    if [ -d "$home/das-setup/cluster" ] && cd -- "$backups"; then
+    if { [ -e "$home/START-HERE.txt" ] || [ -d "$home/das-setup/cluster" ]; } && cd -- "$backups"; then
         known_documents=$(find ./*Z-*/documents -type f -exec $hash_command {} + | sed 's|\./[^/]*/documents/||')
         cd -- "$home" && $hash_command START-HERE.txt das-setup/hosts das-setup/das-* das-setup/cluster/* |
             grep -x -F -e "$known_documents" | cut -c 67- | tr '\n' '\0' | xargs -0 rm -f --
         rmdir -- "$home/das-setup/cluster"
     fi
-    [ ! -d "$backup/documents" ] || (cd -- "$backup/documents" && cp -R -p -n -- * "$home") || :
+    [ -d "$1/documents" ] || exit 0
+    # A file appears as a hard link to a complete copy, so that an interruption leaves no partial one, which would count as edited.
+    rm -rf -- "$backups/new/shown" && mkdir -p -- "$backups/new" && cp -R -p -- "$1/documents" "$backups/new/shown" &&
+        cd -- "$backups/new/shown" && cp -R -l -n -- * "$home"
+    rm -rf -- "$backups/new/shown" || :
 ) 2>/dev/null
 
 read_backup_files() {
@@ -142,7 +146,9 @@ find_if_pending() { # CURRENT NEXT PATH
 
 # Restores $backup completely, even if its installation was interrupted.
 restore_backup() {
-    echo back >"$backup/open" && switch_files files && mv -- "$backup" "$backup.restored" && flush_to_disk
+    earlier_backups=${applied_backups% *}
+    echo back >"$backup/open" && switch_files files && show_documents "$backups/${earlier_backups##* }" &&
+        mv -- "$backup" "$backup.restored" && flush_to_disk
 }
 
 report_full_disk() {

@@ -106,8 +106,6 @@ restore_last_backup() {
         cut -d ' ' -f 3- "$backup.restored/list" | sed 's/^/  /'
         say "The files were restored. Their backup is kept in $backup.restored"
     fi
-    find_backups
-    show_documents
     remove_script_copy || :
 }
 
