@@ -6,8 +6,6 @@
 #include "profile/startline.h"
 #include "support/shellquote.h"
 
-#include <QDir>
-
 namespace das {
 
 namespace {
@@ -29,8 +27,7 @@ QByteArray systemdUnit(const ProductProfile &profile, const NodePlan &node,
         {{u"service"_s, serviceName(node)},
          {u"node"_s, QString(node.id).replace(u'%', u"%%"_s)},
          {u"product"_s, profile.title},
-         {u"home"_s,
-          node.home.isEmpty() ? u"@DAS_HOME@"_s : escapedUnitArgument(QDir::cleanPath(node.home))},
+         {u"home"_s, node.home.isEmpty() ? u"@DAS_HOME@"_s : escapedUnitArgument(node.home)},
          {u"serverFolder"_s, profile.analyticsFolder()},
          {u"launcher"_s, profile.launcher},
          {u"options"_s, launcherOptions(profile, node, changes.areRolesSetInStartScript)},
@@ -45,9 +42,7 @@ QByteArray hostsFileBlock(const QString &lines, const NodePlan &node)
         return {};
     if (node.home.isEmpty())
         return lines.toUtf8() + '\n';
-    return u"# BEGIN das-setup %1\n%2\n# END das-setup %1\n"_s
-        .arg(QDir::cleanPath(node.home), lines)
-        .toUtf8();
+    return u"# BEGIN das-setup %1\n%2\n# END das-setup %1\n"_s.arg(node.home, lines).toUtf8();
 }
 
 } // namespace

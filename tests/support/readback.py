@@ -195,9 +195,36 @@ def read_lines(path):
         return file.read().split("\n")
 
 
+def read_lines_without_hashes(path):
+    return [re.sub("[0-9a-f]{64}", "", line) for line in read_lines(path)]
+
+
+def read_code_of_markdown(path):
+    """Returns the lines of the code blocks in a Markdown file. tst_markdown checks its other text."""
+    with open(path, encoding="utf-8") as file:
+        return "".join(re.findall(r"^```\n(.*?)^```$", file.read(), re.S | re.M)).split("\n")
+
+
+def read_diff(path):
+    """Returns the names of the files in a diff. Its other lines quote those files, which are checked themselves."""
+    return [line for line in read_lines(path) if line.startswith("+++ ")]
+
+
+def read_backup_record(path):
+    return [word for line in read_lines(path) for word in (shlex.split(line) if line.startswith("start=") else [line])]
+
+
+def read_unit(path):
+    """Returns the lines of a systemd unit, without the escapes of its values."""
+    return [re.sub(r'%(%)|\$(\$)|\\(["\\])', lambda match: match[match.lastindex], line) for line in read_lines(path)]
+
+
 READERS = ((".xml", read_xml), (".svg", read_svg), (".conf", read_properties), (".csv", read_csv),
            ("node.sh", read_script), ("stored-plan.json", read_json), (".sh", read_commands), (".html", read_html),
-           ("START-HERE.txt", read_commands_of_instructions), ("manifest.json", read_manifest), (".yml", read_yaml), ("", read_lines))
+           ("START-HERE.txt", read_commands_of_instructions), ("manifest.json", read_manifest), (".yml", read_yaml),
+           ("SHA256SUMS", read_lines_without_hashes), ("originals", read_lines_without_hashes), ("list", read_lines_without_hashes),
+           (".md", read_code_of_markdown), (".diff", read_diff),
+           ("deployment", read_backup_record), (".dasplan", read_json), (".service", read_unit), ("", read_lines))
 
 
 def read_folder(folder):
