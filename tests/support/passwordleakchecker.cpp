@@ -24,6 +24,9 @@ const QString kConfigFilePattern =
 /// servers' configuration files, backups of those files, node bundles and temporary files.
 const QStringList kAllowedPasswordFiles{
     u"cluster/homes/[^/]+/(das-setup-backup/[^/]+/(files|written|edited)/)?"_s + kConfigFilePattern,
+    // A bundle with the whole product has the backup that an installation would have left.
+    u"(full|disk|killed)/(\\.das-setup-[^/]+/(new|old)/)?[^/]+\\.zip![^/]+/das-setup-backup/bundle/written/"_s +
+        kConfigFilePattern,
     // A deployment that is killed leaves *.das-setup-new files behind, so these may contain
     // passwords too.
     u"cluster/homes/[^/]+/"_s + kConfigFilePattern + u"\\.das-setup-new"_s,
