@@ -27,7 +27,7 @@ struct ReadinessRow {
         JarsMissing,      ///< The jars in `names` are missing.
     };
     enum class State : quint8 { Ok, Failing, NotChecked };
-    /// What the user can do about a row. Each front end words it in its own way.
+    /// Lists the remedies for a row that is not ok. The command line words each as a sentence.
     enum class Action : quint8 {
         None,
         Test,

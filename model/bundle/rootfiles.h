@@ -12,8 +12,9 @@ namespace das {
 
 /// Returns the files that root installs for `node`, by their names in the folder das-setup/.
 ///
-/// They equal those that node.sh writes as root, so that it can maintain them later. The unit has
-/// the marks @USER@ and @JAVA_HOME@, and also @DAS_HOME@ if the plan has no installation folder.
+/// The files have the same contents as the hosts lines, the systemd unit and the port guard that
+/// node.sh writes as root, so node.sh can update them later. The unit has the marks @USER@ and
+/// @JAVA_HOME@, and also @DAS_HOME@ if the plan has no installation folder.
 QMap<QString, QByteArray> filesForRoot(const NodeScripts &scripts, const NodePlan &node,
                                        const ChangeSet &changes);
 

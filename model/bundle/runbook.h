@@ -24,8 +24,8 @@ struct RunbookDetails {
 /// order, the readiness, and the steps that are still to do. The page is in English, contains no
 /// passwords, and can be printed.
 ///
-/// `changes` may be empty if they are unknown. `profile` is nullptr for an unknown product, for
-/// which the page has no steps.
+/// Pass an empty `changes` if the nodes' changes were not computed. For an unknown product, pass
+/// nullptr as `profile`; the page then describes the cluster, but lists no steps.
 QByteArray runbook(const ProductProfile *profile, const ClusterPlan &plan,
                    const QList<ChangeSet> &changes, const RunbookDetails &details = {});
 

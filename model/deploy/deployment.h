@@ -47,7 +47,8 @@ struct RunRequest {
     QStringList skippedNodes = {};
     /// The only node to start, stop or restart. If it is empty, all nodes are meant.
     QString selectedNode = {};
-    /// What the documents in written folders say about the databases, the services and the jars.
+    /// The known state of the databases, the other services and the jars. A deployment in folders
+    /// writes it into START-HERE.txt and the runbook.
     Readiness readiness = {};
 };
 
@@ -85,7 +86,7 @@ struct RunCallbacks {
 /// Returns true if a run with `request` only changes files in folders on this computer.
 bool changesOnlyFiles(const RunRequest &request);
 
-/// What the user needs in order to continue after a deployment in folders.
+/// Describes the next steps after a deployment in folders, for the closing message of the run.
 struct FolderHandover {
     Readiness readiness = {};
     QString runbookPath = {}; ///< Empty if no folder was changed.

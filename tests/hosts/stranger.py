@@ -115,6 +115,7 @@ def server_command_line(host):
 
 
 def wait_until(condition):
+    """Polls `condition`, because a server announces its start only in its log. The time limit only guards against a hanging test."""
     deadline = time.monotonic() + 120
     while not condition() and time.monotonic() < deadline:
         time.sleep(0.1)

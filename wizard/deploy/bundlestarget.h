@@ -51,7 +51,8 @@ private:
     WrappingCheckBox *m_includeProductCheckBox = nullptr;
     QCheckBox *m_replaceAdminPasswordCheckBox = nullptr;
     QCheckBox *m_replaceKeyCheckBox = nullptr;
-    Readiness m_readiness;   ///< What the documents of the last bundles say.
+    /// The readiness that was written into the last bundles. The result names its failing rows.
+    Readiness m_readiness;
     bool m_keepsKey = false; ///< True if the last bundles leave deployed nodes their key.
     /// The output folder that was last filled in automatically. If the folder field has a different
     /// text, the user has changed it.

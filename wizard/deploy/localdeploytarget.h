@@ -58,7 +58,8 @@ private:
     QStringList m_nodesToChange;
     QStringList m_nodesWithoutFolder;
     int m_countOfFoldersToUnpack = 0;
-    QString m_packRefusalReason; ///< Why the product pack cannot fill a missing folder, if so.
+    /// The reason why the product pack cannot be copied into missing folders, or an empty string.
+    QString m_packRefusalReason;
     InterruptionMarker m_deploymentInProgressMarker;
 };
 
