@@ -11735,10 +11735,6 @@
         <translation>حُذفت حزمة المنتج من %1</translation>
     </message>
     <message>
-        <source>Each folder has its instructions in START-HERE.txt. The runbook is %1</source>
-        <translation>تعليمات كل مجلد في START-HERE.txt. دليل التشغيل هو %1</translation>
-    </message>
-    <message>
         <source>To restart a running node, run this in its folder: %1</source>
         <translation>لإعادة تشغيل عقدة عاملة، شغّل هذا في مجلدها: %1</translation>
     </message>
@@ -11785,6 +11781,10 @@
     <message>
         <source>Remove Secure Vault from the plan</source>
         <translation>أزل Secure Vault من الخطة</translation>
+    </message>
+    <message>
+        <source>Continue with START-HERE.txt in each changed folder. The runbook is %1</source>
+        <translation>تابع مع START-HERE.txt في كل مجلد تغيّر. دليل التشغيل هو %1</translation>
     </message>
 </context>
 <context>

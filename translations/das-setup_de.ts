@@ -11583,10 +11583,6 @@
         <translation>das Produktpaket wurde aus %1 gelöscht</translation>
     </message>
     <message>
-        <source>Each folder has its instructions in START-HERE.txt. The runbook is %1</source>
-        <translation>Jeder Ordner hat seine Anleitung in START-HERE.txt. Das Runbook ist %1</translation>
-    </message>
-    <message>
         <source>To restart a running node, run this in its folder: %1</source>
         <translation>Um einen laufenden Knoten neu zu starten, führen Sie in seinem Ordner aus: %1</translation>
     </message>
@@ -11633,6 +11629,10 @@
     <message>
         <source>Remove Secure Vault from the plan</source>
         <translation>Secure Vault aus dem Plan entfernen</translation>
+    </message>
+    <message>
+        <source>Continue with START-HERE.txt in each changed folder. The runbook is %1</source>
+        <translation>Fahren Sie mit START-HERE.txt in jedem geänderten Ordner fort. Das Runbook ist %1</translation>
     </message>
 </context>
 <context>

@@ -11583,10 +11583,6 @@
         <translation>se eliminó la distribución del producto de %1</translation>
     </message>
     <message>
-        <source>Each folder has its instructions in START-HERE.txt. The runbook is %1</source>
-        <translation>Cada carpeta tiene sus instrucciones en START-HERE.txt. El runbook es %1</translation>
-    </message>
-    <message>
         <source>To restart a running node, run this in its folder: %1</source>
         <translation>Para reiniciar un nodo en ejecución, ejecute esto en su carpeta: %1</translation>
     </message>
@@ -11633,6 +11629,10 @@
     <message>
         <source>Remove Secure Vault from the plan</source>
         <translation>Quitar Secure Vault del plan</translation>
+    </message>
+    <message>
+        <source>Continue with START-HERE.txt in each changed folder. The runbook is %1</source>
+        <translation>Continúe con START-HERE.txt en cada carpeta modificada. El runbook es %1</translation>
     </message>
 </context>
 <context>

@@ -11583,10 +11583,6 @@
         <translation>o pacote do produto foi excluído de %1</translation>
     </message>
     <message>
-        <source>Each folder has its instructions in START-HERE.txt. The runbook is %1</source>
-        <translation>Cada pasta tem suas instruções em START-HERE.txt. O runbook é %1</translation>
-    </message>
-    <message>
         <source>To restart a running node, run this in its folder: %1</source>
         <translation>Para reiniciar um nó em execução, execute isto na pasta dele: %1</translation>
     </message>
@@ -11633,6 +11629,10 @@
     <message>
         <source>Remove Secure Vault from the plan</source>
         <translation>Remover o Secure Vault do plano</translation>
+    </message>
+    <message>
+        <source>Continue with START-HERE.txt in each changed folder. The runbook is %1</source>
+        <translation>Continue com o START-HERE.txt de cada pasta alterada. O runbook é %1</translation>
     </message>
 </context>
 <context>

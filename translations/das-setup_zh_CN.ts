@@ -11545,10 +11545,6 @@
         <translation>已从 %1 中删除产品包</translation>
     </message>
     <message>
-        <source>Each folder has its instructions in START-HERE.txt. The runbook is %1</source>
-        <translation>每个文件夹的说明都在 START-HERE.txt 中。操作手册为 %1</translation>
-    </message>
-    <message>
         <source>To restart a running node, run this in its folder: %1</source>
         <translation>要重启正在运行的节点，请在其文件夹中运行：%1</translation>
     </message>
@@ -11595,6 +11591,10 @@
     <message>
         <source>Remove Secure Vault from the plan</source>
         <translation>从方案中移除 Secure Vault</translation>
+    </message>
+    <message>
+        <source>Continue with START-HERE.txt in each changed folder. The runbook is %1</source>
+        <translation>请按每个已更改文件夹中的 START-HERE.txt 继续。操作手册为 %1</translation>
     </message>
 </context>
 <context>

@@ -85,7 +85,7 @@ Outcome outcomeInFolders(const DeploymentResult &result)
         outcome.severity = Outcome::Severity::Warning;
     if (!handover.runbookPath.isEmpty())
         outcome.details.append(
-            Text::tr("Each folder has its instructions in START-HERE.txt. The runbook is %1")
+            Text::tr("Continue with START-HERE.txt in each changed folder. The runbook is %1")
                 .arg(handover.runbookPath));
     QStringList groups;
     for (const QStringList &group : handover.startOrder)
