@@ -1,6 +1,6 @@
 #include "cli/commands.h"
 
-#include "bundle/runbook.h"
+#include "bundle/bundle.h"
 #include "cli/printreadiness.h"
 #include "cli/secretsource.h"
 #include "support/text.h"
@@ -21,8 +21,9 @@ void writeReport(CommandContext &context)
     PackInspectionResults packs{inspectPackAtPath(input->source, input->plan.product),
                                 inspectInstallationFolders(homes, input->plan.product)};
     packs.homes.removeIf([](auto home) { return !home->isUsable(); });
-    const RunbookDetails details{.readiness = rememberedReadiness(*input, packs),
-                                 .reportTime = QDateTime::currentDateTime()};
+    const RunbookDetails details{
+        .readiness = rememberedReadiness(*input, packsBehindReport(input->plan, packs)),
+        .reportTime = QDateTime::currentDateTime()};
     context.write(context.text(u"--out"_s), runbook(input->profile, input->plan, {}, details));
 }
 

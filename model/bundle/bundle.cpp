@@ -122,6 +122,13 @@ PackInspectionResults packsBehindBundles(const ClusterPlan &plan, PackInspection
     return packs;
 }
 
+PackInspectionResults packsBehindReport(const ClusterPlan &plan, const PackInspectionResults &packs)
+{
+    return std::ranges::any_of(packs.homes, &PackInspectionResult::wasDeployed)
+               ? packs
+               : packsBehindBundles(plan, packs);
+}
+
 void markOldClusterFilesAsOutdated(StagedFolder &stage)
 {
     // Version 3.0 wrote the last two files, which runbook.html has replaced.

@@ -75,6 +75,11 @@ QByteArray clientsDocument(const ProductProfile &profile, const ClusterPlan &pla
 /// jars do not reach a node that is installed from the product pack.
 PackInspectionResults packsBehindBundles(const ClusterPlan &plan, PackInspectionResults packs);
 
+/// Returns the packs whose jars count in a runbook that is written without an export. That page
+/// describes the folders if DAS Setup has deployed any of them, and otherwise bundles.
+PackInspectionResults packsBehindReport(const ClusterPlan &plan,
+                                        const PackInspectionResults &packs);
+
 /// Marks the files that an earlier export may have left in cluster/, and that would now mislead.
 void markOldClusterFilesAsOutdated(StagedFolder &stage);
 

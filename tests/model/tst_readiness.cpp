@@ -110,6 +110,9 @@ private slots:
         };
         QVERIFY(hasJars(packs));
         QVERIFY(!hasJars(packsBehindBundles(input.plan, packs)));
+        QVERIFY(!hasJars(packsBehindReport(input.plan, packs)));
+        packs.homes.begin()->wasDeployed = true;
+        QVERIFY(hasJars(packsBehindReport(input.plan, packs)));
     }
 
     void passed_test_does_not_count_for_nodes_with_another_password()

@@ -1,5 +1,6 @@
 #include "diagram/plandrawing.h"
 
+#include "bundle/bundle.h"
 #include "connections/connectionrows.h"
 #include "connections/connectionstatus.h"
 #include "connections/connectiontests.h"
@@ -196,8 +197,8 @@ std::optional<Issue> PlanDrawing::connectionIssueOfSelectedCard() const
 DiagramExportData PlanDrawing::collectExportData() const
 {
     const QDateTime now = QDateTime::currentDateTime();
-    const RunbookDetails details{.readiness =
-                                     ConnectionTests::of(m_session).readiness(m_session.packs()),
+    const RunbookDetails details{.readiness = ConnectionTests::of(m_session).readiness(
+                                     packsBehindReport(m_session.plan(), m_session.packs())),
                                  .name = m_session.name(),
                                  .reportTime = now};
     const QString origin =
