@@ -37,7 +37,7 @@ show_documents() ( # BACKUP
     [ -d "$1/documents" ] || exit 0
     # A file appears as a hard link to a complete copy, so that an interruption leaves no partial one, which would count as edited.
     rm -rf -- "$backups/new/shown" && mkdir -p -- "$backups/new" && cp -R -p -- "$1/documents" "$backups/new/shown" &&
-        cd -- "$backups/new/shown" && cp -R -l -n -- * "$home"
+        cd -- "$backups/new/shown" && { cp -R -l -n -- * "$home" || cp -R -p -n -- * "$home"; } # Some file systems have no hard links.
     rm -rf -- "$backups/new/shown" || :
 ) 2>/dev/null
 

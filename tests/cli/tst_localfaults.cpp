@@ -240,6 +240,16 @@ private slots:
         QVERIFY(!QFileInfo::exists(m_plan.nodes.first().home + u"/das-setup-backup"_s));
     }
 
+    void instructions_are_written_where_hard_links_are_impossible()
+    {
+        const QString home = m_plan.nodes.last().home;
+        QVERIFY(QDir().mkpath(home + u"/das-setup-backup"_s));
+        mountTmpfs(home + u"/das-setup-backup"_s);
+        QCOMPARE(run(u"deploy"_s).exitCode, int(ExitDone));
+        QVERIFY(QFileInfo::exists(home + u"/START-HERE.txt"_s));
+        QVERIFY(QFileInfo::exists(home + u"/das-setup/cluster/runbook.html"_s));
+    }
+
     void subfolder_on_another_file_system_is_written_and_restored()
     {
         mountTmpfs(m_plan.nodes.last().home + u"/repository/conf"_s);
