@@ -113,6 +113,7 @@ add_library(das_wizard STATIC
     cluster/verdictbar.cpp
     widgets/applogo.cpp
     widgets/celldelegate.cpp
+    widgets/checklist.cpp
     widgets/chevronbutton.cpp
     widgets/choicecard.cpp
     widgets/controls.cpp

@@ -1,0 +1,96 @@
+#pragma once
+
+#include "plan/issue.h"
+
+#include <QWidget>
+
+#include <functional>
+
+class QPushButton;
+class QVBoxLayout;
+
+namespace das {
+
+class SecondaryLabel;
+
+/// A button in a row of a CheckList.
+struct CheckAction {
+    QString text;
+    QString objectName;
+    std::function<void()> trigger;
+};
+
+/// One result in a CheckList.
+struct CheckRow {
+    enum class State : quint8 { Passed, Running, NotChecked, Hint, Warning, Error };
+
+    /// Identifies the row within its list, and is the object name of its widget.
+    QString id;
+    State state = State::NotChecked;
+    /// What was observed, in one short sentence without a full stop.
+    QString title;
+    /// The consequence or the remedy, in whole sentences.
+    QString detail = {};
+    /// The first action of a warning or an error is a button, and all other actions are links.
+    QList<CheckAction> actions = {};
+    /// An input widget to show below the text, such as a password field. The list becomes its
+    /// parent, and hides it while no row refers to it.
+    QWidget *field = nullptr;
+
+    bool isProblem() const { return state == State::Warning || state == State::Error; }
+};
+
+CheckRow::State checkState(Severity severity);
+/// Returns the name of the icon in resources/icons that shows `state`.
+QString checkIconName(CheckRow::State state);
+
+/// Lists results, each with an icon and its buttons. Warnings and errors have a coloured
+/// background. The list is one tab stop, at which a screen reader reads all of its rows.
+class CheckList : public QWidget {
+    Q_OBJECT
+
+public:
+    CheckList(const QString &objectName, const QString &accessibleName);
+
+    /// Shows `rows` in their order. A row whose ID was already shown keeps its widgets, so that an
+    /// arriving result takes neither the focus nor a click from the user.
+    void setRows(const QList<CheckRow> &rows);
+    const QList<CheckRow> &rows() const { return m_rows; }
+
+protected:
+    void paintEvent(QPaintEvent *event) override;
+
+private:
+    class RowWidget;
+
+    QList<CheckRow> m_rows;
+    QHash<QString, RowWidget *> m_rowWidgets; ///< The widget of each row, by the row's ID.
+    QVBoxLayout *m_layout;
+};
+
+/// The grey panel that is reserved for results: a heading, a CheckList, and a last line with the
+/// time of the results and a button that renews them. The size of the panel does not depend on its
+/// rows, which scroll if necessary, so nothing else on the page moves while results arrive.
+class CheckPanel : public QWidget {
+    Q_OBJECT
+
+public:
+    /// The panel takes ownership of `button`. Its list has the object name `objectName`.
+    CheckPanel(const QString &title, const QString &objectName, QPushButton *button);
+
+    CheckList *list() const { return m_list; }
+    /// Sets the text beside the button, such as "Tested at 10:31".
+    void setStatus(const QString &text);
+
+    QSize sizeHint() const override;
+    QSize minimumSizeHint() const override;
+
+protected:
+    void paintEvent(QPaintEvent *event) override;
+
+private:
+    CheckList *m_list;
+    SecondaryLabel *m_statusLabel;
+};
+
+} // namespace das
