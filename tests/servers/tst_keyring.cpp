@@ -127,13 +127,19 @@ void TestKeyring::without_libsecret_nothing_is_written_in_plain_text()
 
 void TestKeyring::silent_keyring_times_out()
 {
-    const test::SilentKeyring silentKeyring(m_session.address());
-    QVERIFY(silentKeyring.isRegistered());
-    DesktopKeyring keyring(500ms);
-    QCOMPARE(readPassword(keyring, kKeyringEntryName).kind, KeyringReply::NoKeyring);
-    QCOMPARE(writePassword(keyring, kKeyringEntryName, QString::fromUtf8(kPassword)),
-             KeyringReply::NoKeyring);
-    QVERIFY(silentKeyring.callCount() > 0);
+    {
+        const test::SilentKeyring silentKeyring(m_session.address());
+        QVERIFY(silentKeyring.isRegistered());
+        DesktopKeyring keyring(500ms);
+        QCOMPARE(readPassword(keyring, kKeyringEntryName).kind, KeyringReply::NoKeyring);
+        QCOMPARE(writePassword(keyring, kKeyringEntryName, QString::fromUtf8(kPassword)),
+                 KeyringReply::NoKeyring);
+        QTRY_VERIFY(silentKeyring.callCount() > 0);
+    }
+    // The write is still in QtKeychain's queue, and would reach the keyring of another test
+    // function. The queue is empty when a later job has ended.
+    DesktopKeyring laterKeyring(60s);
+    QCOMPARE(readPassword(laterKeyring, kKeyringEntryName).kind, KeyringReply::NoKeyring);
 }
 
 /// libsecret keeps its session with the first keyring service of a process, and cannot write to a
