@@ -1,6 +1,7 @@
 #include "cli/commands.h"
 #include "cli/secretsource.h"
 #include "plan/databases.h"
+#include "services/databases/databasefixes.h"
 #include "services/probecatalog.h"
 #include "services/proberunner.h"
 #include "services/testresults.h"
@@ -17,6 +18,22 @@ namespace {
 /// The largest value of --timeout. The limit keeps the conversion to milliseconds from overflowing.
 constexpr double kMaxTimeoutSeconds = 3600;
 
+/// Returns the advice of `report`, followed by the command for the fix that it suggests.
+QString hintWithCommand(const ProbeReport &report)
+{
+    const QString fixId = report.facts.value(kSuggestedFixJsonKey).toString();
+    QString command;
+    if (fixId == kCreateDatabasesFixId)
+        command = Text::tr("Create them with `das-setup databases --create`");
+    else if (fixId == kCreateTablesFixId)
+        command = Text::tr("Run `das-setup databases --create --tables`");
+    else if (fixId == kRunSqlFixId)
+        command = Text::tr("`das-setup databases` prints that SQL");
+    if (report.hint.isEmpty() || command.isEmpty())
+        return report.hint + command;
+    return report.hint + (report.hint.endsWith(u'.') ? u" "_s : u". "_s) + command;
+}
+
 QString formatProbeReport(const ProbeReport &report)
 {
     // Print "warning" in the text output. The JSON output keeps the spelling "warned" from
@@ -25,8 +42,8 @@ QString formatProbeReport(const ProbeReport &report)
         report.status == ProbeStatus::Warned ? u"warning"_s : probeStatusName(report.status);
     QString line = status + u"  "_s + report.probe + u"  "_s + report.target + u"  "_s +
                    report.title + u": "_s + report.summary;
-    if (!report.hint.isEmpty())
-        line += u". "_s + report.hint;
+    if (const QString hint = hintWithCommand(report); !hint.isEmpty())
+        line += u". "_s + hint;
     return line;
 }
 
@@ -38,7 +55,7 @@ QJsonObject probeReportToJson(const ProbeReport &report)
             {u"where"_s, report.where},
             {u"status"_s, probeStatusName(report.status)},
             {u"summary"_s, report.summary},
-            {u"hint"_s, report.hint},
+            {u"hint"_s, hintWithCommand(report)},
             {u"facts"_s, report.facts},
             {u"tookMs"_s, qint64(report.duration.count())}};
 }

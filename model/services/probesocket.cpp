@@ -44,8 +44,7 @@ ProbeError ProbeSocket::fault(const QString &expectedProtocol) const
         return {};
     case SocketFailure::NoAddress:
         return {errorText(),
-                Text::tr("Check the spelling, or enter its IP address under Host "
-                         "names (plan key \"hosts\")"),
+                Text::tr("Check the spelling, or enter its IP address under Host names"),
                 ProbeError::Kind::Unreachable};
     case SocketFailure::Refused:
         return {

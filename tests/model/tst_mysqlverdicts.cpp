@@ -201,10 +201,10 @@ private slots:
             << kPassed << QString() << QString();
         QTest::newRow("group replication")
             << das310Id << Variables{{u"group_replication_group_name"_s, u"aaaa-bbbb"_s}} << kFailed
-            << u"Group replication refuses"_s << u"--create --tables"_s;
+            << u"Group replication refuses"_s << u"Let DAS Setup create the tables"_s;
         QTest::newRow("keys demanded")
             << das310Id << Variables{{u"sql_require_primary_key"_s, u"ON"_s}} << kFailed
-            << u"without a primary key"_s << u"`das-setup databases --create --tables`"_s;
+            << u"without a primary key"_s << u"Let DAS Setup create the tables"_s;
         QTest::newRow("keys demanded and generated")
             << das310Id
             << Variables{{u"sql_require_primary_key"_s, u"ON"_s},

@@ -217,7 +217,7 @@ private slots:
         useMariaDb();
         m_plan.connection().user = u"least"_s;
         QVERIFY(m_mariaDb.execute({u"SET GLOBAL innodb_force_primary_key = ON"_s}));
-        VERIFY_SETTINGS(Failed, u"--create --tables"_s);
+        VERIFY_SETTINGS(Failed, u"Let DAS Setup create the tables"_s);
         QCOMPARE(m_lastCheckReport.facts.value(kSuggestedFixJsonKey).toString(),
                  kCreateTablesFixId);
         QVERIFY_OK(createMissingTables(probeInput(), kTableScriptsByPath));

@@ -100,8 +100,8 @@ private slots:
         QVERIFY2(reportForCheck(reportsBeforeCreation, u"databases"_s)
                      .summary.startsWith(u"11 of 11 databases are missing: "_s),
                  qPrintable(test::formatReports(reportsBeforeCreation)));
-        QCOMPARE(reportForCheck(reportsBeforeCreation, u"databases"_s).hint,
-                 u"das can create them with `das-setup databases --create`"_s);
+        QCOMPARE(reportForCheck(reportsBeforeCreation, u"databases"_s).facts[u"fix"_s].toString(),
+                 u"create-databases"_s);
         QVERIFY(!m_server.run({u"CREATE DATABASE regdb OWNER das"_s}).isEmpty());
 
         const Result<QStringList> createdDatabases = createMissingDatabases(probeInput());

@@ -137,10 +137,10 @@ CheckResult checkDatabasesExist(const ProbeInput &input,
     uncreatableDatabases.removeIf([&serverDatabases](const QString &name) {
         return serverDatabases.mayCreate && serverDatabases.mayCreate(name);
     });
-    const QJsonObject facts{{u"present"_s, QJsonArray::fromStringList(existingDatabases)},
-                            {u"missing"_s, QJsonArray::fromStringList(missingDatabaseNames)},
-                            {u"notCreatable"_s, QJsonArray::fromStringList(uncreatableDatabases)},
-                            {u"tableCounts"_s, serverDatabases.tableCounts}};
+    QJsonObject facts{{u"present"_s, QJsonArray::fromStringList(existingDatabases)},
+                      {u"missing"_s, QJsonArray::fromStringList(missingDatabaseNames)},
+                      {u"notCreatable"_s, QJsonArray::fromStringList(uncreatableDatabases)},
+                      {u"tableCounts"_s, serverDatabases.tableCounts}};
     const QString databaseCountText =
         localizedNumber(existingDatabases.size() + missingDatabaseNames.size());
     if (missingDatabaseNames.isEmpty())
@@ -148,6 +148,8 @@ CheckResult checkDatabasesExist(const ProbeInput &input,
                 allDatabasesExistMessage(existingDatabases.size(), serverDatabases.tableCounts),
                 {},
                 facts};
+    facts.insert(kSuggestedFixJsonKey,
+                 uncreatableDatabases.isEmpty() ? kCreateDatabasesFixId : kRunSqlFixId);
     if (!uncreatableDatabases.isEmpty() && !serverDatabases.account.isEmpty())
         return {ProbeStatus::Failed,
                 (serverDatabases.hidesInaccessibleDatabases
@@ -161,11 +163,8 @@ CheckResult checkDatabasesExist(const ProbeInput &input,
             Text::tr("%1 of %2 databases are missing: %3")
                 .arg(localizedNumber(missingDatabaseNames.size()), databaseCountText,
                      abbreviatedList(missingDatabaseNames)),
-            nameCaseMismatchHint +
-                (uncreatableDatabases.isEmpty()
-                     ? Text::tr("%1 can create them with `das-setup databases --create`")
-                           .arg(serverDatabases.account)
-                     : serverDatabases.fixHint),
+            uncreatableDatabases.isEmpty() ? nameCaseMismatchHint.trimmed()
+                                           : nameCaseMismatchHint + serverDatabases.fixHint,
             facts};
 }
 

@@ -2,7 +2,7 @@
 
 /// \file
 /// Declares the automatic fixes that a database test can offer. The test puts the ID of a fix into
-/// its report. `das-setup test --json` prints that ID, and the wizard shows a button for the fix.
+/// its report. `das-setup test` names the command for the fix, and the wizard shows a button.
 
 #include "plan/issue.h"
 
@@ -19,12 +19,15 @@ inline constexpr QLatin1StringView kUseInnoDbFixId{"use-innodb"};
 /// pooler such as PgBouncer.
 inline constexpr QLatin1StringView kPrepareThresholdFixId{"prepare-threshold"};
 /// The ID of the automatic fix that creates the product's missing tables on the database server.
-/// Unlike the other fixes, it does not change the plan.
 inline constexpr QLatin1StringView kCreateTablesFixId{"create-tables"};
+/// The ID of the fix that creates the missing databases, for which the user has the privileges.
+inline constexpr QLatin1StringView kCreateDatabasesFixId{"create-databases"};
+/// The ID of the fix for missing databases that an administrator must create with SQL statements.
+inline constexpr QLatin1StringView kRunSqlFixId{"run-sql"};
 
 /// Returns the change to the plan for a fix that a database test has suggested. `fixId` is an ID
 /// such as "use-innodb", and `target` is the tested server as "host:port". Returns an empty Fix for
-/// an unknown ID and for "create-tables", which does not change the plan.
+/// an unknown ID and for the fixes that change the server instead of the plan.
 Fix fixSuggestedByDatabaseTest(const QString &fixId, const QString &target);
 
 } // namespace das

@@ -115,7 +115,7 @@ bool checkHostNamesResolve(ProbeRun &run, const HBaseRegistry &registry)
             u"names"_s,
             {Text::tr("HBase uses host names that this computer cannot resolve: %1")
                  .arg(abbreviateList(unresolvedHostNames)),
-             Text::tr("Enter their IP addresses under Host names (plan key \"hosts\")")},
+             Text::tr("Enter their IP addresses under Host names")},
             Text::tr("The names do not resolve"), facts);
         return false;
     }

@@ -150,7 +150,7 @@ CheckResult checkDatabasesExist(const ProbeInput &input, const MySqlServer &serv
         } else if (serverDatabases.fixHint.isEmpty() &&
                    !userMayCreateDatabase(server, database.name)) {
             serverDatabases.fixHint =
-                Text::tr("Ask an administrator to run the SQL of das-setup databases, "
+                Text::tr("Ask an administrator to run the SQL that creates the databases, "
                          "and then: GRANT ALL PRIVILEGES ON %1 TO %2")
                     .arg(quotedGrantTarget(database.name, server.grantMatchRules()),
                          quotedAccount(server.account));

@@ -188,12 +188,10 @@ CheckResult zeroDatesRejectedWarning(const QString &script)
 {
     const QString summary = Text::tr(
         "sql_mode contains NO_ZERO_DATE, so dbscripts/mysql.sql and -Dsetup fail with error 1067");
-    const QString hint =
-        script == "dbscripts/mysql.sql"_L1
-            ? Text::tr("A deployment over SSH and `das-setup databases --create --tables` still "
-                       "create the tables. By hand, run %1 after SET SESSION sql_mode=''")
-            : Text::tr("A deployment over SSH and `das-setup databases --create --tables` still "
-                       "create the tables. By hand, run %1");
+    const QString hint = script == "dbscripts/mysql.sql"_L1
+                             ? Text::tr("DAS Setup can still create the tables. By hand, run %1 "
+                                        "after SET SESSION sql_mode=''")
+                             : Text::tr("DAS Setup can still create the tables. By hand, run %1");
     return {ProbeStatus::Warned, summary, hint.arg(script)};
 }
 
@@ -242,7 +240,7 @@ CheckResult checkCharacterSets(const ProbeInput &input, const MySqlServer &serve
         {u"keyBytes"_s, server.supportsLongIndexKeys() ? 3072 : 767},
         {u"databases"_s, databases}};
     const QString successSummary =
-        databases.isEmpty() ? Text::tr("The databases are missing. das-setup creates them "
+        databases.isEmpty() ? Text::tr("The databases are missing. DAS Setup creates them "
                                        "with the correct character set")
                             : Text::tr("The character sets are correct");
     return combineIssues(issues, successSummary, userNameEncodingHint(input, server), facts);

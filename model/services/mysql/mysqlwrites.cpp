@@ -167,8 +167,7 @@ QList<CheckResult> findPrimaryKeyRequirementIssues(const ProbeInput &input,
     CheckResult issue{ProbeStatus::Failed, summary.arg(abbreviatedList(emptyDatabases)),
                       Text::tr("Use a server that accepts such tables, or MySQL 8.0.23 or newer")};
     if (server.supportsInvisibleColumns()) {
-        issue.hint = Text::tr("Run `das-setup databases --create --tables`, which creates the "
-                              "tables with invisible keys");
+        issue.hint = Text::tr("Let DAS Setup create the tables, which adds invisible keys");
         issue.facts.insert(kSuggestedFixJsonKey, kCreateTablesFixId);
     }
     return {issue};

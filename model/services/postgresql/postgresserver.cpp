@@ -97,8 +97,8 @@ CheckResult checkDatabasesExist(const ProbeInput &input, const PostgresServer &s
         {},
         user,
         [&](const QString & /*database*/) { return server.users.value(user).mayCreateDatabases; },
-        Text::tr(
-            "Ask an administrator to run the SQL of das-setup databases, or ALTER ROLE %1 CREATEDB")
+        Text::tr("Ask an administrator to run the SQL that creates the databases, or ALTER ROLE %1 "
+                 "CREATEDB")
             .arg(quotedName(user))};
     for (const PostgresDatasource &datasource : server.datasources) {
         if (datasource.inspectedSchema)

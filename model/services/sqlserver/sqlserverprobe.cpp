@@ -117,7 +117,7 @@ QStringList reportDatabasesAndPrivileges(ProbeRun &run, const ProbeInput &input,
     DatabasesFoundOnServer serverDatabases;
     serverDatabases.names = existingDatabaseNames;
     serverDatabases.fixHint =
-        Text::tr("Ask an administrator to run the SQL of das-setup databases");
+        Text::tr("Ask an administrator to run the SQL that creates the databases");
     QList<PlannedDatasource> datasources = plannedDatasources(input);
     datasources.removeIf([&existingDatabaseNames](const PlannedDatasource &datasource) {
         return !existingDatabaseNames.contains(datasource.database);
