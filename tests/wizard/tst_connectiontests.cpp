@@ -192,37 +192,65 @@ private slots:
         QCOMPARE(fixture.counts().untestedOrFailedCount, expectedNotPassedCount);
     }
 
-    void outdated_problem_remains_a_warning_until_a_new_test_clears_it_data()
+    void result_of_other_values_is_not_shown_data()
     {
         QTest::addColumn<ProbeStatus>("status");
         QTest::newRow("warning") << ProbeStatus::Warned;
         QTest::newRow("failure") << ProbeStatus::Failed;
     }
-    void outdated_problem_remains_a_warning_until_a_new_test_clears_it()
+    void result_of_other_values_is_not_shown()
     {
         QFETCH(const ProbeStatus, status);
         ConnectionTestsFixture fixture;
-        const auto outdatedWarningCount = [&fixture] {
-            return std::ranges::count_if(fixture.session.allIssues(), [](const Issue &issue) {
-                return issue.severity == Severity::Warning &&
-                       issue.message.startsWith("Outdated test result"_L1);
-            });
-        };
+        const qsizetype planIssueCount = fixture.session.allIssues().size();
         fixture.signInStatus = status;
-        fixture.resultSemaphore = std::make_shared<QSemaphore>(2);
-        fixture.runTests();
-        fixture.signInStatus = ProbeStatus::Passed;
+        fixture.runTests({u"databases"_s});
+        QTRY_COMPARE(fixture.session.allIssues().size(), planIssueCount + 1);
         fixture.session.setSecrets({{kDatabasePasswordName, u"other"_s}});
-        QCOMPARE(outdatedWarningCount(), 1);
+        QCOMPARE(fixture.session.allIssues().size(), planIssueCount);
+        QVERIFY(fixture.tests().reports().isEmpty());
+        QVERIFY(fixture.tests().tests({u"databases"_s}).first().reports.isEmpty());
+    }
 
-        fixture.tests().start();
-        QCOMPARE(outdatedWarningCount(), 1);
-        fixture.tests().stop();
-        QCOMPARE(outdatedWarningCount(), 1);
+    void entered_password_is_tested_once_by_the_tests_that_use_it()
+    {
+        ConnectionTestsFixture fixture;
+        fixture.session.setSecret(kAdminPasswordName, u"other"_s);
+        fixture.session.finishPasswordEntry(kAdminPasswordName);
+        QCOMPARE(fixture.counts().runningCount, 0);
+        fixture.session.finishPasswordEntry(kDatabasePasswordName);
+        QCOMPARE(fixture.counts().runningCount, 1);
+        QTRY_COMPARE(fixture.counts().runningCount, 0);
+        fixture.session.finishPasswordEntry(kDatabasePasswordName);
+        QCOMPARE(fixture.counts().runningCount, 0);
 
-        fixture.resultSemaphore = nullptr;
+        fixture.session.setSecret(kDatabasePasswordName, u"corrected"_s);
+        QCOMPARE(fixture.counts().runningCount, 0);
+        fixture.session.finishPasswordEntry(kDatabasePasswordName);
+        QCOMPARE(fixture.counts().runningCount, 1);
+    }
+
+    void refused_password_is_tried_again_only_on_request()
+    {
+        ConnectionTestsFixture fixture;
+        fixture.signInStatus = ProbeStatus::Failed;
         fixture.runTests();
-        QTRY_COMPARE(outdatedWarningCount(), 0);
+        fixture.tests().startMissing();
+        fixture.session.finishPasswordEntry(kDatabasePasswordName);
+        QCOMPARE(fixture.counts().runningCount, 0);
+        fixture.tests().start({u"databases"_s});
+        QCOMPARE(fixture.counts().runningCount, 1);
+    }
+
+    void renewing_discards_what_a_running_test_has_found()
+    {
+        ConnectionTestsFixture fixture;
+        fixture.pauseFakeTestsAfterChecks(1);
+        fixture.tests().start({u"databases"_s});
+        QTRY_COMPARE(fixture.tests().tests({u"databases"_s}).first().reports.size(), 1);
+        fixture.tests().renew({u"databases"_s});
+        QCOMPARE(fixture.tests().tests({u"databases"_s}).first().reports.size(), 0);
+        QCOMPARE(fixture.counts().runningCount, 1);
     }
 
     void undo_makes_a_stale_test_valid_again()
@@ -232,8 +260,8 @@ private slots:
         fixture.session.update(
             u"change"_s, [](ClusterPlan &editedPlan) { editedPlan.connection().host = u"db2"_s; });
         QVERIFY(fixture.counts().isStale);
-        QCOMPARE(fixture.tests().tests({u"databases"_s}).first().reports.size(), 2);
         fixture.session.undoStack().undo();
+        QCOMPARE(fixture.tests().tests({u"databases"_s}).first().reports.size(), 2);
         QVERIFY(!fixture.counts().isStale);
         QCOMPARE(fixture.counts().untestedOrFailedCount, 0);
     }

@@ -235,8 +235,7 @@ private slots:
         fixture.runAllTests();
         fixture.driver.session().update(
             u"host"_s, [](ClusterPlan &plan) { plan.connection().host = u"db2"_s; });
-        // The outdated test had found a problem, which remains as a warning.
-        QVERIFY(fixture.cardLabel(kDatabaseCardId).contains("Warning"_L1));
+        QVERIFY(fixture.cardLabel(kDatabaseCardId).contains("Not tested"_L1));
         QVERIFY(fixture.cardLabel(kSubversionCardId).contains("No response"_L1));
         QVERIFY(fixture.statusText().startsWith("Changed since the test at"_L1));
     }

@@ -63,30 +63,6 @@ bool ConnectionTests::ConnectionTestRun::isRunning() const
     });
 }
 
-QList<ProbeReport> ConnectionTests::ConnectionTestRun::remainingEarlierProblems() const
-{
-    if (std::ranges::count(tests, ConnectionTestState::Done, &ConnectionTest::state) ==
-        tests.size())
-        return {};
-    QList<ProbeReport> problems = earlierProblems;
-    for (const ConnectionTest &test : tests) {
-        for (const ProbeReport &report : test.reports)
-            problems.removeIf([&report](const ProbeReport &problem) {
-                return problem.target == report.target && problem.where == report.where &&
-                       problem.check == report.check;
-            });
-    }
-    return problems;
-}
-
-QList<ProbeReport> ConnectionTests::ConnectionTestRun::allProblems() const
-{
-    QList<ProbeReport> problems = remainingEarlierProblems();
-    for (const ConnectionTest &test : tests)
-        std::ranges::copy_if(test.reports, std::back_inserter(problems), isFailureOrWarning);
-    return problems;
-}
-
 void ConnectionTests::ConnectionTestRun::cancel()
 {
     for (const auto &watcher : watchers)
@@ -123,6 +99,7 @@ ConnectionTests::ConnectionTests(PlanSession &session)
             qOverload<>(&QTimer::start));
     connect(&session, &PlanSession::planReplaced, this, &ConnectionTests::discardAllRuns);
     connect(&session, &PlanSession::secretsChanged, this, refreshTestList);
+    connect(&session, &PlanSession::passwordEntered, this, &ConnectionTests::testEnteredPassword);
 }
 
 void ConnectionTests::setTaskFactory(const ProbeTaskFactory &factory)
@@ -137,7 +114,8 @@ QList<ConnectionTest> ConnectionTests::tests(const QStringList &probeNames) cons
     QList<ConnectionTest> allTests;
     for (const QString &probeName : testKindsWithServersToTest(probeNames)) {
         const bool isStale = areResultsStale(probeName);
-        for (ConnectionTest test : latestTests(probeName)) {
+        for (ConnectionTest test :
+             isStale ? cachedTestsByKind().value(probeName) : latestTests(probeName)) {
             test.isStale = isStale;
             allTests.append(test);
         }
@@ -166,8 +144,6 @@ QList<ProbeReport> ConnectionTests::reports(const QStringList &probeNames) const
 {
     QList<ProbeReport> reports;
     for (const ConnectionTest &test : tests(probeNames)) {
-        if (test.isStale)
-            continue;
         for (const ProbeReport &report : test.reports) {
             if (isFailureOrWarning(report) || test.state == ConnectionTestState::Done)
                 reports.append(report);
@@ -189,27 +165,6 @@ Readiness ConnectionTests::readiness(const PackInspectionResults &packs) const
         results.insert(probeName, {known, progress.lastTestEndedAt});
     }
     return assessReadiness(input(), packs, results);
-}
-
-QList<ProbeReport> ConnectionTests::reportsWithOutdatedWarnings() const
-{
-    QList<ProbeReport> allReports = reports();
-    for (const QString &probeName : testKindsWithServersToTest({})) {
-        const auto run = m_latestRunByTestKind.find(probeName);
-        if (run == m_latestRunByTestKind.end())
-            continue;
-        for (ProbeReport problem : areResultsStale(probeName)
-                                       ? run->second.allProblems()
-                                       : run->second.remainingEarlierProblems()) {
-            // The change may have solved the problem, so it is no error, and its fix may be wrong.
-            problem.status = ProbeStatus::Warned;
-            problem.summary = tr("Outdated test result: %1").arg(problem.summary);
-            problem.hint = tr("Test the connection again");
-            problem.facts = {};
-            allReports.append(problem);
-        }
-    }
-    return allReports;
 }
 
 QStringList ConnectionTests::missingPasswordNames(const QStringList &probeNames) const
@@ -242,10 +197,20 @@ void ConnectionTests::startMissing()
 {
     invalidateTestCache();
     QStringList probeNames = testKindsWithServersToTest({});
-    probeNames.removeIf(
-        [this](const QString &name) { return counts({name}).untestedOrFailedCount == 0; });
+    probeNames.removeIf([this](const QString &name) {
+        return counts({name}).untestedOrFailedCount == 0 || wasPasswordRefused(name);
+    });
     if (m_areTestsAutomatic && !probeNames.isEmpty())
         start(probeNames);
+}
+
+void ConnectionTests::renew(const QStringList &probeNames)
+{
+    for (const QString &probeName : testKindsWithServersToTest(probeNames)) {
+        m_latestRunByTestKind[probeName].cancel();
+        m_latestRunByTestKind.erase(probeName);
+    }
+    start(probeNames);
 }
 
 void ConnectionTests::stop(const QStringList &probeNames)
@@ -262,12 +227,37 @@ void ConnectionTests::stop(const QStringList &probeNames)
     emit changed();
 }
 
+/// Starts the tests that use the password, unless they have already run with the current values.
+void ConnectionTests::testEnteredPassword(const QString &passwordName)
+{
+    invalidateTestCache();
+    QStringList probeNames = testKindsWithServersToTest({});
+    probeNames.removeIf([&](const QString &name) {
+        return !probeScope(name, input()).secrets.contains(passwordName) ||
+               (m_latestRunByTestKind.contains(name) && !areResultsStale(name));
+    });
+    if (m_areTestsAutomatic && !probeNames.isEmpty())
+        start(probeNames);
+    else
+        emit changed();
+}
+
+/// Returns whether a check that signs in has failed with the current settings. On Oracle, only the
+/// check of the JDBC driver signs in.
+bool ConnectionTests::wasPasswordRefused(const QString &probeName) const
+{
+    return std::ranges::any_of(reports({probeName}), [](const ProbeReport &report) {
+        return report.status == ProbeStatus::Failed &&
+               (report.check == "sign-in"_L1 || report.check == "driver"_L1);
+    });
+}
+
 /// Passes the failures and warnings to the session, which counts them with all other
 /// issues.
 void ConnectionTests::reportIssuesToSession()
 {
     QList<Issue> issues;
-    for (const ProbeReport &report : reportsWithOutdatedWarnings()) {
+    for (const ProbeReport &report : reports()) {
         if (!isFailureOrWarning(report))
             continue;
         const Fix suggestedPlanFix = fixSuggestedByDatabaseTest(
@@ -348,9 +338,7 @@ void ConnectionTests::startTestsOfKind(const QString &probeName)
 {
     ConnectionTestRun &run = m_latestRunByTestKind[probeName];
     run.cancel();
-    const QList<ProbeReport> earlierProblems = run.allProblems();
     run = {};
-    run.earlierProblems = earlierProblems;
     run.scope = probeScope(probeName, input());
     run.tests = cachedTestsByKind().value(probeName);
     for (ConnectionTest &test : run.tests)

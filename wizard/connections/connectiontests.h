@@ -59,6 +59,8 @@ struct ConnectionTestCounts {
 
 /// Runs the connection tests for the plan of a session and keeps their results.
 ///
+/// A password is tested once when the user has entered it, on whichever page that happens.
+///
 /// The tests run in worker threads, so no function blocks. Many member functions take a list of
 /// names, such as "hbase", that selects the kinds of test. An empty list selects all kinds.
 class ConnectionTests : public QObject {
@@ -75,17 +77,15 @@ public:
 
     /// Returns each server or host name to test, together with its latest test results.
     ///
-    /// Before the first test, the list is built from the plan, and is updated shortly after each
-    /// edit. After a test, the list contains the servers that were tested. Editing the plan then
-    /// does not change which servers are listed until the next test starts.
+    /// The list is built from the plan, and is updated shortly after each edit. If the tested
+    /// settings have changed, the servers are listed as untested and without their reports.
     QList<ConnectionTest> tests(const QStringList &probeNames = {}) const;
     ConnectionTestCounts counts(const QStringList &probeNames = {}) const;
     /// Returns the test results that are still valid for the current settings. For an unfinished
     /// test, the successful steps are left out, so that the test does not look as if it had passed.
     QList<ProbeReport> reports(const QStringList &probeNames = {}) const;
-    /// Returns reports(), and a warning for each failure or warning of an outdated test. Such a
-    /// warning remains until a new test has repeated the check or has finished.
-    QList<ProbeReport> reportsWithOutdatedWarnings() const;
+    /// Returns reports(). The results of other settings or passwords are never included.
+    QList<ProbeReport> reportsWithOutdatedWarnings() const { return reports(); }
     /// Returns what reports() and the jars of `packs` say about the start of the nodes.
     Readiness readiness(const PackInspectionResults &packs) const;
     /// Returns the names of the passwords (see plan/secrets.h) that the user must still enter.
@@ -95,9 +95,14 @@ public:
     /// Starts the connection tests named in `probeNames`. Skips a test that is already running with
     /// the current settings, or whose password is missing.
     void start(const QStringList &probeNames = {});
-    /// Starts the tests that have not passed with the current settings, as start() does.
+    /// Starts the tests that have not passed with the current settings, as start() does. A refused
+    /// password is not tried again, because a server may lock the user after a few attempts.
     void startMissing();
-    /// Makes startMissing() do nothing, so that no server is contacted without a request.
+    /// Discards the results of the tests named in `probeNames`, and starts them again even if they
+    /// are running. Call this after changing a server, for example after creating its databases.
+    void renew(const QStringList &probeNames);
+    /// Turns off startMissing() and the test of an entered password, so that no server is contacted
+    /// without a request.
     void disableAutomaticTests() { m_areTestsAutomatic = false; }
     /// Stops the tests immediately and keeps the results received so far.
     void stop(const QStringList &probeNames = {});
@@ -114,18 +119,14 @@ private:
         QList<ConnectionTest> tests;
         std::vector<std::unique_ptr<QFutureWatcher<ProbeReport>>> watchers;
         QDateTime endedAt;
-        /// The failures and warnings of the runs before this one.
-        QList<ProbeReport> earlierProblems;
 
-        /// Returns the earlier failures and warnings that this run has not yet replaced.
-        QList<ProbeReport> remainingEarlierProblems() const;
-        /// Returns remainingEarlierProblems(), and the failures and warnings of this run.
-        QList<ProbeReport> allProblems() const;
         bool isRunning() const;
         void cancel();
     };
 
     explicit ConnectionTests(PlanSession &session);
+    void testEnteredPassword(const QString &passwordName);
+    bool wasPasswordRefused(const QString &probeName) const;
     void reportIssuesToSession();
     void invalidateTestCache();
     void discardAllRuns();

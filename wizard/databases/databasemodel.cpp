@@ -282,6 +282,7 @@ void DatabaseModel::setPassword(const DatabaseRow &row, const QString &password)
     else
         secrets.insert(name, password);
     m_session.setSecrets(secrets);
+    m_session.finishPasswordEntry(name);
 }
 
 } // namespace das

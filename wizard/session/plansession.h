@@ -92,6 +92,8 @@ public:
     void setSecrets(const Secrets &secrets);
     /// Sets the password called `name`, or removes it if `value` is std::nullopt.
     void setSecret(const QString &name, const std::optional<QString> &value);
+    /// Emits passwordEntered(). A field calls this when the user leaves it or presses Enter.
+    void finishPasswordEntry(const QString &name) { emit passwordEntered(name); }
     /// Returns the names of the passwords that the user wants to change on the nodes. Nodes keep
     /// all other passwords that they have, even if secrets() has another value.
     const QStringList &newPasswordNames() const { return m_newPasswordNames; }
@@ -159,6 +161,8 @@ signals:
     /// Emitted when another plan is opened or started. planChanged() is emitted afterwards.
     void planReplaced();
     void secretsChanged();
+    /// Emitted when the user has finished typing the password `name`, so that it can be tested.
+    void passwordEntered(const QString &name);
     void newPasswordNamesChanged();
     /// Emitted when the plan's file path or modified state changes, and after each save.
     void fileStateChanged();

@@ -66,6 +66,7 @@ PasswordField::PasswordField(PlanSession &session, const QString &passwordName,
     connect(this, &QLineEdit::editingFinished, this, [this] {
         RememberedPasswords::of(m_session).updateKeyringAfterEdit(m_passwordName);
         GeneratedPasswords::of(m_session).save();
+        m_session.finishPasswordEntry(m_passwordName);
     });
     connect(&session, &PlanSession::secretsChanged, this, &PasswordField::load);
     load();
