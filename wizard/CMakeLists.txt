@@ -3,7 +3,6 @@ set(CMAKE_AUTOMOC ON)
 # The wizard is the only library that depends on Qt Widgets.
 add_library(das_wizard STATIC
     connections/connectionpanel.cpp
-    connections/connectionresults.cpp
     connections/connectionrows.cpp
     connections/connectionstatus.cpp
     connections/connectiontests.cpp

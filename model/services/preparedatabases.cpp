@@ -88,8 +88,9 @@ bool hasTableScripts(const DeploymentInput &input)
            !readTableScripts(input).value_or(TableScriptsByPath()).isEmpty();
 }
 
-Result<PreparedDatabases> prepareDatabases(const DeploymentInput &input,
-                                           const CancelCheck &isCancelled)
+Result<PreparedDatabases>
+prepareDatabases(const DeploymentInput &input, const CancelCheck &isCancelled,
+                 const std::function<void(const QString &)> &onDatabaseStarted)
 {
     const Result<TableScriptsByPath> scripts = readTableScripts(input);
     if (!scripts)
@@ -99,7 +100,7 @@ Result<PreparedDatabases> prepareDatabases(const DeploymentInput &input,
         createMissingDatabases(probeInput, kDefaultProbeTimeout, isCancelled);
     if (!createdDatabases)
         return tl::unexpected(createdDatabases.error());
-    return createMissingTables(probeInput, *scripts, isCancelled)
+    return createMissingTables(probeInput, *scripts, isCancelled, onDatabaseStarted)
         .map([&createdDatabases](const QStringList &databasesWithNewTables) {
             return PreparedDatabases{*createdDatabases, databasesWithNewTables};
         });

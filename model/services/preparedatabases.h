@@ -22,9 +22,11 @@ bool hasTableScripts(const DeploymentInput &input);
 
 /// Creates the plan's missing databases, and creates the product's tables in empty databases. Skips
 /// the servers that serverPlansNeedingAdministrator() returns. Fails if the product's zip file
-/// cannot be read, a database operation fails or the call is cancelled.
-Result<PreparedDatabases> prepareDatabases(const DeploymentInput &input,
-                                           const CancelCheck &isCancelled = {});
+/// cannot be read, a database operation fails or the call is cancelled. `onDatabaseStarted`
+/// receives the name of each database before its tables are created.
+Result<PreparedDatabases>
+prepareDatabases(const DeploymentInput &input, const CancelCheck &isCancelled = {},
+                 const std::function<void(const QString &)> &onDatabaseStarted = {});
 
 /// Calls prepareDatabases() for a deployment, and returns a summary for the
 /// user. Also fails if an administrator must create some of the databases.

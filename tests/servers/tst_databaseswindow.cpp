@@ -31,7 +31,7 @@ class TestDatabasesWindow : public QObject {
     QPushButton *visibleButton(const QString &text)
     {
         for (QPushButton *button : m_user->driver().wizard().findChildren<QPushButton *>()) {
-            if (button->isVisible() && button->text().contains(text))
+            if (button->isVisible() && button->isEnabled() && button->text().contains(text))
                 return button;
         }
         return nullptr;
@@ -96,6 +96,21 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(hasTestPassedAndFoundTables(), test::kBackgroundWorkTimeoutMs);
         QCOMPARE(m_server.rows(u"SHOW TABLES FROM metrics"_s),
                  QList<QStringList>{{u"METRIC_GAUGE"_s}});
+        QTRY_VERIFY(visibleButton(u"databases..."_s) == nullptr);
+        m_user->driver().saveScreenshot(u"databases-created"_s);
+    }
+
+    void mistyped_password_is_refused_when_the_user_leaves_its_field()
+    {
+        QApplication::setActiveWindow(&m_user->driver().wizard());
+        m_user->driver().fill(u"mysqlPasswordEdit"_s, u"mistyped"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(connectionTests().counts().failedCount, 1,
+                                  test::kBackgroundWorkTimeoutMs);
+        QTRY_VERIFY(visibleButton(u"Test aga"_s) != nullptr);
+        m_user->driver().saveScreenshot(u"databases-refused"_s);
+        m_user->driver().fill(u"mysqlPasswordEdit"_s, u"secret"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(connectionTests().counts().untestedOrFailedCount, 0,
+                                  test::kBackgroundWorkTimeoutMs);
     }
 
     void connection_test_passes_after_the_offered_fixes_are_applied()

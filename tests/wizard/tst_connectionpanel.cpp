@@ -1,6 +1,5 @@
 #include "connections/connectionpanel.h"
 
-#include "connections/connectionresults.h"
 #include "databases/databasecreation.h"
 #include "page/planpage.h"
 #include "plan/sampleplan.h"
@@ -9,6 +8,7 @@
 #include "support/scriptedprobes.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
+#include "widgets/elidedlabel.h"
 #include "widgets/sidepanel.h"
 #include "widgets/steplist.h"
 
@@ -19,6 +19,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QRegularExpression>
+#include <QTableView>
 #include <QTest>
 #include <QThread>
 #include <QToolButton>
@@ -51,12 +52,13 @@ QList<FakeCheckResult> sampleMysqlResults()
              Warned,
              u"3 of 11 are missing: metrics, dasindexer2, dasdashboard"_s,
              {},
-             {{u"missing"_s, QJsonArray{u"metrics"_s, u"dasindexer2"_s, u"dasdashboard"_s}}}},
+             {{u"missing"_s, QJsonArray{u"metrics"_s, u"dasindexer2"_s, u"dasdashboard"_s}},
+              {u"fix"_s, u"create-databases"_s}}},
             {u"Connections"_s,
              Failed,
              u"The server allows 151, this cluster may open 2,100"_s,
              u"Set max_connections to 2200 in my.cnf."_s,
-             {{u"advised"_s, 2200}}}};
+             {{u"advised"_s, 2200}, {u"maxConnections"_s, 151}, {u"needed"_s, 900}}}};
 }
 
 ProbeTask fakeMysqlTest(const QList<FakeCheckResult> &checkResults,
@@ -95,17 +97,31 @@ struct ConnectionPanelFixture {
     PlanPage *page() { return driver.wizard().page(driver.step()); }
     QString buttonText() { return driver.find<QPushButton>(kTestButtonName)->text().remove(u'&'); }
     QString status() { return driver.find<QLabel>(kStatusLabelName)->text(); }
-    bool hasResults() { return driver.find(u"testConnectionResults"_s)->isVisible(); }
-    /// Returns the visible texts of the results panel, row by row and in column order.
+    CheckList *list() { return driver.find<CheckList>(u"testConnection"_s); }
+    bool hasResults() { return list()->rows().last().id != "notTested"_L1; }
+    /// Returns the title and the detail of each row of the panel.
     QStringList resultTexts()
     {
         QStringList texts;
-        for (const QLabel *label :
-             driver.find(u"testConnectionResults"_s)->findChildren<QLabel *>()) {
-            if (label->isVisible() && !label->text().isEmpty())
-                texts.append(label->text());
-        }
+        for (const CheckRow &row : list()->rows())
+            texts << row.title << row.detail;
         return texts;
+    }
+    /// Returns the position and size of the page's widgets outside the panel, and of the columns.
+    QList<QRect> geometry()
+    {
+        QApplication::processEvents();
+        const auto *panel = page()->findChild<ConnectionPanel *>();
+        QList<QRect> rects;
+        for (const QWidget *widget : page()->findChildren<QWidget *>()) {
+            if (widget->isVisible() && !panel->isAncestorOf(widget))
+                rects.append({widget->mapTo(page(), QPoint()), widget->size()});
+        }
+        if (const auto *table = page()->findChild<QTableView *>()) {
+            for (int column = 0; column < table->model()->columnCount(); ++column)
+                rects.append(table->visualRect(table->model()->index(0, column)));
+        }
+        return rects;
     }
     void runConnectionTest()
     {
@@ -140,35 +156,31 @@ private slots:
         ConnectionPanelFixture fixture(u"databases"_s,
                                        {fakeMysqlTest(sampleMysqlResults(), resultSemaphore)});
         QCOMPARE(fixture.buttonText(), u"Test connection"_s);
-        QCOMPARE(fixture.status(), u"Not tested"_s);
         QVERIFY(!fixture.hasResults());
 
         resultSemaphore->release(2);
         fixture.driver.click(kTestButtonName);
         QCOMPARE(fixture.buttonText(), u"Stop test"_s);
-        QTRY_COMPARE(fixture.status(), u"Testing 2 of 4. You can keep working."_s);
-        QVERIFY(fixture.resultTexts().contains(u"testing"_s));
+        QTRY_VERIFY(fixture.resultTexts().contains(u"root may create databases and tables"_s));
+        QVERIFY(fixture.resultTexts().contains(u"Databases: testing"_s));
         QVERIFY(fixture.driver.isNextEnabled());
         fixture.driver.saveScreenshot(u"databases-testing"_s);
 
         resultSemaphore->release(2);
         QTRY_COMPARE(fixture.buttonText(), u"Test again"_s);
-        static const QRegularExpression testedAtMessagePattern(
-            u"^Tested at \\d\\d:\\d\\d\\. The test changes nothing\\.$"_s);
+        static const QRegularExpression testedAtMessagePattern(u"^Tested at \\d\\d:\\d\\d$"_s);
         QVERIFY2(testedAtMessagePattern.match(fixture.status()).hasMatch(),
                  qPrintable(fixture.status()));
         QVERIFY(fixture.resultTexts().contains(
-            u"The server allows 151, this cluster may open 2,100"_s));
+            u"The server allows 151 connections, but 900 are needed"_s));
         QVERIFY(fixture.driver.isNextEnabled());
         fixture.driver.saveScreenshot(u"databases-tested"_s);
 
         fixture.driver.fill(u"mysqlHostEdit"_s, u"192.0.2.54"_s);
-        QCOMPARE(fixture.buttonText(), u"Test again"_s);
-        static const QRegularExpression outdatedMessagePattern(
-            u"^Changed since the test at \\d\\d:\\d\\d$"_s);
-        QVERIFY2(outdatedMessagePattern.match(fixture.status()).hasMatch(),
-                 qPrintable(fixture.status()));
-        QVERIFY(fixture.hasResults());
+        QCOMPARE(fixture.buttonText(), u"Test connection"_s);
+        QCOMPARE(fixture.status(), QString());
+        QCOMPARE(fixture.resultTexts(),
+                 (QStringList{u"Not tested"_s, u"The values have changed since the last test."_s}));
         QVERIFY(fixture.driver.isNextEnabled());
         fixture.driver.saveScreenshot(u"databases-stale"_s);
     }
@@ -193,7 +205,7 @@ private slots:
         const test::HangGuard hangGuard;
         fixture.driver.click(kTestButtonName);
         QCOMPARE(fixture.buttonText(), u"Test again"_s);
-        QVERIFY(fixture.resultTexts().contains(u"not tested: stopped"_s));
+        QVERIFY(fixture.resultTexts().contains(u"Databases: not tested"_s));
         QVERIFY(fixture.status().startsWith("Stopped at "_L1));
     }
 
@@ -201,7 +213,7 @@ private slots:
     {
         ConnectionPanelFixture fixture(u"databases"_s, {});
         QVERIFY(!fixture.driver.find(kTestButtonName)->isEnabled());
-        QCOMPARE(fixture.status(), u"Nothing to test"_s);
+        QVERIFY(fixture.resultTexts().contains(u"Enter the server to test the connection."_s));
     }
 
     void missing_password_is_requested_data()
@@ -223,14 +235,29 @@ private slots:
         fixture.driver.session().setSecrets({});
         fixture.driver.click(kTestButtonName);
         QCOMPARE(QApplication::focusWidget(), fixture.driver.find(field));
-        QCOMPARE(fixture.status(), u"Enter the password to test the connection."_s);
+        QVERIFY(fixture.resultTexts().contains(u"Enter the password to test the connection."_s));
         QVERIFY(!fixture.hasResults());
         QVERIFY(fixture.driver.isNextEnabled());
         fixture.driver.saveScreenshot(probe + u"-password"_s);
         fixture.driver.fill(field, u"s3cret"_s);
-        QCOMPARE(fixture.status(), u"Not tested"_s);
-        fixture.runConnectionTest();
+        // Leaving the field starts the test.
+        QTRY_COMPARE(fixture.buttonText(), u"Test again"_s);
         QVERIFY(fixture.hasResults());
+    }
+
+    void click_that_leaves_the_password_field_does_not_stop_its_test()
+    {
+        ConnectionPanelFixture fixture(
+            u"databases"_s,
+            {hangingConnectionTest(u"databases"_s, u"db:3306"_s, u"connections/main/host"_s)});
+        QApplication::setActiveWindow(&fixture.driver.wizard());
+        QWidget *password = fixture.driver.find(u"mysqlPasswordEdit"_s);
+        password->setFocus();
+        QTest::keyClicks(password, u"typed"_s);
+        QCOMPARE(fixture.buttonText(), u"Test connection"_s);
+        QTest::mouseClick(fixture.driver.find(kTestButtonName), Qt::LeftButton);
+        QVERIFY(!password->hasFocus());
+        QCOMPARE(fixture.buttonText(), u"Stop test"_s);
     }
 
     void ctrl_t_tests_the_connections_of_the_page_data()
@@ -271,12 +298,17 @@ private slots:
 
     void missing_databases_are_created_on_request()
     {
+        std::atomic_bool mayFinish = false;
         ConnectionPanelFixture fixture(u"databases"_s, {fakeMysqlTest(sampleMysqlResults())});
         int databaseCreatorCallCount = 0;
         fixture.page()->findChild<DatabaseCreation *>()->setDatabaseCreator(
-            [&databaseCreatorCallCount](const ProbeInput &input, const std::function<bool()> &) {
+            [&](const ProbeInput &input, const CancelCheck &isCancelled,
+                const DatabaseCreation::DatabaseCallback &onDatabaseStarted) {
                 databaseCreatorCallCount +=
                     input.secrets.value(kDatabasePasswordName) == u"s3cret"_s ? 1 : 100;
+                onDatabaseStarted(u"metrics"_s);
+                while (!mayFinish && !isCancelled())
+                    QThread::yieldCurrentThread();
                 return Result<QStringList>(QStringList{u"metrics"_s});
             });
         fixture.runConnectionTest();
@@ -290,9 +322,18 @@ private slots:
         QCOMPARE(fixture.buttonText(), u"Test again"_s);
         fixture.driver.dialogs().shouldAcceptQuestions = true;
         fixture.driver.click(createButtonName);
-        QCOMPARE(fixture.status(), u"Creating the databases. You can keep working."_s);
+        QVERIFY(!fixture.driver.find(createButtonName)->isEnabled());
+        QTRY_COMPARE(fixture.driver.find<ElidedLabel>(u"databasesHintLabel"_s)->text(),
+                     u"Creating the tables of metrics..."_s);
+        const QAbstractItemModel *table = fixture.page()->findChild<QTableView *>()->model();
+        QCOMPARE(table->index(2, table->columnCount() - 1).data().toString(), u"Being created"_s);
+        fixture.driver.saveScreenshot(u"databases-creating"_s);
         // After the databases are created, the connection test runs again.
-        QTRY_VERIFY(fixture.status().startsWith("Tested at"_L1));
+        QString buttonTextAfterCreation;
+        connect(fixture.page()->findChild<DatabaseCreation *>(), &DatabaseCreation::finished, this,
+                [&] { buttonTextAfterCreation = fixture.buttonText(); });
+        mayFinish = true;
+        QTRY_COMPARE(buttonTextAfterCreation, u"Stop test"_s);
         QCOMPARE(databaseCreatorCallCount, 1);
     }
 
@@ -300,12 +341,13 @@ private slots:
     {
         ConnectionPanelFixture fixture(u"databases"_s, {fakeMysqlTest(sampleMysqlResults())});
         fixture.page()->findChild<DatabaseCreation *>()->setDatabaseCreator(
-            [](const ProbeInput &, const std::function<bool()> &) {
+            [](const ProbeInput &, const CancelCheck &,
+               const DatabaseCreation::DatabaseCallback &) {
                 return Result<QStringList>(fail(u"root may not create metrics"_s));
             });
         fixture.runConnectionTest();
         fixture.driver.click(u"createDatabasesButton"_s);
-        QTRY_COMPARE(fixture.status(), u"root may not create metrics"_s);
+        QTRY_COMPARE(fixture.list()->rows().first().detail, u"root may not create metrics."_s);
         QVERIFY(fixture.hasResults());
     }
 
@@ -316,18 +358,18 @@ private slots:
             u"event-store"_s,
             {fakeZooKeeperTest(u"zk1"_s, {{u"Server"_s, Failed, serverMessage}})});
         fixture.runConnectionTest();
-        for (const QLabel *label :
-             fixture.driver.find(u"testConnectionResults"_s)->findChildren<QLabel *>())
+        for (const QLabel *label : fixture.list()->findChildren<QLabel *>())
             QCOMPARE(label->textFormat(), Qt::PlainText);
-        QVERIFY(fixture.resultTexts().contains(u"zk1:2181: "_s + serverMessage));
+        QVERIFY(fixture.resultTexts().contains(serverMessage));
     }
 
     void suggested_setting_is_copied_to_the_clipboard()
     {
         ConnectionPanelFixture fixture(u"databases"_s, {fakeMysqlTest(sampleMysqlResults())});
         fixture.runConnectionTest();
-        QCOMPARE(fixture.driver.find<QPushButton>(u"connectionFix2"_s)->text(), u"Copy setting"_s);
-        fixture.driver.click(u"connectionFix2"_s);
+        QCOMPARE(fixture.driver.find<QPushButton>(u"copySettingButton"_s)->text(),
+                 u"Copy setting"_s);
+        fixture.driver.click(u"copySettingButton"_s);
         QCOMPARE(QApplication::clipboard()->text(), u"max_connections = 2200"_s);
         QCOMPARE(fixture.status(), u"Copied: max_connections = 2200"_s);
     }
@@ -351,7 +393,7 @@ private slots:
 
         fixture.driver.session().update(
             {}, [](ClusterPlan &plan) { plan.eventStore.zookeeperPort = 2182; });
-        QTRY_COMPARE(fixture.sidePanelStepSummary(u"event-store"_s), u"Test outdated, 1 warning"_s);
+        QTRY_COMPARE(fixture.sidePanelStepSummary(u"event-store"_s), u"Test outdated"_s);
         QTRY_VERIFY(issuesButton->accessibleDescription().startsWith(u"errors: 0,"_s));
         fixture.driver.saveScreenshot(u"review-outdated-test"_s);
     }
@@ -380,14 +422,40 @@ private slots:
                                          : u"%1 warnings"_s.arg(warningCountBefore + 1));
     }
 
-    void accessible_status_includes_the_test_result()
+    void accessible_description_includes_the_test_result()
     {
         ConnectionPanelFixture fixture(u"databases"_s, {fakeMysqlTest(sampleMysqlResults())});
         fixture.runConnectionTest();
-        QCOMPARE(fixture.driver.find(kStatusLabelName)->accessibleName(),
-                 fixture.status() + u" The test failed."_s);
+        QVERIFY(fixture.list()->accessibleDescription().startsWith("Error: The server allows"_L1));
         fixture.driver.fill(u"mysqlHostEdit"_s, u"db2"_s);
-        QCOMPARE(fixture.driver.find(kStatusLabelName)->accessibleName(), fixture.status());
+        QVERIFY(fixture.list()->accessibleDescription().startsWith("Not tested."_L1));
+    }
+
+    void results_move_nothing_on_the_page()
+    {
+        ConnectionPanelFixture fixture(u"databases"_s, {fakeMysqlTest(sampleMysqlResults())});
+        fixture.driver.wizard().resize(1024, 700);
+        fixture.driver.saveScreenshot(u"databases-untested"_s);
+        const QList<QRect> geometryBefore = fixture.geometry();
+        fixture.runConnectionTest();
+        QCOMPARE(fixture.geometry(), geometryBefore);
+    }
+
+    void blocking_error_precedes_the_merged_failures_of_the_test()
+    {
+        const FakeCheckResult failure{u"Server"_s, Failed, u"No address"_s, u"Check it"_s};
+        ConnectionPanelFixture fixture(u"event-store"_s, {fakeZooKeeperTest(u"zk1"_s, {failure}),
+                                                          fakeZooKeeperTest(u"zk2"_s, {failure})});
+        fixture.driver.session().update(
+            {}, [](ClusterPlan &plan) { plan.hosts[1].address = u"192.0.2.[3"_s; });
+        fixture.runConnectionTest();
+        QCOMPARE(fixture.driver.reason(), u"Fix 1 error to continue"_s);
+        QCOMPARE(fixture.list()->rows().size(), 2);
+        QVERIFY(fixture.list()->rows().first().title.endsWith("not a valid IPv4 address"_L1));
+        QCOMPARE(fixture.sidePanelStepSummary(u"event-store"_s), u"2 errors"_s);
+        fixture.driver.saveScreenshot(u"event-store-blocked"_s);
+        fixture.driver.click(u"goToFieldButton"_s);
+        QCOMPARE(fixture.driver.find<QTableView>(u"hostsTable"_s)->currentIndex().row(), 1);
     }
 
     void window_closes_immediately_while_tests_run()
@@ -413,7 +481,8 @@ private slots:
         {
             PlanSession session;
             DatabaseCreation creation(session);
-            creation.setDatabaseCreator([](const ProbeInput &, const CancelCheck &isCancelled) {
+            creation.setDatabaseCreator([](const ProbeInput &, const CancelCheck &isCancelled,
+                                           const DatabaseCreation::DatabaseCallback &) {
                 while (!isCancelled())
                     QThread::yieldCurrentThread();
                 return Result<QStringList>(QStringList());
@@ -422,7 +491,7 @@ private slots:
         }
     }
 
-    void event_store_page_shows_a_test_result_for_each_server()
+    void event_store_page_shows_a_test_result_for_each_service()
     {
         ConnectionPanelFixture fixture(
             u"event-store"_s,
@@ -440,9 +509,8 @@ private slots:
         fixture.runConnectionTest();
         const QStringList texts = fixture.resultTexts();
         for (const QString &text :
-             {u"zk1:2181: ZooKeeper 3.4.6, leader"_s, u"zk3:2181 did not respond within 3 s"_s,
-              u"The quorum holds with two of three"_s,
-              u"HBase 1.1.2; The active master is master:60000"_s,
+             {u"zk1:2181, zk2:2181"_s, u"zk3:2181 did not respond within 3 s"_s,
+              u"The quorum holds with two of three."_s, u"HBase: test passed"_s,
               u"master:9000 is in safe mode"_s})
             QVERIFY2(texts.contains(text), qPrintable(text + u" in "_s + texts.join(u'|')));
         QCOMPARE(fixture.driver.reason(), u"1 error, 1 warning (you can continue)"_s);
@@ -459,7 +527,7 @@ private slots:
         QCOMPARE(ConnectionTests::of(fixture.driver.session()).counts().runningCount, 0);
     }
 
-    void results_are_scrolled_into_view()
+    void results_are_visible_in_a_small_window()
     {
         ConnectionPanelFixture fixture(
             u"deployment-synchronizer"_s,
@@ -473,7 +541,7 @@ private slots:
         fixture.driver.wizard().resize(1024, 700);
         fixture.driver.find(kTestButtonName)->setFocus();
         fixture.runConnectionTest();
-        const QWidget *results = fixture.driver.find(u"testConnectionResults"_s);
+        const QWidget *results = fixture.list();
         QTRY_COMPARE(results->visibleRegion().boundingRect(), results->rect());
         fixture.driver.saveScreenshot(u"synchronizer-tested"_s);
     }

@@ -1,5 +1,6 @@
 #include "connections/connectionrows.h"
 
+#include "databases/databasetests.h"
 #include "support/scriptedprobes.h"
 #include "support/testmain.h"
 
@@ -49,9 +50,19 @@ ConnectionTest createConnectionTest(const ProbeTask &task, ConnectionTestState s
     return test;
 }
 
-QString formatRow(const ConnectionResultRow &row)
+/// Returns the rows for `tests` as "icon|title", first the problems and then the progress.
+QStringList formatRows(const QList<ConnectionTest> &tests)
 {
-    return QStringList{row.icon, row.statusText, row.title, row.text}.join(u'|');
+    QList<ProbeReport> reports;
+    for (const ConnectionTest &test : tests)
+        reports += test.reports;
+    QList<CheckRow> rows;
+    for (const ProbeReport &problem : mergedProblems(reports))
+        rows.append(problemRow(problem));
+    QStringList lines;
+    for (const CheckRow &row : rows + progressRows(tests))
+        lines.append(checkIconName(row.state) + u'|' + row.title);
+    return lines;
 }
 
 } // namespace
@@ -60,90 +71,42 @@ class TestConnectionRows : public QObject {
     Q_OBJECT
 
 private slots:
-    void each_connection_test_step_has_a_row_with_its_state_data()
+    void single_server_has_rows_for_its_major_checks_and_its_problems_data()
     {
         QTest::addColumn<ConnectionTestState>("state");
         QTest::addColumn<QList<ProbeStatus>>("statuses");
         QTest::addColumn<QStringList>("rows");
-        QTest::newRow("untested server has no rows")
-            << ConnectionTestState::Untested << QList<ProbeStatus>() << QStringList();
-        QTest::newRow("running test has passed, running and waiting steps")
-            << ConnectionTestState::Running << QList{Passed}
-            << QStringList{u"ok|passed|A|found 0"_s, u"running|testing|B|testing"_s,
-                           u"todo|waiting|C|waiting"_s};
-        QTest::newRow("stopped test marks the remaining steps as not tested")
-            << ConnectionTestState::Stopped << QList{Passed}
-            << QStringList{u"ok|passed|A|found 0"_s, u"skipped|skipped|B|not tested: stopped"_s,
-                           u"skipped|skipped|C|not tested: stopped"_s};
-        QTest::newRow("finished test has warned, failed and skipped steps")
-            << ConnectionTestState::Done << QList{Warned, Failed, Skipped}
-            << QStringList{u"warning|warning|A|found 0"_s, u"error|failed|B|found 1"_s,
-                           u"skipped|skipped|C|found 2"_s};
+        QTest::newRow("untested") << ConnectionTestState::Untested << QList<ProbeStatus>()
+                                  << QStringList();
+        QTest::newRow("running") << ConnectionTestState::Running << QList{Passed}
+                                 << QStringList{u"ok|found 0"_s, u"running|Databases: testing"_s};
+        QTest::newRow("stopped") << ConnectionTestState::Stopped << QList{Passed}
+                                 << QStringList{u"ok|found 0"_s, u"todo|Databases: not tested"_s};
+        QTest::newRow("passed") << ConnectionTestState::Done << QList{Passed, Passed, Passed}
+                                << QStringList{u"ok|found 0"_s, u"ok|found 1"_s};
+        QTest::newRow("failed") << ConnectionTestState::Done << QList{Warned, Failed, Skipped}
+                                << QStringList{u"error|found 1"_s, u"warning|found 0"_s};
     }
-    void each_connection_test_step_has_a_row_with_its_state()
+    void single_server_has_rows_for_its_major_checks_and_its_problems()
     {
         QFETCH(const ConnectionTestState, state);
         QFETCH(const QList<ProbeStatus>, statuses);
-        QStringList lines;
-        for (const ConnectionResultRow &row : resultRowPerTestStep({createConnectionTest(
-                 fakeMysqlTest({{u"A"_s}, {u"B"_s}, {u"C"_s}}), state, statuses)}))
-            lines.append(formatRow(row));
-        QTEST(lines, "rows");
+        const ProbeTask task = fakeMysqlTest({{u"Server"_s}, {u"Sign-in"_s}, {u"Settings"_s}});
+        QTEST(formatRows({createConnectionTest(task, state, statuses)}), "rows");
     }
 
-    void rows_of_a_stale_test_are_marked_outdated()
-    {
-        ConnectionTest test = createConnectionTest(fakeMysqlTest({{u"A"_s}, {u"Connections"_s}}),
-                                                   ConnectionTestState::Done, {Passed, Failed});
-        test.reports[1].facts = {{u"advised"_s, 2200}};
-        QCOMPARE(resultRowPerTestStep({test})[1].fixButtonText, u"Copy setting"_s);
-        test.isStale = true;
-        for (const ConnectionResultRow &row :
-             resultRowPerTestStep({test}) + rowsGroupedByServer({test}, 5)) {
-            QCOMPARE(row.icon, row.title == "A"_L1 ? u"todo"_s : u"warning"_s);
-            QCOMPARE(row.statusText, u"test outdated"_s);
-            QVERIFY(row.isOutdated);
-            QVERIFY(row.fixButtonText.isEmpty());
-        }
-    }
-
-    void tested_server_gets_a_row_for_each_warning_and_failure()
-    {
-        const ProbeTask task = fakeZooKeeperTest(u"zk1"_s, {{u"A"_s}, {u"B"_s}, {u"C"_s}});
-        const auto formattedRowsForTestState = [&task](ConnectionTestState state,
-                                                       const QList<ProbeStatus> &statuses) {
-            QStringList formattedRows;
-            for (const ConnectionResultRow &row :
-                 rowsGroupedByServer({createConnectionTest(task, state, statuses)}, 9))
-                formattedRows.append(formatRow(row));
-            return formattedRows;
-        };
-        QCOMPARE(formattedRowsForTestState(ConnectionTestState::Done, {Passed, Passed, Skipped}),
-                 QStringList{u"ok|passed|ZooKeeper|zk1:2181: found 0; found 1"_s});
-        QCOMPARE(formattedRowsForTestState(ConnectionTestState::Done, {Passed, Warned, Failed}),
-                 (QStringList{u"warning|warning|ZooKeeper|zk1:2181: found 1"_s,
-                              u"error|failed|ZooKeeper|zk1:2181: found 2"_s}));
-        QCOMPARE(formattedRowsForTestState(ConnectionTestState::Running, {Passed}),
-                 QStringList{u"running|testing|ZooKeeper|zk1:2181, testing"_s});
-    }
-
-    void results_of_many_servers_collapse_into_summary_rows_data()
+    void servers_with_the_same_result_share_a_row_data()
     {
         QTest::addColumn<int>("failing");
-        QTest::addColumn<QStringList>("texts");
-        QTest::newRow("passed servers collapse into one row") << 0 << QStringList{u"20 passed"_s};
-        QTest::newRow("a few problems keep their own rows")
-            << 2 << QStringList{u"h0:2181: found 0"_s, u"h1:2181: found 0"_s, u"18 passed"_s};
-        QTest::newRow("excess problems collapse into one row")
-            << 19
-            << QStringList{u"h0:2181: found 0"_s, u"h1:2181: found 0"_s, u"17 similar"_s,
-                           u"1 passed"_s};
-        QTest::newRow("all servers have problems")
-            << 20
-            << QStringList{u"h0:2181: found 0"_s, u"h1:2181: found 0"_s, u"h2:2181: found 0"_s,
-                           u"17 similar"_s};
+        QTest::addColumn<QStringList>("rows");
+        const QString passed = u"ok|ZooKeeper: test passed"_s;
+        QTest::newRow("none fails") << 0 << QStringList{passed};
+        QTest::newRow("one fails") << 1 << QStringList{u"error|h0:2181: found 0"_s, passed};
+        QTest::newRow("all fail") << 20
+                                  << QStringList{
+                                         u"error|ZooKeeper: 20 servers have the same issue"_s};
     }
-    void results_of_many_servers_collapse_into_summary_rows()
+    void servers_with_the_same_result_share_a_row()
     {
         QFETCH(const int, failing);
         QList<ConnectionTest> tests;
@@ -151,10 +114,30 @@ private slots:
             tests.append(createConnectionTest(fakeZooKeeperTest(u"h%1"_s.arg(i), {{u"A"_s}}),
                                               ConnectionTestState::Done,
                                               {i < failing ? Failed : Passed}));
-        QStringList texts;
-        for (const ConnectionResultRow &row : rowsGroupedByServer(tests, 4))
-            texts.append(row.text);
-        QTEST(texts, "texts");
+        QTEST(formatRows(tests), "rows");
+    }
+
+    void issues_with_different_advice_are_not_merged()
+    {
+        QList<ProbeReport> reports;
+        for (const QString &host : {u"zk1"_s, u"zk2"_s, u"zk3"_s})
+            reports += createConnectionTest(fakeZooKeeperTest(host, {{u"A"_s}}),
+                                            ConnectionTestState::Done, {Failed})
+                           .reports;
+        reports[0].hint = reports[2].hint = u"Start it"_s;
+        const QList<ProbeReport> problems = mergedProblems(reports);
+        QCOMPARE(problems.size(), 2);
+        QCOMPARE(problems[0].hint, u"zk1:2181: found 0\nzk3:2181: found 0\nStart it"_s);
+    }
+
+    void databases_that_the_user_can_create_are_not_an_issue()
+    {
+        ConnectionTest test = createConnectionTest(fakeMysqlTest({{u"Databases"_s}}),
+                                                   ConnectionTestState::Done, {Warned});
+        test.reports[0].facts = {{u"fix"_s, u"create-databases"_s}};
+        QCOMPARE(formatRows({test}), QStringList{u"ok|The user may create the databases"_s});
+        test.reports[0].hint = u"Names are case-sensitive"_s;
+        QCOMPARE(mergedProblems(test.reports).size(), 1);
     }
 
     void creating_a_database_is_not_offered_without_the_privilege()
@@ -163,9 +146,7 @@ private slots:
                                                    ConnectionTestState::Done, {Failed});
         test.reports[0].facts = {{u"missing"_s, QJsonArray{u"a"_s, u"b"_s}},
                                  {u"notCreatable"_s, QJsonArray{u"b"_s}}};
-        QCOMPARE(resultRowPerTestStep({test})[0].databases, QStringList{u"a"_s});
-        test.reports[0].facts[u"notCreatable"_s] = QJsonArray{u"a"_s, u"b"_s};
-        QVERIFY(resultRowPerTestStep({test})[0].fixButtonText.isEmpty());
+        QCOMPARE(databasesToCreate({test}), QStringList{u"a"_s});
     }
 };
 

@@ -220,6 +220,7 @@ void TestDatabasesPage::chosen_jar_sets_driver_jar_and_class()
 {
     PageFixture fixture;
     fixture.dialogs.path = u"/srv/jars/mysql-connector-java-8.0.33.jar"_s;
+    fixture.click("advancedButton");
     fixture.click("mysqlDriverJarButton");
     QCOMPARE(fixture.session.plan().connection().driverJar, fixture.dialogs.path);
     QCOMPARE(fixture.session.plan().connection().driverClass, u"com.mysql.cj.jdbc.Driver"_s);
@@ -230,6 +231,7 @@ void TestDatabasesPage::chosen_jar_sets_driver_jar_and_class()
 void TestDatabasesPage::cancelled_jar_dialog_changes_nothing()
 {
     const PageFixture fixture;
+    fixture.click("advancedButton");
     fixture.click("mysqlDriverJarButton");
     QCOMPARE(fixture.dialogs.shownDialogTexts.size(), 1);
     QVERIFY(!fixture.session.isModified());
@@ -267,6 +269,7 @@ void TestDatabasesPage::entered_url_is_split_into_fields()
     const ClusterPlan planBefore = fixture.session.plan();
     QCOMPARE(fixture.find<ElidedLabel>("databaseUrlLabel")->text(),
              u"jdbc:mysql://192.0.2.53:3306/<database>?"_s + planBefore.connection().urlOptions);
+    fixture.click("advancedButton");
     fixture.click("editUrlButton");
     QVERIFY(!fixture.find<QLineEdit>("mysqlHostEdit")->isVisible());
     fixture.fill("databaseUrlEdit", url);
@@ -284,6 +287,7 @@ void TestDatabasesPage::entered_url_is_split_into_fields()
 void TestDatabasesPage::leaving_url_mode_restores_the_host_and_port_fields()
 {
     const PageFixture fixture;
+    fixture.click("advancedButton");
     fixture.click("editUrlButton");
     QVERIFY(!fixture.session.isModified());
     fixture.click("leaveUrlButton");
@@ -342,6 +346,7 @@ void TestDatabasesPage::each_database_can_have_its_own_user()
 {
     PageFixture fixture;
     const ClusterPlan planBefore = fixture.session.plan();
+    fixture.click("advancedButton");
     fixture.click("accountsCheck");
     QCOMPARE(columnTexts(fixture, Column::UserColumn).first(2),
              (QStringList{u"das_users"_s, u"das_registry"_s}));
@@ -372,7 +377,7 @@ void TestDatabasesPage::local_registries_can_be_embedded_or_on_a_server()
     PageFixture fixture(plan);
     const QModelIndex cell = databasesModel(fixture).index(4, Column::NameColumn);
     QCOMPARE(cell.data().toString(), u"H2 file on each node"_s);
-    QCOMPARE(cell.siblingAtColumn(Column::StateColumn).data().toString(), u"no setup needed"_s);
+    QCOMPARE(cell.siblingAtColumn(Column::StateColumn).data().toString(), u"Needs no setup"_s);
     QCOMPARE(cell.data(CellDelegate::ChoicesRole).toStringList(),
              (QStringList{u"MySQL on 192.0.2.53"_s, u"H2 file on each node"_s}));
     QVERIFY(setCell(fixture, 4, Column::NameColumn, 0));
@@ -393,6 +398,7 @@ void TestDatabasesPage::second_connection_has_its_own_fields()
     const ClusterPlan planBefore = fixture.session.plan();
     QVERIFY(!tabs->isVisible());
     fixture.fill("mysqlPasswordEdit", u"first"_s);
+    fixture.click("advancedButton");
     fixture.click("addConnectionButton");
     QVERIFY(tabs->isVisible());
     QCOMPARE(tabs->currentIndex(), 1);
@@ -418,6 +424,7 @@ void TestDatabasesPage::databases_of_a_removed_connection_move_to_the_first()
     PageFixture fixture(planWithTwoServers());
     fixture.find<QTabBar>("connectionTabs")->setCurrentIndex(1);
     QCOMPARE(fixture.find<QLineEdit>("mysqlHostEdit")->text(), u"pg1.orders.example"_s);
+    fixture.click("advancedButton");
     fixture.click("removeConnectionButton");
     QCOMPARE(fixture.session.plan().connections.size(), 1);
     QCOMPARE(fixture.session.plan().databases.processedData.connection, u"main"_s);
@@ -433,6 +440,7 @@ void TestDatabasesPage::removing_the_first_connection_removes_its_password()
     const Secrets passwordsOfBothConnections{{kDatabasePasswordName, u"first"_s},
                                              {u"connections.reports.password"_s, u"second"_s}};
     fixture.session.setSecrets(passwordsOfBothConnections);
+    fixture.click("advancedButton");
     fixture.click("removeConnectionButton");
     QCOMPARE(fixture.session.plan().connection().name, u"reports"_s);
     QCOMPARE(fixture.find<QLineEdit>("mysqlPasswordEdit")->text(), u"second"_s);
@@ -489,21 +497,22 @@ void TestDatabasesPage::test_result_shows_the_state_of_each_database()
             kDatabaseProbeName, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
             {{u"Databases"_s, ProbeStatus::Warned, u"1 is missing"_s, {}, databaseReportDetails}})};
     });
-    QVERIFY(!fixture.find<QAbstractButton>("createDatabasesButton")->isVisible());
-    QCOMPARE(columnTexts(fixture, Column::StateColumn).first(), u"not tested"_s);
+    QVERIFY(!fixture.find<QAbstractButton>("createDatabasesButton")->isEnabled());
+    QCOMPARE(columnTexts(fixture, Column::StateColumn).first(), u"Not tested"_s);
     fixture.session.setSecrets({{kDatabasePasswordName, u"s3cret"_s}});
     tests.start();
     QTRY_COMPARE(tests.counts().runningCount, 0);
     QTRY_COMPARE(columnTexts(fixture, Column::StateColumn).first(3),
-                 (QStringList{u"40 tables"_s, u"empty"_s, u"missing"_s}));
+                 (QStringList{u"Exists, with 40 tables"_s, u"Exists, without tables"_s,
+                              u"Does not exist yet"_s}));
     QCOMPARE(
         databasesModel(fixture).index(0, Column::StateColumn).data(StateDelegate::IconNameRole),
         u"ok"_s);
-    QVERIFY(fixture.find<QAbstractButton>("createDatabasesButton")->isVisible());
+    QVERIFY(fixture.find<QAbstractButton>("createDatabasesButton")->isEnabled());
     QCOMPARE(fixture.find<QAbstractButton>("createDatabasesButton")->text(),
              u"&Create 1 database..."_s);
     fixture.fill("mysqlHostEdit", u"db2"_s);
-    QTRY_COMPARE(columnTexts(fixture, Column::StateColumn).first(), u"test outdated"_s);
+    QTRY_COMPARE(columnTexts(fixture, Column::StateColumn).first(), u"Not tested"_s);
 }
 
 void TestDatabasesPage::failed_test_leaves_the_databases_untested()
@@ -519,11 +528,12 @@ void TestDatabasesPage::failed_test_leaves_the_databases_untested()
     tests.start();
     QTRY_COMPARE(tests.counts().runningCount, 0);
     QTRY_COMPARE(countIssues(fixture.page->pageIssues()).errors, 1);
-    QTRY_COMPARE(columnTexts(fixture, Column::StateColumn).first(), u"not tested"_s);
+    QTRY_COMPARE(columnTexts(fixture, Column::StateColumn).first(), u"Not tested"_s);
 
     // Choosing another JDBC driver makes the failed connection test outdated, so its error
-    // becomes a warning. The page must still count as incomplete until a new test passes.
+    // disappears. The page must still count as incomplete until a new test passes.
     fixture.dialogs.path = u"/srv/mysql-connector-java-5.1.49-bin.jar"_s;
+    fixture.click("advancedButton");
     fixture.click("mysqlDriverJarButton");
     QVERIFY(tests.counts().isStale);
     QCOMPARE(fixture.page->status().state, StepState::NotVisited);
@@ -533,6 +543,7 @@ void TestDatabasesPage::connection_without_a_host_is_incomplete()
 {
     const PageFixture fixture;
     QCOMPARE(fixture.page->status().state, StepState::Complete);
+    fixture.click("advancedButton");
     fixture.click("addConnectionButton");
     QCOMPARE(fixture.page->status().summary, u"The MySQL host is missing"_s);
     QCOMPARE(fixture.page->status().state, StepState::NotVisited);

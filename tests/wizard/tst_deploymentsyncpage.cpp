@@ -135,8 +135,9 @@ void TestDeploymentSyncPage::tab_visits_the_fields_from_top_to_bottom()
         if (tabStop->isVisible() && tabStop->isEnabled() && tabStop->focusProxy() == nullptr)
             names.append(tabStop->objectName());
     names.removeAll(QString());
-    QCOMPARE(names.join(u' '), u"svnRadio noSyncRadio svnUrlEdit "
-                               "svnUserEdit svnPasswordEdit committerBox advancedButton"_s);
+    QCOMPARE(names.join(u' '),
+             u"svnRadio noSyncRadio svnUrlEdit "
+             "svnUserEdit svnPasswordEdit committerBox advancedButton testConnection"_s);
 }
 
 void TestDeploymentSyncPage::navigating_to_a_setting_focuses_its_field_data()

@@ -3,7 +3,6 @@
 #include "eventstore/hostsmodel.h"
 #include "support/pagetest.h"
 #include "support/testmain.h"
-#include "widgets/issuestrip.h"
 #include "widgets/plantable.h"
 
 #include <QAbstractItemModelTester>
@@ -306,9 +305,9 @@ void TestEventStorePage::tab_visits_the_fields_from_top_to_bottom()
         if (tabStop->isVisible() && tabStop->isEnabled() && tabStop->focusProxy() == nullptr)
             names.append(tabStop->objectName());
     names.removeAll(QString());
-    QCOMPARE(
-        names.join(u' '),
-        u"hbaseRadio databaseRadio zookeeperQuorumEdit hdfsEdit nameNodesEdit hostsTable addHostButton pasteHostsButton keepDaysEdit advancedButton"_s);
+    QCOMPARE(names.join(u' '),
+             u"hbaseRadio databaseRadio zookeeperQuorumEdit hdfsEdit keepDaysEdit advancedButton "
+             "testConnection addHostButton pasteHostsButton hostsTable"_s);
 }
 
 void TestEventStorePage::navigating_to_a_host_setting_selects_its_row()

@@ -127,6 +127,7 @@ private slots:
         QVERIFY(driver.pressF1AndReadHelp().contains(u"\nHost: The host of the database server"_s));
         QVERIFY(driver.pressF1AndReadHelp().contains(u"\nDatabase: The name of the database"_s));
         QVERIFY(!driver.pressF1AndReadHelp().contains(u"\nURL: "_s));
+        driver.click(u"advancedButton"_s);
         driver.click(u"editUrlButton"_s);
         QVERIFY(driver.pressF1AndReadHelp().contains(u"\nURL: The JDBC URL"_s));
         QVERIFY(!driver.pressF1AndReadHelp().contains(u"\nHost: "_s));

@@ -1,173 +1,221 @@
 #include "connections/connectionpanel.h"
 
-#include "connections/connectionresults.h"
-#include "connections/connectionstatus.h"
-#include "look/icons.h"
+#include "connections/connectionrows.h"
 #include "plan/databases.h"
+#include "rules/rulefacts.h"
 #include "services/databases/databasefixes.h"
 #include "session/plansession.h"
+#include "steps/stepstatus.h"
 #include "widgets/controls.h"
-#include "widgets/form.h"
 #include "widgets/screenreader.h"
-#include "widgets/secondarylabel.h"
+#include "widgets/textviewer.h"
 
 #include <QClipboard>
-#include <QHBoxLayout>
 #include <QPushButton>
-#include <QVBoxLayout>
+#include <QTextBrowser>
 
 namespace das {
 
-namespace {
+ConnectionPanel::ConnectionPanel(PlanSession &session, QStringList probeNames)
+    : ConnectionPanel(session, std::move(probeNames), newButton({}, u"testConnectionButton"_s))
+{
+}
 
-constexpr qsizetype kMaxResultRows = 12;
-
-} // namespace
-
-ConnectionPanel::ConnectionPanel(PlanSession &session, ConnectionPanelOptions options,
-                                 QWidget *parent)
-    : QWidget(parent),
+ConnectionPanel::ConnectionPanel(PlanSession &session, QStringList probeNames,
+                                 QPushButton *testButton)
+    : CheckPanel(tr("Connection"), u"testConnection"_s, testButton),
       m_session(session),
       m_connectionTests(ConnectionTests::of(session)),
-      m_options(std::move(options)),
-      m_testButton(newButton({}, u"testConnectionButton"_s)),
-      m_statusLabel(new SecondaryLabel),
-      m_resultsView(new ConnectionResults)
+      m_probeNames(std::move(probeNames)),
+      m_testButton(testButton)
 {
+    QSizePolicy policy = sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    setSizePolicy(policy);
     m_testButton->setToolTip(tr("Ctrl+T"));
-    m_statusLabel->setObjectName(u"testConnectionStatus"_s);
-    m_statusLabel->setFontScale(0.9);
-    m_resultsView->setObjectName(u"testConnectionResults"_s);
-    auto *layout = newLayout<QVBoxLayout>(this);
-    auto *buttonLayout = newLayout<QHBoxLayout>();
-    buttonLayout->addWidget(m_testButton);
-    buttonLayout->addWidget(m_statusLabel, 1);
-    layout->addLayout(buttonLayout);
-    layout->addWidget(m_resultsView);
+    // A click takes the focus only in startOrStopTests(). Otherwise, pressing the button would
+    // start the test of a password that was just typed, and releasing it would stop that test.
+    m_testButton->setFocusPolicy(Qt::TabFocus);
     connect(m_testButton, &QPushButton::clicked, this, &ConnectionPanel::startOrStopTests);
-    connect(m_resultsView, &ConnectionResults::fixRequested, this, &ConnectionPanel::applyFix);
     connect(&m_connectionTests, &ConnectionTests::changed, this, &ConnectionPanel::refresh);
-    connect(&session, &PlanSession::planChanged, this, &ConnectionPanel::refresh);
+    connect(&session, &PlanSession::issuesChanged, this, &ConnectionPanel::refresh);
+    connect(&session, &PlanSession::planChanged, this, &ConnectionPanel::clearError);
+    connect(&session, &PlanSession::secretsChanged, this, &ConnectionPanel::clearError);
     refresh();
 }
 
-void ConnectionPanel::addTo(Form &form)
+void ConnectionPanel::setIssueSettings(const QStringList &settingPathPrefixes)
 {
-    form.addWidget(this);
-    connect(this, &ConnectionPanel::testsStarted, &form, [this, &form] { form.scrollTo(this); });
-    connect(this, &ConnectionPanel::testsEnded, &form, [this, &form] {
-        const QWidget *focusedWidget = QApplication::focusWidget();
-        if (focusedWidget != nullptr && isAncestorOf(focusedWidget))
-            form.scrollTo(this);
-    });
+    m_issueSettings = settingPathPrefixes;
+    refresh();
+}
+
+void ConnectionPanel::setServiceUsed(bool isUsed)
+{
+    if (std::exchange(m_isServiceUsed, isUsed) != isUsed)
+        refresh();
 }
 
 void ConnectionPanel::startTests()
 {
-    const ConnectionTestCounts testCounts = counts();
-    if (testCounts.targetCount == 0 || testCounts.runningCount > 0)
+    if (!m_isServiceUsed)
         return;
-    m_temporaryStatusText.clear();
-    const QStringList passwordNames = m_connectionTests.missingPasswordNames(m_options.probes);
-    m_isPasswordMissing = !passwordNames.isEmpty();
-    if (m_isPasswordMissing) {
-        refresh();
-        emit passwordRequired(planKeyForPassword(passwordNames.first()));
-        return;
-    }
-    m_connectionTests.start(m_options.probes);
-    emit testsStarted();
+    m_errorRow.reset();
+    m_connectionTests.start(m_probeNames);
+    const QStringList passwordNames = m_connectionTests.missingPasswordNames(m_probeNames);
+    if (!passwordNames.isEmpty())
+        emit fieldRequested(planKeyForPassword(passwordNames.first()));
 }
 
-void ConnectionPanel::showNote(const QString &note)
+void ConnectionPanel::showError(const QString &title, const QString &detail)
 {
-    m_temporaryStatusText = note;
+    m_errorRow = CheckRow{u"actionError"_s, CheckRow::State::Error, title, detail};
     refresh();
-    announce(*m_statusLabel, note);
+    announce(*list(), withFullStop(title) + u' ' + detail);
+}
+
+void ConnectionPanel::clearError()
+{
+    m_errorRow.reset();
+    refresh();
 }
 
 void ConnectionPanel::startOrStopTests()
 {
-    if (counts().runningCount > 0)
-        m_connectionTests.stop(m_options.probes);
+    const bool shouldStop = m_isTestRunning;
+    m_testButton->setFocus(Qt::MouseFocusReason);
+    if (shouldStop)
+        m_connectionTests.stop(m_probeNames);
     else
         startTests();
 }
 
 void ConnectionPanel::refresh()
 {
-    const QList<ConnectionTest> tests = m_connectionTests.tests(m_options.probes);
     const ConnectionTestCounts testCounts = counts();
-    const bool isRunning = testCounts.runningCount > 0;
-    if (isRunning || m_connectionTests.missingPasswordNames(m_options.probes).isEmpty())
-        m_isPasswordMissing = false;
-    if (isRunning)
-        m_temporaryStatusText.clear();
-    m_testButton->setText(isRunning                              ? tr("Sto&p test")
-                          : testCounts.lastTestEndedAt.isValid() ? tr("Test aga&in")
-                                                                 : tr("Test connect&ion"));
+    const bool isRunning = testCounts.runningCount > 0 && !testCounts.isStale;
+    const bool wasRunning = std::exchange(m_isTestRunning, isRunning);
+    const bool hasResults = m_isServiceUsed && !isRunning && !testCounts.isStale &&
+                            testCounts.lastTestEndedAt.isValid();
+    m_testButton->setText(isRunning    ? tr("Sto&p test")
+                          : hasResults ? tr("Test aga&in")
+                                       : tr("Test connect&ion"));
     m_testButton->setEnabled(testCounts.targetCount > 0);
-    m_statusLabel->setText(statusText(testCounts));
-    m_statusLabel->setAccessibleName(m_statusLabel->text());
-    const QList<ConnectionResultRow> rows = m_options.makeRows ? m_options.makeRows(tests)
-                                            : m_options.groupsResultsByServer
-                                                ? rowsGroupedByServer(tests, kMaxResultRows)
-                                                : resultRowPerTestStep(tests);
-    m_resultsView->setRows(rows);
-    m_resultsView->setVisible(!rows.isEmpty());
-    const bool hasTestJustEnded = std::exchange(m_wasTestRunning, isRunning) && !isRunning;
-    if (!hasTestJustEnded)
-        return;
-    announceTestResult(testCounts);
-    emit testsEnded();
+    m_testButton->setVisible(m_isServiceUsed);
+    const QString time = testCounts.lastTestEndedAt.time().toString(u"HH:mm"_s);
+    setStatus(!hasResults                   ? QString()
+              : testCounts.stoppedCount > 0 ? tr("Stopped at %1").arg(time)
+                                            : tr("Tested at %1").arg(time));
+
+    const QList<CheckRow> issues = issueRows();
+    QList<CheckRow> rows = m_errorRow ? QList<CheckRow>{*m_errorRow} : QList<CheckRow>();
+    // The errors of the plan precede those of the tests, because only they disable Next.
+    rows += issues + (m_isServiceUsed ? testRows() : QList<CheckRow>());
+    std::ranges::stable_sort(rows, {}, [](const CheckRow &row) {
+        if (row.state == CheckRow::State::Error)
+            return 0;
+        return row.state == CheckRow::State::Passed ? 1 : row.isProblem() ? 2 : 3;
+    });
+    list()->setRows(rows);
+    if (parentWidget() != nullptr)
+        setVisible(!rows.isEmpty());
+    announceChanges(issues, wasRunning && hasResults);
 }
 
-QString ConnectionPanel::statusText(const ConnectionTestCounts &counts) const
+/// Returns a row for each rule that the plan breaks. If a rule has several issues, the row shows
+/// the first one and counts the others.
+QList<CheckRow> ConnectionPanel::issueRows()
 {
-    if (counts.targetCount == 0)
-        return tr("Nothing to test");
-    if (m_isPasswordMissing)
-        return tr("Enter the password to test the connection.");
-    if (!m_temporaryStatusText.isEmpty())
-        return m_temporaryStatusText;
-    qsizetype finishedCount = 0;
-    qsizetype totalCount = 0;
-    for (const ConnectionTest &test : m_connectionTests.tests(m_options.probes)) {
-        totalCount += m_options.groupsResultsByServer ? 1 : test.task.checks.size();
-        finishedCount += m_options.groupsResultsByServer
-                             ? (test.state == ConnectionTestState::Running ? 0 : 1)
-                             : test.reports.size();
+    const QList<Issue> issues = m_session.issuesForSettings(m_issueSettings);
+    QList<CheckRow> rows;
+    for (const Issue &issue : issues) {
+        if (std::ranges::find(rows, issue.id, &CheckRow::id) != rows.end())
+            continue;
+        const int otherCount = int(std::ranges::count(issues, issue.id, &Issue::id)) - 1;
+        rows.append({issue.id, checkState(issue.severity),
+                     otherCount == 0
+                         ? issue.message
+                         : tr("%1 (and %n more)", nullptr, otherCount).arg(issue.message),
+                     withFixInstructions(issue.detail, issue.fix), issueActions(issue)});
     }
-    const QString text = connectionTestStatusLine(counts, finishedCount, totalCount,
-                                                  m_options.nothingChangedMessage);
-    return text.isEmpty() ? tr("Not tested") : text;
+    return rows;
 }
 
-void ConnectionPanel::announceTestResult(const ConnectionTestCounts &counts)
+QList<CheckAction> ConnectionPanel::issueActions(const Issue &issue)
 {
-    const QString resultText = counts.failedCount > 0               ? tr("The test failed.")
-                               : counts.passedWithWarningsCount > 0 ? tr("Passed with warnings.")
-                               : counts.stoppedCount > 0            ? tr("Some tests were skipped.")
-                                                                    : tr("All tests passed.");
-    m_statusLabel->setAccessibleName(m_statusLabel->text() + u' ' + resultText);
-    announce(*m_statusLabel, m_statusLabel->accessibleName());
+    QList<CheckAction> actions;
+    if (issue.fix.apply)
+        actions.append(
+            {issue.fix.label, u"fixIssueButton"_s, [this, issue] { m_session.applyFix(issue); }});
+    else
+        actions.append({tr("Go to field"), u"goToFieldButton"_s,
+                        [this, planKey = issue.where] { emit fieldRequested(planKey); }});
+    if (const ProductFact *fact = documentationForRule(issue.id))
+        actions.append({tr("Why?"), u"whyButton"_s, [this, fact] {
+                            openTextViewer(window(), fact->title)->setMarkdown(fact->text);
+                        }});
+    return actions;
 }
 
-void ConnectionPanel::applyFix(const ConnectionResultRow &row)
+QList<CheckRow> ConnectionPanel::testRows()
 {
-    if (!row.databases.isEmpty()) {
-        emit createDatabasesRequested(row.databases);
-    } else if (!row.recommendedServerSetting.isEmpty()) {
-        QApplication::clipboard()->setText(row.recommendedServerSetting);
-        showNote(tr("Copied: %1").arg(row.recommendedServerSetting));
-    } else if (row.fixId == kCreateTablesFixId) {
-        emit createTablesRequested();
-    } else if (const Fix fix = fixSuggestedByDatabaseTest(row.fixId, row.target); fix.apply) {
-        // Move the focus away from the fix button, which is about to disappear.
-        m_testButton->setFocus();
-        m_session.update(fix.label, fix.apply);
-        startTests();
+    QList<CheckRow> rows;
+    for (const ProbeReport &problem : mergedProblems(m_connectionTests.reports(m_probeNames))) {
+        CheckRow row = problemRow(problem);
+        row.id = u"problem%1"_s.arg(rows.size());
+        row.actions = problemActions(problem);
+        rows.append(row);
     }
+    rows += progressRows(m_connectionTests.tests(m_probeNames));
+    return rows.isEmpty() ? QList<CheckRow>{untestedRow()} : rows;
+}
+
+QList<CheckAction> ConnectionPanel::problemActions(const ProbeReport &problem)
+{
+    if (const int advised = advisedMaxConnections(problem); advised > 0)
+        return {{tr("Copy setting"), u"copySettingButton"_s, [this, advised] {
+                     const QString setting = u"max_connections = %1"_s.arg(advised);
+                     QApplication::clipboard()->setText(setting);
+                     setStatus(tr("Copied: %1").arg(setting));
+                     announce(*list(), tr("Copied: %1").arg(setting));
+                 }}};
+    const QString fixId = problem.facts.value(kSuggestedFixJsonKey).toString();
+    if (fixId == kCreateTablesFixId)
+        return {{tr("Create tables..."), u"createTablesButton"_s,
+                 [this] { emit createTablesRequested(); }}};
+    const Fix fix = fixSuggestedByDatabaseTest(fixId, problem.target);
+    if (!fix.apply)
+        return {};
+    return {{fix.label, u"connectionFixButton"_s, [this, fix] {
+                 m_session.update(fix.label, fix.apply);
+                 startTests();
+             }}};
+}
+
+CheckRow ConnectionPanel::untestedRow() const
+{
+    const ConnectionTestCounts testCounts = counts();
+    QString detail = tr("The test changes nothing on the server.");
+    if (testCounts.targetCount == 0)
+        detail = tr("Enter the server to test the connection.");
+    else if (!m_connectionTests.missingPasswordNames(m_probeNames).isEmpty())
+        detail = tr("Enter the password to test the connection.");
+    else if (testCounts.isStale)
+        detail = tr("The values have changed since the last test.");
+    return {u"notTested"_s, CheckRow::State::NotChecked, tr("Not tested"), detail};
+}
+
+/// Tells a screen reader about the new issues of the plan, and about the results of a test.
+void ConnectionPanel::announceChanges(const QList<CheckRow> &issues, bool hasTestEnded)
+{
+    const QStringList announcedIssues = std::exchange(m_announcedIssues, {});
+    for (const CheckRow &issue : issues) {
+        m_announcedIssues.append(issue.title);
+        if (!announcedIssues.contains(issue.title))
+            announce(*list(), issue.title);
+    }
+    if (hasTestEnded)
+        announce(*list(), list()->accessibleDescription());
 }
 
 } // namespace das

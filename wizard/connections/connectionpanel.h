@@ -1,79 +1,62 @@
 #pragma once
 
-#include "connections/connectionrows.h"
+#include "connections/connectiontests.h"
+#include "widgets/checklist.h"
 
-#include <QWidget>
-
-class QPushButton;
+#include <optional>
 
 namespace das {
 
-class ConnectionResults;
-class Form;
-class SecondaryLabel;
-
-/// Configures which connection tests a ConnectionPanel runs and how it shows their results.
-struct ConnectionPanelOptions {
-
-    /// The kinds of connection test (probes) to run, by name, such as "hbase".
-    QStringList probes;
-    /// If true, the panel groups the results by server. If false, it lists every test step.
-    bool groupsResultsByServer = false;
-    /// A sentence that is appended to the status line after a connection test, such as "Nothing was
-    /// changed."
-    QString nothingChangedMessage;
-    /// An optional function that builds the result rows. If it is set, the panel does not build its
-    /// own rows for each server or test step.
-    std::function<QList<ConnectionResultRow>(const QList<ConnectionTest> &)> makeRows = {};
-};
-
-/// Shows the "Test connection" button, a status line and the results of the connection tests.
-class ConnectionPanel : public QWidget {
+/// The panel "Connection" beside the form of a service page. It runs the page's connection tests,
+/// and lists their results together with the plan's issues that no field of the form shows.
+class ConnectionPanel : public CheckPanel {
     Q_OBJECT
 
 public:
-    ConnectionPanel(PlanSession &session, ConnectionPanelOptions options,
-                    QWidget *parent = nullptr);
+    /// `probeNames` are the kinds of connection test to run, such as "hbase".
+    ConnectionPanel(PlanSession &session, QStringList probeNames);
 
-    /// Adds the panel to `form`, and makes the form scroll to the panel when a test starts. The
-    /// form scrolls there again when the test ends, unless the focus has left the panel.
-    void addTo(Form &form);
-    /// Starts the tests unless they are running. If a password is missing, emits
-    /// passwordRequired() instead.
+    /// Lists the issues of the settings at or below `settingPathPrefixes`, such as "hosts".
+    void setIssueSettings(const QStringList &settingPathPrefixes);
+    /// Sets whether the plan uses the service. If it does not, the panel has no button, and is
+    /// visible only while it lists an issue.
+    void setServiceUsed(bool isUsed);
+    /// Starts the tests unless they are running. If a password is missing, emits fieldRequested()
+    /// instead.
     void startTests();
-    /// Shows `note` in the status line until the next test starts.
-    void showNote(const QString &note);
-    ConnectionTestCounts counts() const { return m_connectionTests.counts(m_options.probes); }
-    QPushButton *button() const { return m_testButton; }
+    /// Shows the failure of an action as the first row, until the plan or a password changes or the
+    /// user starts a test.
+    void showError(const QString &title, const QString &detail);
+    void clearError();
+    ConnectionTestCounts counts() const { return m_connectionTests.counts(m_probeNames); }
 
 signals:
-    void testsStarted();
-    void testsEnded();
-    /// Emitted when a test cannot start without a password. `passwordFieldKey` identifies the
-    /// password field, such as "deploymentSync/password".
-    void passwordRequired(const QString &passwordFieldKey);
-    /// Emitted when the user clicks the button that creates the missing `databases`.
-    void createDatabasesRequested(const QStringList &databases);
+    /// Asks the page to focus the field of a setting, such as "svn/password".
+    void fieldRequested(const QString &planKey);
     /// Emitted when the user clicks the button that creates the tables in the empty databases.
     void createTablesRequested();
 
 private:
+    ConnectionPanel(PlanSession &session, QStringList probeNames, QPushButton *testButton);
     void startOrStopTests();
     void refresh();
-    QString statusText(const ConnectionTestCounts &counts) const;
-    void announceTestResult(const ConnectionTestCounts &counts);
-    void applyFix(const ConnectionResultRow &row);
+    QList<CheckRow> issueRows();
+    QList<CheckAction> issueActions(const Issue &issue);
+    QList<CheckRow> testRows();
+    QList<CheckAction> problemActions(const ProbeReport &problem);
+    CheckRow untestedRow() const;
+    void announceChanges(const QList<CheckRow> &issues, bool hasTestEnded);
 
     PlanSession &m_session;
     ConnectionTests &m_connectionTests;
-    ConnectionPanelOptions m_options;
+    QStringList m_probeNames;
+    QStringList m_issueSettings;
     QPushButton *m_testButton;
-    SecondaryLabel *m_statusLabel;
-    ConnectionResults *m_resultsView;
-    /// The message from showNote(). If it is set, it is shown instead of the test status.
-    QString m_temporaryStatusText;
-    bool m_isPasswordMissing = false;
-    bool m_wasTestRunning = false;
+    std::optional<CheckRow> m_errorRow;
+    /// The titles of the plan's issues that a screen reader has already announced.
+    QStringList m_announcedIssues;
+    bool m_isServiceUsed = true;
+    bool m_isTestRunning = false;
 };
 
 } // namespace das

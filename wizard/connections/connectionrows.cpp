@@ -3,9 +3,11 @@
 #include "services/databases/databasefixes.h"
 #include "services/probecatalog.h"
 #include "services/probestate.h"
+#include "steps/stepstatus.h"
+#include "support/oneline.h"
 #include "support/text.h"
 
-#include <QJsonArray>
+#include <QLocale>
 
 #include <algorithm>
 
@@ -13,232 +15,176 @@ namespace das {
 
 namespace {
 
-/// Sets the icon and status text of a row in the test results. An outdated row, whose settings were
-/// edited after the test, always gets the status "test outdated". If it was a failure or a warning,
-/// it gets the icon of a warning.
-void setStatusIcon(ConnectionResultRow &row, const QString &icon, const QString &statusText)
+/// The number of servers that a row names before it only counts the others.
+constexpr qsizetype kMaxNamedServers = 3;
+
+/// Returns the display name of a kind of connection test: "HBase" for "hbase".
+QString connectionTestTitle(const QString &probe)
 {
-    const bool isProblem = icon == "error"_L1 || icon == "warning"_L1;
-    const QString outdatedIcon = isProblem ? u"warning"_s : u"todo"_s;
-    row.icon = row.isOutdated ? outdatedIcon : icon;
-    row.statusText = row.isOutdated ? Text::tr("test outdated") : statusText;
+    const auto kind = std::ranges::find(probeCatalog(), probe, &Probe::name);
+    return kind == probeCatalog().end() ? probe : kind->title;
 }
 
-void setStatus(ConnectionResultRow &row, ProbeStatus status)
+bool offersToCreateDatabases(const ProbeReport &report)
 {
-    switch (status) {
-    case ProbeStatus::Passed:
-        return setStatusIcon(row, u"ok"_s, Text::tr("passed", "a test"));
-    case ProbeStatus::Warned:
-        return setStatusIcon(row, u"warning"_s, Text::tr("warning"));
-    case ProbeStatus::Failed:
-        return setStatusIcon(row, u"error"_s, Text::tr("failed"));
-    case ProbeStatus::Skipped:
-        break;
-    }
-    setStatusIcon(row, u"skipped"_s, Text::tr("skipped"));
+    return report.facts.value(kSuggestedFixJsonKey).toString() == kCreateDatabasesFixId;
 }
 
-/// Sets the icon and text of a row whose test step has no result yet. The text is "testing",
-/// "waiting" or "not tested: stopped".
-void markRowAsNotYetTested(ConnectionResultRow &row, ConnectionTestState state,
-                           bool isCheckInProgress)
+bool isProblemReport(const ProbeReport &report)
 {
-    if (state != ConnectionTestState::Running) {
-        row.text = Text::tr("not tested: stopped");
-        return setStatus(row, ProbeStatus::Skipped);
-    }
-    row.icon = isCheckInProgress ? u"running"_s : u"todo"_s;
-    row.text = isCheckInProgress ? Text::tr("testing") : Text::tr("waiting");
-    row.statusText = row.text;
+    // Missing databases have advice only if something else is wrong, such as the case of a name.
+    if (report.status == ProbeStatus::Warned)
+        return !offersToCreateDatabases(report) || !report.hint.isEmpty();
+    return report.status == ProbeStatus::Failed;
 }
 
-void setFixButtonFromReport(ConnectionResultRow &row, const ProbeReport &report)
+/// Returns whether two servers have the same issue. A report with a button keeps its own row,
+/// because the button applies to one server.
+bool isSameProblem(const ProbeReport &a, const ProbeReport &b)
 {
-    if (row.isOutdated || report.status == ProbeStatus::Passed)
-        return;
-    if (report.probe == kDatabaseProbeName && report.check == "databases"_L1) {
-        row.databases = stringListFromReport(report, u"missing"_s);
-        const QStringList uncreatableDatabases = stringListFromReport(report, u"notCreatable"_s);
-        row.databases.removeIf([&uncreatableDatabases](const QString &name) {
-            return uncreatableDatabases.contains(name);
-        });
-    }
-    const int advisedMaxConnections =
-        report.check == "connections"_L1 ? report.facts.value(u"advised"_s).toInt() : 0;
-    if (!row.databases.isEmpty()) {
-        row.fixButtonText =
-            Text::tr("Create %n databases...", nullptr, static_cast<int>(row.databases.size()));
-    } else if (advisedMaxConnections > 0) {
-        row.fixButtonText = Text::tr("Copy setting");
-        row.recommendedServerSetting = u"max_connections = %1"_s.arg(advisedMaxConnections);
-    } else if (report.facts.contains(kSuggestedFixJsonKey)) {
-        row.fixId = report.facts.value(kSuggestedFixJsonKey).toString();
-        row.target = report.target;
-        row.fixButtonText = row.fixId == kCreateTablesFixId
-                                ? Text::tr("Create tables...")
-                                : fixSuggestedByDatabaseTest(row.fixId, row.target).label;
-    }
+    return a.probe == b.probe && a.check == b.check && a.status == b.status && a.where == b.where &&
+           a.hint == b.hint && !a.facts.contains(kSuggestedFixJsonKey) &&
+           advisedMaxConnections(a) == 0;
 }
 
-ConnectionResultRow rowForReport(const ProbeReport &report, bool isOutdated)
+QString summaryWithServer(const ProbeReport &report)
 {
-    ConnectionResultRow row{.title = report.title,
-                            .text = report.summary,
-                            .hint = report.hint,
-                            .isOutdated = isOutdated};
-    setStatus(row, report.status);
-    setFixButtonFromReport(row, report);
-    return row;
+    return report.summary.contains(report.target) ? report.summary
+                                                  : report.target + u": "_s + report.summary;
 }
 
-QString toolTipWithStepResults(const ConnectionTest &test)
+/// Returns one report for the servers in `group`. Its hint lists what each of them has reported.
+ProbeReport mergedReport(const QList<ProbeReport> &group)
 {
+    ProbeReport merged = group.first();
+    merged.summary = Text::tr("%1: %n servers have the same issue", nullptr, int(group.size()))
+                         .arg(connectionTestTitle(merged.probe));
     QStringList lines;
-    for (const ProbeReport &report : test.reports)
-        lines.append(report.title + u": "_s + report.summary);
-    return lines.join(u'\n');
+    for (const ProbeReport &report : group.mid(0, kMaxNamedServers))
+        lines.append(summaryWithServer(report));
+    merged.hint = (lines << merged.hint).join(u'\n').trimmed();
+    return merged;
 }
 
-/// Prefixes `summary` with the name of the tested server, unless `summary` already contains it.
-QString prefixWithServerName(const ConnectionTest &test, const QString &summary)
+/// Returns the sentence that confirms a passed check, or an empty string for a minor check.
+QString confirmationText(const ProbeReport &report)
 {
-    if (summary.isEmpty() || summary.contains(test.task.target))
-        return summary.isEmpty() ? test.task.target : summary;
-    return test.task.target + u": "_s + summary;
+    static const QStringList majorChecks{u"server"_s, u"sign-in"_s, u"commit"_s};
+    if (offersToCreateDatabases(report))
+        return Text::tr("The user may create the databases");
+    return report.status == ProbeStatus::Passed && majorChecks.contains(report.check)
+               ? report.summary
+               : QString();
 }
 
-/// Returns a single row that summarizes all checks of one server. It is used for servers whose
-/// checks have reported no warning or failure.
-ConnectionResultRow overviewRowForServer(const ConnectionTest &test)
+/// Returns a row for each major check that the only server of a page has passed.
+QList<CheckRow> confirmationRows(const ConnectionTest &test)
 {
-    ConnectionResultRow row{.title = connectionTestTitle(test.task.probe),
-                            .toolTip = toolTipWithStepResults(test),
-                            .isOutdated = test.isStale};
-    QStringList summaries;
+    QList<CheckRow> rows;
     for (const ProbeReport &report : test.reports) {
-        if (report.status == ProbeStatus::Passed && !summaries.contains(report.summary))
-            summaries.append(report.summary);
-    }
-    if (test.state != ConnectionTestState::Done) {
-        markRowAsNotYetTested(row, test.state, true);
-        row.text = test.task.target + u", "_s + row.text;
-        return row;
-    }
-    setStatus(row, worstStatus(test.reports));
-    if (summaries.isEmpty() && !test.reports.isEmpty())
-        summaries.append(test.reports.first().summary);
-    row.text = prefixWithServerName(test, summaries.join("; "_L1));
-    return row;
-}
-
-QList<ConnectionResultRow> rowsForServer(const ConnectionTest &test)
-{
-    QList<ConnectionResultRow> rows;
-    for (const ProbeReport &report : test.reports) {
-        if (report.status != ProbeStatus::Failed && report.status != ProbeStatus::Warned)
-            continue;
-        ConnectionResultRow row = rowForReport(report, test.isStale);
-        row.title = connectionTestTitle(report.probe);
-        row.text = prefixWithServerName(test, report.summary);
-        row.toolTip = toolTipWithStepResults(test);
-        rows.append(row);
-    }
-    return rows.isEmpty() ? QList<ConnectionResultRow>{overviewRowForServer(test)} : rows;
-}
-
-/// Returns a row with a summary text such as "188 passed". The icon, status and title are copied
-/// from `templateRow`.
-ConnectionResultRow summaryRow(const ConnectionResultRow &templateRow, const QString &text)
-{
-    return {.icon = templateRow.icon,
-            .statusText = templateRow.statusText,
-            .title = templateRow.title,
-            .text = text,
-            .isOutdated = templateRow.isOutdated};
-}
-
-bool hasNoProblem(const ConnectionResultRow &row)
-{
-    return row.icon == "ok"_L1 || row.icon == "todo"_L1 || row.icon == "running"_L1;
-}
-
-/// Returns one summary row for each status among `rows`, such as "188 passed".
-QList<ConnectionResultRow> summarizeRowsByStatus(const QList<ConnectionResultRow> &rows)
-{
-    QList<ConnectionResultRow> summaries;
-    for (const ConnectionResultRow &row : rows) {
-        if (std::ranges::find(summaries, row.icon, &ConnectionResultRow::icon) != summaries.end())
-            continue;
-        const auto count = std::ranges::count(rows, row.icon, &ConnectionResultRow::icon);
-        summaries.append(
-            summaryRow(row, Text::tr("%1 %2").arg(QString::number(count), row.statusText)));
-    }
-    return summaries;
-}
-
-/// Shortens a list of test results that has more than `maxRows` rows. Warnings and failures move to
-/// the top, and the other results are collapsed into rows such as "188 passed".
-QList<ConnectionResultRow> collapseExcessRows(QList<ConnectionResultRow> rows, qsizetype maxRows)
-{
-    if (rows.size() <= maxRows)
-        return rows;
-    std::stable_partition(rows.begin(), rows.end(),
-                          [](const ConnectionResultRow &row) { return !hasNoProblem(row); });
-    const qsizetype problemCount =
-        std::distance(rows.begin(), std::ranges::find_if(rows, hasNoProblem));
-    const QList<ConnectionResultRow> summaries = summarizeRowsByStatus(rows.sliced(problemCount));
-    const qsizetype maxProblemRows = maxRows - summaries.size();
-    const qsizetype shownProblemCount =
-        problemCount <= maxProblemRows ? problemCount : std::max<qsizetype>(1, maxProblemRows - 1);
-    QList<ConnectionResultRow> shownRows = rows.first(shownProblemCount);
-    if (shownProblemCount < problemCount)
-        shownRows.append(summaryRow(rows[shownProblemCount],
-                                    Text::tr("%1 similar").arg(problemCount - shownProblemCount)));
-    return shownRows + summaries;
-}
-
-} // namespace
-
-QList<ConnectionResultRow> resultRowPerTestStep(const QList<ConnectionTest> &tests)
-{
-    QList<ConnectionResultRow> rows;
-    for (const ConnectionTest &test : tests) {
-        if (test.state == ConnectionTestState::Untested)
-            continue;
-        bool isCheckInProgress = true;
-        for (const ProbeCheck &check : test.task.checks) {
-            const auto report = std::ranges::find(test.reports, check.id, &ProbeReport::check);
-            if (report != test.reports.end()) {
-                rows.append(rowForReport(*report, test.isStale));
-                continue;
-            }
-            ConnectionResultRow row{.title = check.title,
-                                    .isOutdated =
-                                        test.isStale && test.state != ConnectionTestState::Running};
-            markRowAsNotYetTested(row, test.state, std::exchange(isCheckInProgress, false));
-            rows.append(row);
-        }
+        if (const QString text = confirmationText(report); !text.isEmpty())
+            rows.append({u"passed-"_s + report.check, CheckRow::State::Passed, text});
     }
     return rows;
 }
 
-QList<ConnectionResultRow> rowsGroupedByServer(const QList<ConnectionTest> &tests,
-                                               qsizetype maxRows)
+/// Returns the servers of the test `probe` for which `matches` returns true, as a short list.
+QString serverListText(const QList<ConnectionTest> &tests, const QString &probe,
+                       const std::function<bool(const ConnectionTest &)> &matches)
 {
-    QList<ConnectionResultRow> rows;
+    QStringList servers;
     for (const ConnectionTest &test : tests) {
-        if (test.state != ConnectionTestState::Untested)
-            rows.append(rowsForServer(test));
+        if (test.task.probe == probe && matches(test))
+            servers.append(test.task.target);
     }
-    return collapseExcessRows(rows, maxRows);
+    return joinNamesUpTo(servers, kMaxNamedServers);
 }
 
-QString connectionTestTitle(const QString &probe)
+bool isTestRunning(const ConnectionTest &test)
 {
-    const QList<Probe> &allTestKinds = probeCatalog();
-    const auto matchingTestKind = std::ranges::find(allTestKinds, probe, &Probe::name);
-    return matchingTestKind == allTestKinds.end() ? probe : matchingTestKind->title;
+    return test.state == ConnectionTestState::Running;
+}
+
+/// Returns whether the test has ended without a verdict, because it was stopped or skipped.
+bool isTestUnfinished(const ConnectionTest &test)
+{
+    return test.state == ConnectionTestState::Stopped ||
+           (test.state == ConnectionTestState::Done &&
+            worstStatus(test.reports) == ProbeStatus::Skipped);
+}
+
+bool hasPassedWithoutProblems(const ConnectionTest &test)
+{
+    return test.hasPassed() && std::ranges::none_of(test.reports, isProblemReport);
+}
+
+} // namespace
+
+QList<ProbeReport> mergedProblems(const QList<ProbeReport> &reports)
+{
+    QList<QList<ProbeReport>> groups;
+    for (const ProbeReport &report : reports) {
+        if (!isProblemReport(report))
+            continue;
+        const auto group = std::ranges::find_if(groups, [&](const QList<ProbeReport> &candidate) {
+            return isSameProblem(candidate.first(), report);
+        });
+        (group == groups.end() ? groups.emplaceBack() : *group).append(report);
+    }
+    const bool hasSeveralServers = std::ranges::any_of(
+        reports, [&](const ProbeReport &report) { return report.target != reports[0].target; });
+    QList<ProbeReport> problems;
+    for (const QList<ProbeReport> &group : std::as_const(groups)) {
+        problems.append(group.size() == 1 ? group.first() : mergedReport(group));
+        if (group.size() == 1 && hasSeveralServers)
+            problems.last().summary = summaryWithServer(group.first());
+    }
+    std::ranges::stable_sort(problems, std::ranges::greater(), &ProbeReport::status);
+    return problems;
+}
+
+CheckRow problemRow(const ProbeReport &problem)
+{
+    CheckRow row{.id = {},
+                 .state = problem.status == ProbeStatus::Failed ? CheckRow::State::Error
+                                                                : CheckRow::State::Warning,
+                 .title = problem.summary,
+                 .detail = withFullStop(problem.hint)};
+    if (const int advised = advisedMaxConnections(problem); advised > 0) {
+        const auto number = [&problem](const QString &key) { return problem.facts[key].toInt(); };
+        row.title = Text::tr("The server allows %1 connections, but %2 are needed")
+                        .arg(QLocale().toString(number(u"maxConnections"_s)),
+                             QLocale().toString(number(u"needed"_s) + number(u"others"_s)));
+        row.detail = Text::tr("Set max_connections to %1 on %2.")
+                         .arg(QString::number(advised), problem.target);
+    }
+    return row;
+}
+
+QList<CheckRow> progressRows(const QList<ConnectionTest> &tests)
+{
+    QList<CheckRow> rows = tests.size() == 1 ? confirmationRows(tests.first()) : QList<CheckRow>();
+    const bool needsPassedRows = rows.isEmpty();
+    for (const Probe &probe : probeCatalog()) {
+        const auto addRow = [&](const QString &id, CheckRow::State state, const QString &title,
+                                bool (*matches)(const ConnectionTest &)) {
+            if (const QString servers = serverListText(tests, probe.name, matches);
+                !servers.isEmpty())
+                rows.append({probe.name + id, state, title.arg(probe.title), servers});
+        };
+        if (needsPassedRows)
+            addRow(u"Passed"_s, CheckRow::State::Passed, Text::tr("%1: test passed"),
+                   hasPassedWithoutProblems);
+        addRow(u"Running"_s, CheckRow::State::Running, Text::tr("%1: testing"), isTestRunning);
+        addRow(u"Unfinished"_s, CheckRow::State::NotChecked, Text::tr("%1: not tested"),
+               isTestUnfinished);
+    }
+    return rows;
+}
+
+int advisedMaxConnections(const ProbeReport &report)
+{
+    return report.check == "connections"_L1 ? report.facts.value(u"advised"_s).toInt() : 0;
 }
 
 QStringList stringListFromReport(const ProbeReport &report, const QString &reportKey)

@@ -1,5 +1,6 @@
 #include "connections/connectiontests.h"
 
+#include "connections/connectionrows.h"
 #include "services/assessreadiness.h"
 #include "services/databases/databasefixes.h"
 #include "services/probecatalog.h"
@@ -257,9 +258,7 @@ bool ConnectionTests::wasPasswordRefused(const QString &probeName) const
 void ConnectionTests::reportIssuesToSession()
 {
     QList<Issue> issues;
-    for (const ProbeReport &report : reports()) {
-        if (!isFailureOrWarning(report))
-            continue;
+    for (const ProbeReport &report : mergedProblems(reports())) {
         const Fix suggestedPlanFix = fixSuggestedByDatabaseTest(
             report.facts.value(kSuggestedFixJsonKey).toString(), report.target);
         issues.append(

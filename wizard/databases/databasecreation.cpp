@@ -1,5 +1,6 @@
 #include "databases/databasecreation.h"
 
+#include "connections/connectiontests.h"
 #include "services/databases/preparation.h"
 #include "services/preparedatabases.h"
 #include "session/plansession.h"
@@ -12,15 +13,15 @@ namespace {
 
 /// Creates the missing databases. It also creates their tables if the product pack contains the SQL
 /// scripts. The built-in sample pack has no such scripts.
-Result<QStringList> createDatabasesWithTables(const ProbeInput &input,
-                                              const CancelCheck &isCancelled)
+Result<QStringList>
+createDatabasesWithTables(const ProbeInput &input, const CancelCheck &isCancelled,
+                          const DatabaseCreation::DatabaseCallback &onDatabaseStarted)
 {
     const DeploymentInput deployment{input.plan, input.secrets, input.plan.source, input.profile};
     if (!hasTableScripts(deployment))
         return createMissingDatabases(input, kDefaultProbeTimeout, isCancelled);
-    return prepareDatabases(deployment, isCancelled).map([](const PreparedDatabases &prepared) {
-        return prepared.createdDatabases;
-    });
+    return prepareDatabases(deployment, isCancelled, onDatabaseStarted)
+        .map([](const PreparedDatabases &prepared) { return prepared.createdDatabases; });
 }
 
 } // namespace
@@ -30,8 +31,12 @@ DatabaseCreation::DatabaseCreation(PlanSession &session, QObject *parent)
       m_session(session),
       m_databaseCreator(createDatabasesWithTables)
 {
-    connect(&m_creationWatcher, &QFutureWatcherBase::finished, this,
-            [this] { emit finished(m_creationWatcher.result()); });
+    connect(&m_creationWatcher, &QFutureWatcherBase::finished, this, [this] {
+        // The results that have become wrong are discarded before the progress disappears.
+        ConnectionTests::of(m_session).renew({kDatabaseProbeName});
+        setProgressText({});
+        emit finished(m_creationWatcher.result());
+    });
 }
 
 DatabaseCreation::~DatabaseCreation()
@@ -43,15 +48,28 @@ DatabaseCreation::~DatabaseCreation()
 
 void DatabaseCreation::start()
 {
-    if (m_creationWatcher.isRunning())
+    if (isRunning())
         return;
     ProbeInput input{m_session.plan(), m_session.profile(), m_session.secrets()};
     input.plan.source = m_session.resolvePath(input.plan.source);
+    setProgressText(tr("Creating the databases..."));
+    const DatabaseCallback reportDatabase = [this](const QString &database) {
+        QMetaObject::invokeMethod(this, [this, database] {
+            setProgressText(tr("Creating the tables of %1...").arg(database));
+        });
+    };
     m_creationWatcher.setFuture(QtConcurrent::run(
-        &m_threadPool,
-        [input, databaseCreator = m_databaseCreator](QPromise<Result<QStringList>> &promise) {
-            promise.addResult(databaseCreator(input, [&promise] { return promise.isCanceled(); }));
+        &m_threadPool, [input, reportDatabase, databaseCreator = m_databaseCreator](
+                           QPromise<Result<QStringList>> &promise) {
+            promise.addResult(databaseCreator(
+                input, [&promise] { return promise.isCanceled(); }, reportDatabase));
         }));
+}
+
+void DatabaseCreation::setProgressText(const QString &text)
+{
+    m_progressText = text;
+    emit progressChanged();
 }
 
 } // namespace das

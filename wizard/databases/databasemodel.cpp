@@ -25,7 +25,7 @@ QString embeddedDatabaseText()
 
 StateText noSetupNeededStateText()
 {
-    return {u"skipped"_s, DatabaseModel::tr("no setup needed")};
+    return {{}, DatabaseModel::tr("Needs no setup")};
 }
 
 bool isEditable(const DatabaseRow &row, int column)
@@ -154,6 +154,12 @@ bool DatabaseModel::shouldShowColumn(Column column) const
     }
 }
 
+void DatabaseModel::setCreating(bool isCreating)
+{
+    m_isCreating = isCreating;
+    reload();
+}
+
 void DatabaseModel::reload()
 {
     const ClusterPlan &plan = m_session.plan();
@@ -196,10 +202,10 @@ DatabaseRow DatabaseModel::rowForSharedDatabase(const SharedDatabase &sharedData
     // test results can be matched.
     const ClusterPlan planWithUrlConnections = withConnectionsAddedFromJdbcUrls(plan);
     const Database &testedDatabase = planWithUrlConnections.databases.*sharedDatabase.member;
-    row.state =
-        databaseExistenceState(ConnectionTests::of(m_session).tests({kDatabaseProbeName}),
-                               planWithUrlConnections.connectionForDatabase(testedDatabase),
-                               {effectiveDatabaseName(planWithUrlConnections, testedDatabase)});
+    row.state = databaseExistenceState(
+        ConnectionTests::of(m_session).tests({kDatabaseProbeName}),
+        planWithUrlConnections.connectionForDatabase(testedDatabase),
+        {effectiveDatabaseName(planWithUrlConnections, testedDatabase)}, m_isCreating);
     return row;
 }
 
@@ -209,7 +215,7 @@ DatabaseRow DatabaseModel::rowForLocalRegistries() const
     const Database &localRegistry = plan.databases.local;
     const DatabaseConnection &connection = plan.connectionForDatabase(localRegistry);
     DatabaseRow row{.databaseJsonKey = kLocalRegistryJsonKey,
-                    .purposeTitle = tr("Local registry (one per node)"),
+                    .purposeTitle = tr("Local registry of each node"),
                     .connection = localRegistry.isEmbedded ? embeddedDatabaseText()
                                                            : connectionTitle(connection),
                     .isSchema = connection.type->usesUserSchemasAsDatabases,
@@ -226,7 +232,7 @@ DatabaseRow DatabaseModel::rowForLocalRegistries() const
         localRegistry.isEmbedded || names.isEmpty()
             ? noSetupNeededStateText()
             : databaseExistenceState(ConnectionTests::of(m_session).tests({kDatabaseProbeName}),
-                                     connection, names);
+                                     connection, names, m_isCreating);
     return row;
 }
 

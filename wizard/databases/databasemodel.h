@@ -53,6 +53,8 @@ public:
     /// Rebuilds the rows immediately from the plan and the test results. Callers rarely need this,
     /// because the model also reloads itself after each change.
     void reload();
+    /// Sets whether the missing databases are shown as being created.
+    void setCreating(bool isCreating);
     /// Returns the table cell that edits a setting, such as "databases/users/name". Returns an
     /// invalid index if the table has no cell for the setting.
     QModelIndex cellForKey(const QString &settingPath) const;
@@ -71,6 +73,7 @@ private:
     void setPassword(const DatabaseRow &row, const QString &password);
 
     PlanSession &m_session;
+    bool m_isCreating = false;
 };
 
 } // namespace das

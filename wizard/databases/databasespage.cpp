@@ -1,5 +1,6 @@
 #include "databases/databasespage.h"
 
+#include "bundle/databasesql.h"
 #include "connections/connectionpanel.h"
 #include "connections/connectionstatus.h"
 #include "databases/databasecreation.h"
@@ -11,11 +12,12 @@
 #include "services/probe.h"
 #include "support/text.h"
 #include "widgets/controls.h"
+#include "widgets/elidedlabel.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/form.h"
-#include "widgets/issuestrip.h"
 #include "widgets/plantable.h"
 #include "widgets/popover.h"
+#include "widgets/screenreader.h"
 #include "widgets/secondarylabel.h"
 
 #include <QCheckBox>
@@ -35,6 +37,8 @@ namespace {
 constexpr qreal kSqlPopoverWidthChars = 96;
 /// The minimum height of the SQL view, in text lines.
 constexpr qreal kSqlViewHeightLines = 20;
+/// The width that is reserved for the state of a database, so that a result moves no column.
+constexpr qreal kDatabaseStateWidthChars = 34;
 
 /// Returns whether the connection has no host, has no URL and is not used by any shared database.
 bool isBlankConnection(const DatabaseConnection &connection, const ClusterPlan &plan)
@@ -46,6 +50,13 @@ bool isBlankConnection(const DatabaseConnection &connection, const ClusterPlan &
            });
 }
 
+bool areAllDatabasesSchemas(const ClusterPlan &plan)
+{
+    return std::ranges::all_of(plan.connections, [](const DatabaseConnection &connection) {
+        return connection.type->usesUserSchemasAsDatabases;
+    });
+}
+
 /// Returns the icon for a connection's tab: an error if the connection has validation errors,
 /// otherwise the result of its connection test.
 QString connectionTabIcon(const QList<ConnectionTest> &tests, const QList<Issue> &issues,
@@ -55,8 +66,7 @@ QString connectionTabIcon(const QList<ConnectionTest> &tests, const QList<Issue>
         return u"error"_s;
     const auto isUpToDateTestOfServer =
         [settingPath = connectionPlanKey(connection, "host"_L1)](const ConnectionTest &test) {
-            return test.task.where == settingPath && test.state == ConnectionTestState::Done &&
-                   !test.isStale;
+            return test.task.where == settingPath && test.state == ConnectionTestState::Done;
         };
     const auto test = std::ranges::find_if(tests, isUpToDateTestOfServer);
     if (test == tests.end())
@@ -67,17 +77,18 @@ QString connectionTabIcon(const QList<ConnectionTest> &tests, const QList<Issue>
 } // namespace
 
 DatabasesPage::DatabasesPage(PlanSession &session)
-    : PlanPage(session, u"databases"_s, tr("Database servers and databases of the cluster.")),
+    : PlanPage(session, u"databases"_s, tr("The server that all nodes share.")),
       m_connectionTabs(newTabBar(u"connectionTabs"_s, tr("Connections"), {})),
       m_model(new DatabaseModel(session, this)),
       m_databaseCreation(new DatabaseCreation(session, this))
 {
-    addHeaderButtons();
     body()->addWidget(m_connectionTabs);
     m_form = addForm();
     m_connectionFormRows = new ServerRows(*this, *m_form);
     connect(m_connectionTabs, &QTabBar::currentChanged, this, &DatabasesPage::reload);
+    addMoreOptions();
     addConnectionTestPanel();
+    addDatabaseTableHeader();
     addDatabaseTable();
     addSqlPopover();
     connect(&ConnectionTests::of(session), &ConnectionTests::changed, this, [this] {
@@ -130,11 +141,10 @@ bool DatabasesPage::focusField(const QString &settingPath)
 QString DatabasesPage::helpText() const
 {
     return tr(
-        "Most clusters need only one database server. Enter its host, user and password, then test "
-        "the connection. The table lists the databases. \"Create\" adds the missing databases and "
-        "their tables. If "
-        "the databases are on several servers, add connections. Passwords are not saved in the "
-        "plan, but you can save them in the keyring. Tests change nothing.");
+        "Most clusters need only one database server. Enter its host, user and password. The "
+        "connection is tested when you leave the password field, and the test changes nothing.\n\n"
+        "The table lists the databases. \"Create\" adds the missing databases and their tables.\n\n"
+        "If the databases are on several servers, add connections under \"More options\".");
 }
 
 void DatabasesPage::load(const ClusterPlan &plan)
@@ -148,23 +158,8 @@ void DatabasesPage::load(const ClusterPlan &plan)
         m_sqlView->load();
 }
 
-void DatabasesPage::addHeaderButtons()
+void DatabasesPage::addMoreOptions()
 {
-    m_removeConnectionButton = newButton(tr("Re&move connection"), u"removeConnectionButton"_s);
-    m_removeConnectionButton->setToolTip(tr("Its databases move to the first connection"));
-    QPushButton *addConnectionButton = newButton(tr("&Add connection"), u"addConnectionButton"_s);
-    addConnectionButton->setToolTip(tr("For databases on another server"));
-    connect(m_removeConnectionButton, &QPushButton::clicked, this,
-            &DatabasesPage::removeCurrentConnection);
-    connect(addConnectionButton, &QPushButton::clicked, this, &DatabasesPage::addConnectionTab);
-    headerButtonLayout()->addWidget(m_removeConnectionButton, 0, Qt::AlignBottom);
-    headerButtonLayout()->addWidget(addConnectionButton, 0, Qt::AlignBottom);
-}
-
-void DatabasesPage::addDatabaseTable()
-{
-    auto *headerLayout = newLayout<QHBoxLayout>();
-    m_databaseTableHint = new SecondaryLabel;
     m_separateUsersCheckBox = new QCheckBox(tr("Separate user &for each database"));
     m_separateUsersCheckBox->setObjectName(u"accountsCheck"_s);
     setHelp(*m_separateUsersCheckBox,
@@ -174,46 +169,75 @@ void DatabasesPage::addDatabaseTable()
             useSeparateUsers ? tr("separate database users") : tr("one user for all databases"),
             [useSeparateUsers](ClusterPlan &plan) { setPerDatabaseUsers(plan, useSeparateUsers); });
     });
-    m_createDatabasesButton = newButton({}, u"createDatabasesButton"_s);
-    connect(m_createDatabasesButton, &QPushButton::clicked, this,
-            [this] { askToCreateDatabases(databasesToCreate(databaseServerTests())); });
-    QPushButton *showSqlButton = newButton(tr("Show S&QL"), u"showSqlButton"_s);
-    connect(showSqlButton, &QPushButton::clicked, this, [this, showSqlButton] {
-        m_sqlPopover->openAt(showSqlButton, Grid(this).chars(kSqlPopoverWidthChars));
-    });
-    headerLayout->addWidget(newHeading(tr("Databases")));
-    headerLayout->addWidget(m_databaseTableHint, 1);
-    headerLayout->addWidget(m_separateUsersCheckBox);
-    headerLayout->addWidget(m_createDatabasesButton);
-    headerLayout->addWidget(showSqlButton);
-    m_form->addGap();
-    m_form->addLayout(headerLayout);
+    m_form->addAdvancedRow()->addWidgetBelow(m_separateUsersCheckBox);
 
-    m_table = new PlanTable(u"databasesTable"_s);
-    m_table->setAccessibleName(tr("Databases"));
-    m_table->setModel(m_model);
-    m_table->setVisibleRowRange(1);
-    m_form->addWidget(m_table);
-    m_localRegistryHint = new SecondaryLabel;
-    m_localRegistryHint->setObjectName(u"localDatabasesLabel"_s);
-    m_form->addWidget(m_localRegistryHint);
-    m_form->addWidget(newIssueStrip({u"databases"_s, u"registry"_s}, u"databasesFindings"_s));
+    FormRow *row = m_form->addAdvancedRow();
+    QPushButton *addButton = row->addButton(tr("&Add connection"), u"addConnectionButton"_s);
+    addButton->setToolTip(tr("For databases on another server"));
+    connect(addButton, &QPushButton::clicked, this, &DatabasesPage::addConnectionTab);
+    m_removeConnectionButton =
+        row->addButton(tr("Re&move connection"), u"removeConnectionButton"_s);
+    m_removeConnectionButton->setToolTip(tr("Its databases move to the first connection"));
+    connect(m_removeConnectionButton, &QPushButton::clicked, this,
+            &DatabasesPage::removeCurrentConnection);
 }
 
 void DatabasesPage::addConnectionTestPanel()
 {
-    m_connectionTestPanel =
-        addConnectionPanel({.probes = {kDatabaseProbeName},
-                            .nothingChangedMessage = tr("The test changes nothing."),
-                            .makeRows = [this](const QList<ConnectionTest> &tests) {
-                                return databaseTestResultRows(tests, plan());
-                            }});
-    connect(m_connectionTestPanel, &ConnectionPanel::createDatabasesRequested, this,
-            &DatabasesPage::askToCreateDatabases);
+    m_connectionTestPanel = addConnectionPanel({kDatabaseProbeName});
+    // The panel lists the issues of the driver, so that they do not open "More options".
+    const QString driverKey = connectionPlanKey("driverJar"_L1);
+    m_connectionTestPanel->setIssueSettings({u"databases"_s, u"registry"_s, driverKey});
+    m_form->setIssueExclusionFilter([driverKey](const Issue &issue) {
+        return matchesAnySettingPrefix(issue.where, {driverKey});
+    });
     connect(m_connectionTestPanel, &ConnectionPanel::createTablesRequested, this,
             &DatabasesPage::askToCreateTables);
+    connect(m_databaseCreation, &DatabaseCreation::progressChanged, this, [this] {
+        m_model->setCreating(m_databaseCreation->isRunning());
+        loadDatabaseTableHeader(plan());
+        if (m_databaseCreation->isRunning())
+            announce(*m_databaseTableHint, m_databaseCreation->progressText());
+    });
     connect(m_databaseCreation, &DatabaseCreation::finished, this,
             &DatabasesPage::onDatabasesCreated);
+}
+
+void DatabasesPage::addDatabaseTableHeader()
+{
+    m_databaseTableHeading = newHeading({}, 1.15);
+    m_databaseTableHint = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
+    m_databaseTableHint->setObjectName(u"databasesHintLabel"_s);
+    QPushButton *showSqlButton = newLinkButton(tr("Show S&QL"), u"showSqlButton"_s);
+    connect(showSqlButton, &QPushButton::clicked, this, [this, showSqlButton] {
+        m_sqlPopover->openAt(showSqlButton, Grid(this).chars(kSqlPopoverWidthChars));
+    });
+    m_createDatabasesButton = newButton({}, u"createDatabasesButton"_s);
+    connect(m_createDatabasesButton, &QPushButton::clicked, this,
+            &DatabasesPage::askToCreateDatabases);
+    auto *header = newLayout<QHBoxLayout>(nullptr, 2.0 / 3);
+    body()->addSpacing(Grid(this).lines(1));
+    body()->addLayout(header);
+    header->addWidget(m_databaseTableHeading);
+    header->addWidget(m_databaseTableHint, 1, Qt::AlignVCenter);
+    header->addWidget(showSqlButton);
+    header->addWidget(m_createDatabasesButton);
+}
+
+void DatabasesPage::addDatabaseTable()
+{
+    m_table = new PlanTable(u"databasesTable"_s);
+    m_table->setAccessibleName(tr("Databases"));
+    m_table->setModel(m_model);
+    m_table->setVisibleRowRange(1);
+    QList<qreal> minColumnWidths(m_model->columnCount());
+    minColumnWidths[DatabaseModel::StateColumn] = kDatabaseStateWidthChars;
+    m_table->setMinColumnWidthsInChars(minColumnWidths);
+    body()->addWidget(m_table);
+    m_localRegistryHint = new SecondaryLabel;
+    m_localRegistryHint->setObjectName(u"localDatabasesLabel"_s);
+    body()->addWidget(m_localRegistryHint);
+    body()->addStretch(1);
 }
 
 void DatabasesPage::addSqlPopover()
@@ -266,25 +290,14 @@ void DatabasesPage::loadConnectionTabs(const ClusterPlan &plan)
 void DatabasesPage::loadDatabaseTable(const ClusterPlan &plan)
 {
     m_model->reload();
-    const bool areAllDatabasesSchemas =
-        std::ranges::all_of(plan.connections, [](const DatabaseConnection &connection) {
-            return connection.type->usesUserSchemasAsDatabases;
-        });
     for (const auto column : {DatabaseModel::ConnectionColumn, DatabaseModel::NameColumn,
                               DatabaseModel::UserColumn, DatabaseModel::PasswordColumn})
         m_table->setColumnHidden(column, !m_model->shouldShowColumn(column));
     m_table->fitColumnsToWidth();
     m_table->updateGeometry();
-    m_databaseTableHint->setText(
-        plan.connections.size() > 1 ? tr("Choose a connection for each database")
-        : areAllDatabasesSchemas    ? tr("In Oracle, each database is a user (schema)")
-                                    : QString());
-    m_separateUsersCheckBox->setVisible(!areAllDatabasesSchemas);
+    loadDatabaseTableHeader(plan);
+    m_separateUsersCheckBox->setVisible(!areAllDatabasesSchemas(plan));
     m_separateUsersCheckBox->setChecked(hasPerDatabaseUsers(plan));
-    const auto missingDatabaseCount =
-        static_cast<int>(databasesToCreate(databaseServerTests()).size());
-    m_createDatabasesButton->setText(tr("&Create %n databases...", nullptr, missingDatabaseCount));
-    m_createDatabasesButton->setVisible(missingDatabaseCount > 0);
     const bool hasLocalRegistriesOnServer =
         !plan.databases.local.isEmbedded && !plan.nodes.isEmpty();
     if (hasLocalRegistriesOnServer)
@@ -293,6 +306,31 @@ void DatabasesPage::loadDatabaseTable(const ClusterPlan &plan)
                "names on the Nodes page.")
                 .arg(plan.nodes.first().database));
     m_localRegistryHint->setVisible(hasLocalRegistriesOnServer);
+}
+
+void DatabasesPage::loadDatabaseTableHeader(const ClusterPlan &plan)
+{
+    const auto count = static_cast<int>(plannedDatabases(plan).size());
+    const auto missingCount = static_cast<int>(databasesToCreate(databaseServerTests()).size());
+    m_databaseTableHeading->setText(tr("%n databases", nullptr, count));
+    QString hint;
+    if (m_databaseCreation->isRunning())
+        hint = m_databaseCreation->progressText();
+    else if (missingCount > 0)
+        hint = tr("Create them now, or let a deployment over SSH do it.");
+    else if (plan.connections.size() > 1)
+        hint = tr("Choose a connection for each database");
+    else if (areAllDatabasesSchemas(plan))
+        hint = tr("In Oracle, each database is a user (schema)");
+    m_databaseTableHint->setText(hint);
+
+    // The button has room for its longest text, so that a test result does not move its neighbour.
+    m_createDatabasesButton->setText(tr("&Create %n databases...", nullptr, count));
+    m_createDatabasesButton->setMinimumWidth(m_createDatabasesButton->sizeHint().width());
+    m_createDatabasesButton->setText(missingCount == 0
+                                         ? tr("&Create databases...")
+                                         : tr("&Create %n databases...", nullptr, missingCount));
+    m_createDatabasesButton->setEnabled(missingCount > 0 && !m_databaseCreation->isRunning());
 }
 
 void DatabasesPage::addConnectionTab()
@@ -312,8 +350,9 @@ void DatabasesPage::removeCurrentConnection()
     focusField(connectionPlanKey("host"_L1));
 }
 
-void DatabasesPage::askToCreateDatabases(const QStringList &databaseNames)
+void DatabasesPage::askToCreateDatabases()
 {
+    const QStringList databaseNames = databasesToCreate(databaseServerTests());
     const auto count = static_cast<int>(databaseNames.size());
     const bool hasSingleConnection = plan().connections.size() == 1;
     dialogs().ask(
@@ -330,7 +369,8 @@ void DatabasesPage::askToCreateDatabases(const QStringList &databaseNames)
 void DatabasesPage::askToCreateTables()
 {
     if (plan().source.isEmpty())
-        return m_connectionTestPanel->showNote(
+        return m_connectionTestPanel->showError(
+            tr("The tables were not created"),
             tr("Choose the product pack first. It contains the scripts that create the tables."));
     dialogs().ask(tr("Create the tables?"),
                   tr("Missing databases are created, and empty databases get the tables from the "
@@ -344,20 +384,18 @@ void DatabasesPage::createDatabasesIfConfirmed(bool isConfirmed)
 {
     if (!isConfirmed)
         return;
-    m_connectionTestPanel->showNote(tr("Creating the databases. You can keep working."));
+    m_connectionTestPanel->clearError();
+    m_table->setFocus(Qt::OtherFocusReason); // The button that has the focus becomes disabled.
     m_databaseCreation->start();
 }
 
 void DatabasesPage::onDatabasesCreated(const Result<QStringList> &createdDatabases)
 {
-    if (!createdDatabases) {
-        m_connectionTestPanel->showNote(createdDatabases.error().text());
-        return;
-    }
-    m_connectionTestPanel->startTests(); // Test again, so that the table shows the new databases.
-    if (!createdDatabases->isEmpty())
-        m_connectionTestPanel->showNote(
-            tr("%n databases created.", nullptr, int(createdDatabases->size())));
+    if (!createdDatabases)
+        m_connectionTestPanel->showError(tr("The databases are not complete"),
+                                         withFullStop(createdDatabases.error().text()));
+    else if (!createdDatabases->isEmpty())
+        announce(*m_table, tr("%n databases created.", nullptr, int(createdDatabases->size())));
 }
 
 } // namespace das

@@ -6,6 +6,7 @@
 #include "page/planpage.h"
 
 class QCheckBox;
+class QLabel;
 class QPushButton;
 class QTabBar;
 
@@ -14,6 +15,7 @@ namespace das {
 class ConnectionPanel;
 class DatabaseCreation;
 class DatabaseModel;
+class ElidedLabel;
 class Form;
 class PlanTable;
 class Popover;
@@ -37,18 +39,20 @@ protected:
     void load(const ClusterPlan &plan) override;
 
 private:
-    void addHeaderButtons();
-    void addDatabaseTable();
+    void addMoreOptions();
     void addConnectionTestPanel();
+    void addDatabaseTableHeader();
+    void addDatabaseTable();
     void addSqlPopover();
     /// Returns the name of the connection whose tab is selected.
     QString currentConnectionName() const;
     QList<ConnectionTest> databaseServerTests() const;
     void loadConnectionTabs(const ClusterPlan &plan);
     void loadDatabaseTable(const ClusterPlan &plan);
+    void loadDatabaseTableHeader(const ClusterPlan &plan);
     void addConnectionTab();
     void removeCurrentConnection();
-    void askToCreateDatabases(const QStringList &databaseNames);
+    void askToCreateDatabases();
     void askToCreateTables();
     void createDatabasesIfConfirmed(bool isConfirmed);
     void onDatabasesCreated(const Result<QStringList> &createdDatabases);
@@ -59,7 +63,8 @@ private:
     ServerRows *m_connectionFormRows;
     DatabaseModel *m_model;
     PlanTable *m_table = nullptr;
-    SecondaryLabel *m_databaseTableHint = nullptr;
+    QLabel *m_databaseTableHeading = nullptr;
+    ElidedLabel *m_databaseTableHint = nullptr;
     SecondaryLabel *m_localRegistryHint = nullptr;
     QCheckBox *m_separateUsersCheckBox = nullptr;
     QPushButton *m_createDatabasesButton = nullptr;

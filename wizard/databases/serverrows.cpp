@@ -4,6 +4,7 @@
 #include "databases/databasespage.h"
 #include "pack/jars.h"
 #include "session/plansession.h"
+#include "widgets/controls.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/form.h"
@@ -22,7 +23,7 @@ namespace das {
 
 namespace {
 
-constexpr qreal kDatabaseTypeWidthChars = 26;
+constexpr qreal kDatabaseTypeWidthChars = 30;
 constexpr qreal kServiceFieldWidthChars = 18;
 
 QStringList databaseTypeTitles()
@@ -41,11 +42,13 @@ ServerRows::ServerRows(PlanPage &page, Form &form)
       m_form(form),
       m_session(form.session())
 {
-    addTypeAndDriverRow();
+    addTypeRow();
     addHostRow();
     addUrlRow();
     addCredentialRows();
     addRememberPasswordRow();
+    form.addAdvancedSection(tr("Driver, URL, separate users, another server"));
+    addDriverRow();
     addUrlPreviewRow();
 }
 
@@ -86,10 +89,9 @@ void ServerRows::load(const ClusterPlan &plan)
     m_urlPreview->setText(jdbcUrl(connectionWithPlaceholders, tr("<database>")));
 }
 
-void ServerRows::addTypeAndDriverRow()
+void ServerRows::addTypeRow()
 {
-    FormRow *row = m_form.addRow();
-    row->addComboBox(
+    m_form.addRow()->addComboBox(
         {.fieldKey = connectionPlanKey("type"_L1),
          .objectName = u"databaseTypeBox"_s,
          .width = kDatabaseTypeWidthChars,
@@ -102,7 +104,12 @@ void ServerRows::addTypeAndDriverRow()
              [this](ClusterPlan &plan, int index) {
                  changeConnectionType(plan, m_connectionName, databaseTypes()[std::size_t(index)]);
              }});
-    m_driverLabel = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
+}
+
+void ServerRows::addDriverRow()
+{
+    FormRow *row = m_form.addAdvancedRow();
+    m_driverLabel = new ElidedLabel(2, ElidedLabel::TextColour::Secondary);
     m_driverLabel->setObjectName(u"databaseDriverLabel"_s);
     row->addField({}, m_driverLabel, connectionPlanKey("driverJar"_L1));
     row->bindSettingIssuesToField(connectionPlanKey("driverClass"_L1), m_driverLabel);
@@ -117,7 +124,7 @@ void ServerRows::addTypeAndDriverRow()
 void ServerRows::addHostRow()
 {
     m_hostRow = m_form.addRow();
-    m_hostRow->addLineEdit({connectionPlanKey("host"_L1), u"mysqlHostEdit"_s});
+    m_hostRow->addLineEdit({connectionPlanKey("host"_L1), u"mysqlHostEdit"_s, kNoWidthLimit});
     m_hostRow->addSpinBox(connectionPlanKey("port"_L1), u"mysqlPortEdit"_s);
     m_hostRow->addLineEdit(
         {.fieldKey = connectionPlanKey("service"_L1),
@@ -169,7 +176,8 @@ void ServerRows::addUrlRow()
              }});
     m_urlRow->bindSettingIssuesToField(connectionPlanKey("urlOptions"_L1), url);
     QPushButton *useHostAndPortButton =
-        m_urlRow->addButtonAtEnd(tr("Use host and po&rt"), u"leaveUrlButton"_s);
+        newLinkButton(tr("Use host and po&rt"), u"leaveUrlButton"_s);
+    m_urlRow->addWidgetBelow(useHostAndPortButton);
     connect(useHostAndPortButton, &QPushButton::clicked, this,
             &ServerRows::switchToHostAndPortFields);
 }
@@ -196,18 +204,16 @@ void ServerRows::addRememberPasswordRow()
                                                               u"mysqlRememberCheck"_s, row);
     m_rememberPasswordCheckBox->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     row->addField({}, m_rememberPasswordCheckBox, connectionPlanKey("remember"_L1));
-    QLabel *passwordStorageLabel = row->addSecondaryLabel(u"passwordKeptLabel"_s);
-    const auto updatePasswordStorageLabel = [this, passwordStorageLabel] {
-        passwordStorageLabel->setText(m_rememberPasswordCheckBox->explanation());
+    const auto updateExplanation = [this, row] {
+        row->setExplanation(m_rememberPasswordCheckBox->explanation());
     };
-    connect(m_rememberPasswordCheckBox, &RememberPasswordCheckBox::changed, passwordStorageLabel,
-            updatePasswordStorageLabel);
-    updatePasswordStorageLabel();
+    connect(m_rememberPasswordCheckBox, &RememberPasswordCheckBox::changed, row, updateExplanation);
+    updateExplanation();
 }
 
 void ServerRows::addUrlPreviewRow()
 {
-    m_urlPreviewRow = m_form.addRow();
+    m_urlPreviewRow = m_form.addAdvancedRow();
     m_urlPreview = new ElidedLabel(2, ElidedLabel::TextColour::Secondary);
     m_urlPreview->setObjectName(u"databaseUrlLabel"_s);
     m_urlPreviewRow->addField(tr("URL"), m_urlPreview, connectionPlanKey("urlOptions"_L1));

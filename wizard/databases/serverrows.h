@@ -16,7 +16,7 @@ class PlanSession;
 class RememberPasswordCheckBox;
 
 /// The form rows that edit one database connection: type, host and port or JDBC URL, user and
-/// password.
+/// password. The driver and the URL preview begin the form's section "More options".
 class ServerRows : public QObject {
     Q_OBJECT
 
@@ -30,7 +30,8 @@ public:
     void load(const ClusterPlan &plan);
 
 private:
-    void addTypeAndDriverRow();
+    void addTypeRow();
+    void addDriverRow();
     void addHostRow();
     void addUrlRow();
     void addCredentialRows();

@@ -5,7 +5,6 @@
 #include "widgets/choicecard.h"
 #include "widgets/controls.h"
 #include "widgets/form.h"
-#include "widgets/issuestrip.h"
 #include "widgets/passwordfield.h"
 #include "widgets/pathlist.h"
 #include "widgets/rememberpasswordcheckbox.h"
@@ -41,28 +40,22 @@ QStringList nodeIdsForSvnCommitterChoice(const ClusterPlan &plan)
 DeploymentSyncPage::DeploymentSyncPage(PlanSession &session)
     : PlanPage(session, u"deployment-synchronizer"_s,
                tr("Keeps deployed artifacts in sync on all nodes, through a "
-                  "Subversion (SVN) repository.")),
-      m_form(addForm())
+                  "Subversion (SVN) repository."))
 {
     addSyncKindCards();
-    m_form->addGap();
+    m_form = addForm();
     addRepositoryRows();
-    m_connectionTestPanel = addConnectionPanel(
-        {.probes = {u"svn"_s}, .nothingChangedMessage = tr("Nothing was committed.")});
-    m_svnWidgets.append(m_connectionTestPanel);
-    m_form->addGap();
     addSvnCommitNodeRow();
-    m_svnWidgets.append(m_form->addAdvancedSection());
+    m_svnWidgets.append(m_form->addAdvancedSection(tr("Tenant folders, client libraries")));
     m_form->addAdvancedRow()->addCheckBox(u"deploymentSync/appendTenantId"_s,
                                           u"appendTenantIdCheck"_s);
     addJarRow();
-    // Show issues about the SVN client libraries at the bottom of the page, not at their input
-    // field. That field is in the Advanced section, and an issue there would expand the section.
-    // Most users do not need the field, because the wizard can download the libraries.
+    m_connectionTestPanel = addConnectionPanel({u"svn"_s});
+    // The panel lists the issues of the client libraries, so that they do not open "More options".
+    m_connectionTestPanel->setIssueSettings({kSyncKindKey, kClientJarsKey});
     m_form->setIssueExclusionFilter(
         [](const Issue &issue) { return issue.where == kClientJarsKey; });
-    m_form->addWidget(newIssueStrip({kSyncKindKey, kClientJarsKey}, u"syncFindings"_s));
-    m_form->addWidget(new QWidget, 1); // This spacer keeps the choice cards from stretching.
+    body()->addStretch(1);
 }
 
 StepStatus DeploymentSyncPage::status() const
@@ -100,6 +93,7 @@ void DeploymentSyncPage::load(const ClusterPlan &plan)
     (isSvn ? m_svnCard : m_noSyncCard)->setChosen(true);
     for (QWidget *widget : std::as_const(m_svnWidgets))
         widget->setVisible(isSvn);
+    m_connectionTestPanel->setServiceUsed(isSvn);
     m_form->load(plan);
 }
 
@@ -113,7 +107,8 @@ void DeploymentSyncPage::addSyncKindCards()
     connect(m_svnCard, &ChoiceCard::chosen, this, [this] { setSyncKind(DeploymentSyncKind::Svn); });
     connect(m_noSyncCard, &ChoiceCard::chosen, this,
             [this] { setSyncKind(DeploymentSyncKind::None); });
-    m_form->addLayout(ChoiceCard::createRow({m_svnCard, m_noSyncCard}));
+    body()->addLayout(ChoiceCard::createRow({m_svnCard, m_noSyncCard}));
+    body()->addSpacing(Grid(this).lines(1.0 / 2));
 }
 
 void DeploymentSyncPage::addRepositoryRows()

@@ -37,7 +37,7 @@ private:
     void setSyncKind(DeploymentSyncKind kind);
     void addSvnClientLibrary();
 
-    Form *m_form;
+    Form *m_form = nullptr;
     ChoiceCard *m_svnCard = nullptr;
     ChoiceCard *m_noSyncCard = nullptr;
     QList<QWidget *> m_svnWidgets; ///< The widgets that are visible only if Subversion is chosen.

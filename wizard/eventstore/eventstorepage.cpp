@@ -6,15 +6,16 @@
 #include "eventstore/hostspanel.h"
 #include "plan/databases.h"
 #include "widgets/choicecard.h"
+#include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/form.h"
-#include "widgets/issuestrip.h"
 
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QRadioButton>
 #include <QSignalBlocker>
 #include <QSpinBox>
+#include <QVBoxLayout>
 
 namespace das {
 
@@ -32,30 +33,26 @@ constexpr qreal kDataFolderWidthChars = 21;
 
 EventStorePage::EventStorePage(PlanSession &session)
     : PlanPage(session, u"event-store"_s, tr("Where the cluster stores events.")),
-      m_form(addForm()),
-      m_hostsPanel(new HostsPanel(session)),
-      m_issueStrip(newIssueStrip({u"hosts"_s}, u"hostsFindings"_s))
+      m_hostsPanel(new HostsPanel(session))
 {
     addStoreKindCards();
+    m_form = addForm();
     addZooKeeperQuorumRow();
-    m_zooKeeperQuorumRow->addLineEdit({u"eventStore/hdfs"_s, u"hdfsEdit"_s, kHostFieldWidthChars});
-    addNameNodesRow();
+    m_hdfsRow = m_form->addRow();
+    m_hdfsRow->addLineEdit({u"eventStore/hdfs"_s, u"hdfsEdit"_s, kNoWidthLimit});
     addDatabaseRow();
     m_useInnoDbRow = m_form->addRow();
     m_useInnoDbRow->addCheckBox(u"eventStore/innoDb"_s, u"innoDbCheck"_s);
-    m_form->addWidget(m_hostsPanel);
-    m_connectionTestPanel =
-        addConnectionPanel({.probes = {u"zookeeper"_s, u"hbase"_s, u"hdfs"_s},
-                            .groupsResultsByServer = true,
-                            .nothingChangedMessage = tr("Nothing was changed.")});
-    m_form->addWidget(m_issueStrip);
     FormRow *retentionDaysRow = m_form->addRow();
     retentionDaysRow->addSpinBox(u"eventStore/keepDays"_s, u"keepDaysEdit"_s)
         ->setSpecialValueText(tr("Not set"));
-    retentionDaysRow->setExplanation(tr("If you enter a number, the servers permanently delete "
-                                        "older events and Spark results every night."));
+    retentionDaysRow->setExplanation(
+        tr("Older events and Spark results are permanently deleted every night."));
     addAdvancedRows();
-    m_form->addWidget(new QWidget, 1); // This spacer keeps the choice cards from stretching.
+    m_connectionTestPanel = addConnectionPanel({u"zookeeper"_s, u"hbase"_s, u"hdfs"_s});
+    body()->addSpacing(Grid(this).lines(1.0 / 2));
+    body()->addWidget(m_hostsPanel);
+    body()->addStretch(1);
 }
 
 StepStatus EventStorePage::status() const
@@ -92,22 +89,22 @@ void EventStorePage::load(const ClusterPlan &plan)
     m_advancedSection->setVisible(isHBase);
     m_nameNodesRow->setVisible(isHBase && (hasHdfs || !plan.eventStore.nameNodes.isEmpty()));
     m_dataFolderRow->setVisible(hasHdfs);
-    m_zooKeeperQuorumRow->setFieldVisible(u"eventStore/hdfs"_s, hasHdfs);
+    m_hdfsRow->setVisible(isHBase && hasHdfs);
     m_databaseRow->setVisible(!isHBase);
     m_useInnoDbRow->setVisible(
         plan.eventStore.innoDb ||
         (!isHBase && isMySql(*plan.connectionForDatabase(plan.databases.eventStore).type)));
-    m_connectionTestPanel->setVisible(isHBase); // Databases are tested on the Databases page.
+    m_connectionTestPanel->setServiceUsed(isHBase); // Databases are tested on the Databases page.
     m_hostsPanel->setVisible(isHBase || !plan.hosts.isEmpty());
     // Collect the settings that currently have no visible input field. Their validation issues are
-    // listed below the hosts table instead.
+    // listed in the connection panel instead.
     QStringList settingPaths{u"hosts"_s, u"eventStore/kind"_s};
     if (!isHBase)
         settingPaths.append({u"eventStore/hbaseMaster"_s, u"eventStore/zookeeperQuorum"_s,
                              u"eventStore/zookeeperPort"_s, u"eventStore/znodeParent"_s});
     if (!isHBase || !hasHdfs)
         settingPaths.append({u"eventStore/hdfs"_s, u"eventStore/dfsDataDir"_s});
-    m_issueStrip->setSettingPathPrefixes(settingPaths);
+    m_connectionTestPanel->setIssueSettings(settingPaths);
     m_form->load(plan);
 }
 
@@ -131,7 +128,8 @@ void EventStorePage::addStoreKindCards()
             [this] { setEventStoreKind(EventStoreKind::HBase); });
     connect(m_databaseCard, &ChoiceCard::chosen, this,
             [this] { setEventStoreKind(EventStoreKind::Database); });
-    m_form->addLayout(ChoiceCard::createRow({m_hbaseCard, m_databaseCard}));
+    body()->addLayout(ChoiceCard::createRow({m_hbaseCard, m_databaseCard}));
+    body()->addSpacing(Grid(this).lines(1.0 / 2));
 }
 
 void EventStorePage::addNameNodesRow()
@@ -145,7 +143,7 @@ void EventStorePage::addNameNodesRow()
         return split(m_nameNodesEdit->text()) == nameNodes ? m_nameNodesEdit->text()
                                                            : nameNodes.join(u", "_s);
     };
-    m_nameNodesRow = m_form->addRow();
+    m_nameNodesRow = m_form->addAdvancedRow();
     m_nameNodesEdit =
         m_nameNodesRow->addLineEdit({.fieldKey = u"eventStore/nameNodes"_s,
                                      .objectName = u"nameNodesEdit"_s,
@@ -189,12 +187,13 @@ void EventStorePage::addZooKeeperQuorumRow()
 
 void EventStorePage::addAdvancedRows()
 {
-    m_advancedSection = m_form->addAdvancedSection();
+    m_advancedSection = m_form->addAdvancedSection(tr("ZooKeeper port, HBase master"));
     m_form->addAdvancedRow()->addSpinBox(u"eventStore/zookeeperPort"_s, u"zookeeperPortEdit"_s);
     m_form->addAdvancedRow()->addLineEdit({.fieldKey = u"eventStore/hbaseMaster"_s,
                                            .objectName = u"hbaseMasterEdit"_s,
                                            .width = kHostFieldWidthChars,
                                            .placeholder = u"hbase1.example.com:60000"_s});
+    addNameNodesRow();
     m_dataFolderRow = m_form->addAdvancedRow();
     m_dataFolderRow->addLineEdit(
         {u"eventStore/dfsDataDir"_s, u"dfsDataDirEdit"_s, kDataFolderWidthChars});

@@ -11,7 +11,6 @@ namespace das {
 
 class ChoiceCard;
 class ConnectionPanel;
-class IssueStrip;
 class Form;
 class FormRow;
 class HostsPanel;
@@ -39,10 +38,11 @@ private:
     void addDatabaseRow();
     void setEventStoreKind(EventStoreKind kind);
 
-    Form *m_form;
+    Form *m_form = nullptr;
     ChoiceCard *m_hbaseCard = nullptr;
     ChoiceCard *m_databaseCard = nullptr;
     FormRow *m_zooKeeperQuorumRow = nullptr;
+    FormRow *m_hdfsRow = nullptr;
     FormRow *m_databaseRow = nullptr;
     FormRow *m_useInnoDbRow = nullptr;
     QWidget *m_advancedSection = nullptr;
@@ -50,7 +50,6 @@ private:
     QLineEdit *m_nameNodesEdit = nullptr;
     FormRow *m_dataFolderRow = nullptr;
     HostsPanel *m_hostsPanel;
-    IssueStrip *m_issueStrip;
     ConnectionPanel *m_connectionTestPanel = nullptr;
 };
 

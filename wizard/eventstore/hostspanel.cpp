@@ -4,8 +4,8 @@
 #include "eventstore/hostsmodel.h"
 #include "session/plansession.h"
 #include "widgets/controls.h"
+#include "widgets/elidedlabel.h"
 #include "widgets/plantable.h"
-#include "widgets/secondarylabel.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
@@ -35,7 +35,6 @@ HostsPanel::HostsPanel(PlanSession &session)
     m_table->setMinColumnWidthsInChars({22, 19.5, 20});
     m_table->setModel(m_model);
     layout->addWidget(m_table);
-    layout->addWidget(createButtonRow());
     m_table->setVisibleRowRange(kMinHostRows);
     connect(m_table, &PlanTable::removeRequested, this, &HostsPanel::removeSelectedHosts);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
@@ -60,18 +59,10 @@ QWidget *HostsPanel::createHeadingRow()
 {
     auto *heading = new QWidget;
     auto *layout = newLayout<QHBoxLayout>(heading);
-    layout->addWidget(newHeading(tr("Host names")), 0, Qt::AlignTop);
-    layout->addWidget(
-        new SecondaryLabel(
-            tr("Enter an address for each name that the nodes cannot resolve through DNS.")),
-        1, Qt::AlignTop);
-    return heading;
-}
-
-QWidget *HostsPanel::createButtonRow()
-{
-    auto *buttons = new QWidget;
-    auto *layout = newLayout<QHBoxLayout>(buttons);
+    auto *hint = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
+    hint->setText(tr("Enter the addresses that DNS lacks."));
+    layout->addWidget(newHeading(tr("Host names"), 1.15));
+    layout->addWidget(hint, 1, Qt::AlignVCenter);
     QPushButton *addHostButton = newLinkButton(tr("&Add host"), u"addHostButton"_s);
     QPushButton *pasteButton = newLinkButton(tr("Pas&te"), u"pasteHostsButton"_s);
     pasteButton->setToolTip(
@@ -82,8 +73,7 @@ QWidget *HostsPanel::createButtonRow()
     connect(m_removeButton, &QPushButton::clicked, this, &HostsPanel::removeSelectedHosts);
     for (QPushButton *button : {addHostButton, pasteButton, m_removeButton})
         layout->addWidget(button);
-    layout->addStretch(1);
-    return buttons;
+    return heading;
 }
 
 void HostsPanel::addHost()

@@ -27,7 +27,6 @@ public:
 
 private:
     QWidget *createHeadingRow();
-    QWidget *createButtonRow();
     void addHost();
     void removeSelectedHosts();
     void updateControls();

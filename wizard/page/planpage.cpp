@@ -25,6 +25,9 @@ namespace das {
 namespace {
 
 constexpr qreal kTitleFontScale = 1.6;
+/// The proportions of the form and the connection panel beside it.
+constexpr int kFormColumnShare = 9;
+constexpr int kPanelColumnShare = 10;
 
 } // namespace
 
@@ -131,7 +134,7 @@ Dialogs &PlanPage::dialogs() const
 
 void PlanPage::testConnections()
 {
-    if (m_connectionPanel != nullptr && m_connectionPanel->isVisibleTo(this))
+    if (m_connectionPanel != nullptr)
         m_connectionPanel->startTests();
 }
 
@@ -150,16 +153,17 @@ Form *PlanPage::addForm(QVBoxLayout *layout)
     return m_form;
 }
 
-ConnectionPanel *PlanPage::addConnectionPanel(const ConnectionPanelOptions &options)
+ConnectionPanel *PlanPage::addConnectionPanel(const QStringList &probeNames)
 {
-    m_connectionPanel = new ConnectionPanel(m_session, options);
-    connect(m_connectionPanel, &ConnectionPanel::passwordRequired, this, &PlanPage::focusField);
-    if (m_form == nullptr) {
-        m_bodyLayout->addWidget(m_connectionPanel);
-    } else {
-        m_form->addGap();
-        m_connectionPanel->addTo(*m_form);
-    }
+    m_connectionPanel = new ConnectionPanel(m_session, probeNames);
+    connect(m_connectionPanel, &ConnectionPanel::fieldRequested, this, &PlanPage::focusField);
+    m_bodyLayout->removeWidget(m_form);
+    auto *columns = newLayout<QHBoxLayout>(nullptr, 4.0 / 3);
+    m_bodyLayout->addLayout(columns);
+    // The width of the columns must not depend on the issues that the form shows.
+    m_form->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    columns->addWidget(m_form, kFormColumnShare);
+    columns->addWidget(m_connectionPanel, kPanelColumnShare, Qt::AlignTop);
     return m_connectionPanel;
 }
 

@@ -21,7 +21,6 @@ namespace das {
 class ConnectionPanel;
 class IssueStrip;
 class Form;
-struct ConnectionPanelOptions;
 
 /// A page of the wizard. A page shows part of the session's plan and changes it through
 /// PlanSession::update(). Validation rules belong to the model, not to the page.
@@ -147,8 +146,9 @@ protected:
     /// Adds a form to `layout`, or to body() if `layout` is nullptr. The form takes all remaining
     /// space, and focusField() looks for fields in it.
     Form *addForm(QVBoxLayout *layout = nullptr);
-    /// Adds the connection test panel to the end of the form, or of body() if the page has no form.
-    ConnectionPanel *addConnectionPanel(const ConnectionPanelOptions &options);
+    /// Places the panel for the connection tests `probeNames` beside the form, which must be
+    /// complete and the last widget of body().
+    ConnectionPanel *addConnectionPanel(const QStringList &probeNames);
     /// Creates a widget that lists the validation issues of some settings. For example, the prefix
     /// "nodes" selects the issues of "nodes/1/port". Clicking an issue focuses the affected field.
     /// The caller must add the widget to a layout.

@@ -58,9 +58,10 @@ void ChevronButton::paintEvent(QPaintEvent * /*event*/)
     const int availableTextWidth = width() - 3 * gap - kChevronSize;
     const QFontMetrics metrics(font());
     const QString elidedText = metrics.elidedText(text(), Qt::ElideMiddle, availableTextWidth);
-    const QRect textRect(gap, 0, metrics.horizontalAdvance(elidedText), height());
-    const QRect chevronRect(textRect.right() + 1 + gap, (height() - kChevronSize) / 2, kChevronSize,
-                            kChevronSize);
+    const QRect textRect(isCheckable() ? 2 * gap + kChevronSize : gap, 0,
+                         metrics.horizontalAdvance(elidedText), height());
+    const QRect chevronRect(isCheckable() ? gap : textRect.right() + 1 + gap,
+                            (height() - kChevronSize) / 2, kChevronSize, kChevronSize);
     painter.setPen(
         palette().color(isEnabled() ? QPalette::Active : QPalette::Disabled, QPalette::Text));
     painter.drawText(QStyle::visualRect(layoutDirection(), rect(), textRect), Qt::AlignVCenter,

@@ -5,7 +5,8 @@
 namespace das {
 
 /// A flat tool button with a chevron after its text. The chevron points down if the button opens a
-/// menu or is checked. It points right if the button leads to another view.
+/// menu or is checked. It points right if the button leads to another view. A checkable
+/// button, which expands a section, has the chevron before its text.
 class ChevronButton : public QToolButton {
     Q_OBJECT
 

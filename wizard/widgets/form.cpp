@@ -3,6 +3,7 @@
 #include "plan/databases.h"
 #include "widgets/chevronbutton.h"
 #include "widgets/controls.h"
+#include "widgets/elidedlabel.h"
 #include "widgets/pagebody.h"
 
 #include <QScrollBar>
@@ -37,17 +38,23 @@ FormRow *Form::addRow()
     return row;
 }
 
-QWidget *Form::addAdvancedSection()
+QWidget *Form::addAdvancedSection(const QString &contents)
 {
     m_advancedButton = new ChevronButton(Qt::RightArrow);
     m_advancedButton->setObjectName(u"advancedButton"_s);
-    m_advancedButton->setText(tr("Advanced"));
+    m_advancedButton->setText(contents.isEmpty() ? tr("Advanced") : tr("More options"));
+    m_advancedButton->setAccessibleDescription(contents);
     m_advancedButton->setCheckable(true);
     m_advancedRowsContainer = new QWidget;
     newLayout<QVBoxLayout>(m_advancedRowsContainer, 3.0 / 5);
     auto *section = new QWidget;
     auto *layout = newLayout<QVBoxLayout>(section, 3.0 / 5);
-    layout->addWidget(m_advancedButton, 0, Qt::AlignLeading);
+    auto *contentsLabel = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
+    contentsLabel->setText(contents);
+    auto *header = newLayout<QHBoxLayout>(nullptr, 1.0 / 6);
+    layout->addLayout(header);
+    header->addWidget(m_advancedButton);
+    header->addWidget(contentsLabel, 1, Qt::AlignVCenter);
     layout->addWidget(m_advancedRowsContainer);
     m_advancedRowsContainer->hide();
     connect(m_advancedButton, &QAbstractButton::toggled, m_advancedRowsContainer,

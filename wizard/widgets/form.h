@@ -29,8 +29,9 @@ public:
 
     FormRow *addRow();
     /// Adds the "Advanced" button and the section that it opens. Returns the widget that holds
-    /// both.
-    QWidget *addAdvancedSection();
+    /// both. If `contents` names the fields of the section, the button reads "More options" and is
+    /// followed by that text.
+    QWidget *addAdvancedSection(const QString &contents = {});
     /// Adds a row to the section that addAdvancedSection() has created.
     FormRow *addAdvancedRow();
     /// Adds a widget that spans the full width of the form. With a positive `stretch`, the widget

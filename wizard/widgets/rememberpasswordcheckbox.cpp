@@ -7,7 +7,7 @@ namespace das {
 
 RememberPasswordCheckBox::RememberPasswordCheckBox(PlanSession &session, QString passwordName,
                                                    const QString &objectName, QWidget *parent)
-    : QCheckBox(tr("Save in &keyring"), parent),
+    : QCheckBox(tr("Save the password in the &keyring"), parent),
       m_rememberedPasswords(RememberedPasswords::of(session)),
       m_passwordName(std::move(passwordName))
 {
@@ -34,9 +34,10 @@ QString RememberPasswordCheckBox::explanation() const
 {
     if (m_rememberedPasswords.hasKeyringRequestFailed(m_passwordName))
         return tr("The keyring is locked or unavailable. The password was not saved.");
-    return m_rememberedPasswords.isStoredInKeyring(m_passwordName)
-               ? tr("The password is saved in the keyring, not in the plan.")
-               : tr("Passwords are not stored in the plan.");
+    if (m_rememberedPasswords.isStoredInKeyring(m_passwordName))
+        return tr("The password is saved in the keyring, not in the plan.");
+    return m_rememberedPasswords.isKeyringAvailable() ? QString()
+                                                      : tr("Passwords are not stored in the plan.");
 }
 
 void RememberPasswordCheckBox::load()

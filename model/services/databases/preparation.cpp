@@ -82,7 +82,9 @@ Result<QStringList> tableCreationStatements(const ProbeInput &input,
 }
 
 Result<> createTablesOnServer(const ProbeInput &input, const TableScriptsByPath &scripts,
-                              const CancelCheck &isCancelled, QStringList &databasesWithNewTables)
+                              const CancelCheck &isCancelled,
+                              const std::function<void(const QString &)> &onDatabaseStarted,
+                              QStringList &databasesWithNewTables)
 {
     // Collect the databases whose tables are created by WSO2's SQL scripts. Several datasources may
     // share a database, so list only one datasource for each database.
@@ -98,6 +100,8 @@ Result<> createTablesOnServer(const ProbeInput &input, const TableScriptsByPath 
     }
     const DatabaseClient client = databaseClientFor(*input.plan.connection().type);
     for (const PlannedDatasource &datasource : std::as_const(datasources)) {
+        if (onDatabaseStarted)
+            onDatabaseStarted(datasource.database);
         ProbeRun run = createSilentProbeRun(input, kTableCreationTimeout, isCancelled);
         const Result<bool> didCreateTables =
             client.createTables(run, input, datasource, [&](bool useStrictModeScript) {
@@ -145,8 +149,10 @@ Result<QStringList> createMissingDatabases(const ProbeInput &input,
     return createdDatabases;
 }
 
-Result<QStringList> createMissingTables(const ProbeInput &input, const TableScriptsByPath &scripts,
-                                        const CancelCheck &isCancelled)
+Result<QStringList>
+createMissingTables(const ProbeInput &input, const TableScriptsByPath &scripts,
+                    const CancelCheck &isCancelled,
+                    const std::function<void(const QString &)> &onDatabaseStarted)
 {
     forgetTestResult(kDatabaseProbeName, input);
     QStringList databasesWithNewTables;
@@ -155,7 +161,8 @@ Result<QStringList> createMissingTables(const ProbeInput &input, const TableScri
             continue;
         const Result<> result =
             findPrimaryHost(server, isCancelled).and_then([&](const ProbeInput &host) {
-                return createTablesOnServer(host, scripts, isCancelled, databasesWithNewTables);
+                return createTablesOnServer(host, scripts, isCancelled, onDatabaseStarted,
+                                            databasesWithNewTables);
             });
         if (!result)
             return tl::unexpected(result.error());

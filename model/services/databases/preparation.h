@@ -32,7 +32,10 @@ createMissingDatabases(const ProbeInput &input,
 ///
 /// Skips server types whose tables an administrator must create. Fails if a database or script is
 /// missing, a statement fails or the call is cancelled. The tables of a failed script are removed.
-Result<QStringList> createMissingTables(const ProbeInput &input, const TableScriptsByPath &scripts,
-                                        const CancelCheck &isCancelled = {});
+/// `onDatabaseStarted` receives the name of each database before its tables are created.
+Result<QStringList>
+createMissingTables(const ProbeInput &input, const TableScriptsByPath &scripts,
+                    const CancelCheck &isCancelled = {},
+                    const std::function<void(const QString &)> &onDatabaseStarted = {});
 
 } // namespace das
