@@ -19,7 +19,7 @@ const QStringList kModelLayers = QStringLiteral(DAS_MODEL_FOLDERS " sandbox keyr
 /// The folders of wizard/, from the lowest layer to the highest.
 const QStringList kWizardLayers =
     u"look session steps widgets connections page product diagram review cluster deploy "
-    "start databases eventstore nodes deploymentsync security window"_s.split(u' ');
+    "start nodes databases eventstore deploymentsync security window"_s.split(u' ');
 
 QStringList sourcesBelow(const QString &folder)
 {

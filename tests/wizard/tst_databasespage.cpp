@@ -85,6 +85,7 @@ private slots:
     void typing_changes_the_plan_data();
     void typing_changes_the_plan();
     void typing_is_one_undo_step();
+    void range_of_hosts_becomes_a_failover_list();
     void port_field_changes_the_plan();
     void changing_the_database_type_sets_its_defaults();
     void oracle_accepts_a_service_or_a_sid();
@@ -145,6 +146,15 @@ void TestDatabasesPage::typing_is_one_undo_step()
     fixture.session.undoStack().undo();
     QVERIFY(fixture.session.plan() == planBefore);
     QCOMPARE(fixture.find<QLineEdit>("mysqlHostEdit")->text(), planBefore.connection().host);
+}
+
+void TestDatabasesPage::range_of_hosts_becomes_a_failover_list()
+{
+    const PageFixture fixture;
+    fixture.fill("mysqlHostEdit", u"db[1-2]"_s);
+    QCOMPARE(fixture.session.plan().connection().host, u"db1,db2"_s);
+    fixture.fill("mysqlHostEdit", u"[2001:db8::1]"_s);
+    QCOMPARE(fixture.session.plan().connection().host, u"[2001:db8::1]"_s);
 }
 
 void TestDatabasesPage::port_field_changes_the_plan()

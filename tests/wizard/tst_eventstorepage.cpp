@@ -33,6 +33,7 @@ private slots:
     void hosts_table_shows_the_services_of_each_host();
     void missing_host_name_or_address_is_reported();
     void hosts_are_edited_in_place();
+    void ranges_are_expanded_wherever_hosts_are_listed();
     void add_host_opens_an_empty_row();
     void remove_deletes_the_selected_hosts();
     void table_lists_the_quorum_and_takes_its_addresses();
@@ -184,6 +185,27 @@ void TestEventStorePage::hosts_are_edited_in_place()
     QVERIFY(fixture.session.plan().hosts[1] == expected);
     fixture.session.undoStack().undo();
     QCOMPARE(fixture.session.plan().hosts[1].name, u"hbase2.example.com"_s);
+}
+
+void TestEventStorePage::ranges_are_expanded_wherever_hosts_are_listed()
+{
+    PageFixture fixture;
+    fixture.session.update({}, [](ClusterPlan &plan) { plan.hosts.clear(); });
+    fixture.fill("zookeeperQuorumEdit", u"zk[1,3-4]"_s);
+    QCOMPARE(fixture.find<QLineEdit>("zookeeperQuorumEdit")->text(), u"zk1, zk3, zk4"_s);
+    QAbstractItemModel *model = fixture.find<PlanTable>("hostsTable")->model();
+    QVERIFY(model->setData(model->index(0, HostsModel::AddressColumn), u"192.0.2.[31-34]"_s));
+    QCOMPARE(fixture.session.plan().hosts, QList<HostEntry>({{u"zk1"_s, u"192.0.2.31"_s},
+                                                             {u"zk3"_s, u"192.0.2.32"_s},
+                                                             {u"zk4"_s, u"192.0.2.33"_s},
+                                                             {{}, u"192.0.2.34"_s}}));
+    fixture.session.undoStack().undo();
+    QVERIFY(fixture.session.plan().hosts.isEmpty());
+
+    fixture.click("advancedButton");
+    fixture.fill("nameNodesEdit", u"nn[1-2]:8020"_s);
+    QCOMPARE(fixture.session.plan().eventStore.nameNodes,
+             QStringList({u"nn1:8020"_s, u"nn2:8020"_s}));
 }
 
 void TestEventStorePage::add_host_opens_an_empty_row()

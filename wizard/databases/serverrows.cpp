@@ -2,6 +2,7 @@
 
 #include "databases/databaseedits.h"
 #include "databases/databasespage.h"
+#include "nodes/rangeexpansion.h"
 #include "pack/jars.h"
 #include "session/plansession.h"
 #include "widgets/controls.h"
@@ -32,6 +33,13 @@ QStringList databaseTypeTitles()
     for (const DatabaseType &type : databaseTypes())
         titles.append(isMySql(type) ? ServerRows::tr("MySQL or MariaDB") : QString(type.title));
     return titles;
+}
+
+/// Turns a range such as "db[1-2]" into the failover list "db1,db2". Any other text stays as it is.
+QString withRangesExpanded(const QString &hosts)
+{
+    const Result<QStringList> expanded = expandRangePatterns(hosts);
+    return hosts.contains(u'[') && expanded ? expanded->join(u',') : hosts;
 }
 
 } // namespace
@@ -124,7 +132,13 @@ void ServerRows::addDriverRow()
 void ServerRows::addHostRow()
 {
     m_hostRow = m_form.addRow();
-    m_hostRow->addLineEdit({connectionPlanKey("host"_L1), u"mysqlHostEdit"_s, kNoWidthLimit});
+    m_hostRow->addLineEdit({.fieldKey = connectionPlanKey("host"_L1),
+                            .objectName = u"mysqlHostEdit"_s,
+                            .width = kNoWidthLimit,
+                            .onEditingFinished = [this](ClusterPlan &plan) {
+                                QString &host = connectionNamed(plan, m_connectionName).host;
+                                host = withRangesExpanded(host);
+                            }});
     m_hostRow->addSpinBox(connectionPlanKey("port"_L1), u"mysqlPortEdit"_s);
     m_hostRow->addLineEdit(
         {.fieldKey = connectionPlanKey("service"_L1),

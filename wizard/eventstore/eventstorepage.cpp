@@ -134,14 +134,11 @@ void EventStorePage::addStoreKindCards()
 
 void EventStorePage::addNameNodesRow()
 {
-    const auto split = [](const QString &text) {
-        return QString(text).replace(u',', u' ').simplified().split(u' ', Qt::SkipEmptyParts);
-    };
     // The field keeps its text while that lists the plan's NameNodes, so that a comma can be typed.
-    const auto read = [this, split](const ClusterPlan &plan) {
+    const auto read = [this](const ClusterPlan &plan) {
         const QStringList &nameNodes = plan.eventStore.nameNodes;
-        return split(m_nameNodesEdit->text()) == nameNodes ? m_nameNodesEdit->text()
-                                                           : nameNodes.join(u", "_s);
+        return splitHostNames(m_nameNodesEdit->text()) == nameNodes ? m_nameNodesEdit->text()
+                                                                    : nameNodes.join(u", "_s);
     };
     m_nameNodesRow = m_form->addAdvancedRow();
     m_nameNodesEdit =
@@ -149,8 +146,8 @@ void EventStorePage::addNameNodesRow()
                                      .objectName = u"nameNodesEdit"_s,
                                      .placeholder = tr("optional: host:port, host:port"),
                                      .read = read,
-                                     .write = [split](ClusterPlan &plan, const QString &text) {
-                                         plan.eventStore.nameNodes = split(text);
+                                     .write = [](ClusterPlan &plan, const QString &text) {
+                                         plan.eventStore.nameNodes = splitHostNames(text);
                                      }});
 }
 
@@ -159,6 +156,7 @@ void EventStorePage::addZooKeeperQuorumRow()
     m_zooKeeperQuorumRow = m_form->addRow();
     auto *quorumEdit = new QLineEdit;
     quorumEdit->setObjectName(u"zookeeperQuorumEdit"_s);
+    quorumEdit->setPlaceholderText(u"zk[1-3].example.com"_s);
     quorumEdit->installEventFilter(m_hostsPanel);
     setHelp(*quorumEdit,
             tr("Sets hbase.zookeeper.quorum in analytics-datasources.xml. Separate the "

@@ -1,5 +1,6 @@
 #include "eventstore/hadoophosts.h"
 
+#include "nodes/rangeexpansion.h"
 #include "plan/hdfs.h"
 #include "profile/productprofile.h"
 #include "rules/ruletools.h"
@@ -95,7 +96,8 @@ QList<HostEntry> parseHostEntries(const QString &text)
 QStringList splitHostNames(const QString &text)
 {
     static const QRegularExpression separators(u"[\\s,;]+"_s);
-    return text.split(separators, Qt::SkipEmptyParts);
+    const QStringList words = text.split(separators, Qt::SkipEmptyParts);
+    return text.contains(u'[') ? expandRangePatterns(words.join(u',')).value_or(words) : words;
 }
 
 } // namespace das

@@ -35,7 +35,8 @@ QStringList namesMissingFromHostsTable(const ClusterPlan &plan, bool includeName
 /// lines that lack a name or an address are skipped.
 QList<HostEntry> parseHostEntries(const QString &text);
 
-/// Splits `text` into names at white space, commas and semicolons.
+/// Splits `text` into names at white space, commas and semicolons. A valid range such as
+/// "zk[1-3]" yields all of its names.
 QStringList splitHostNames(const QString &text);
 
 } // namespace das

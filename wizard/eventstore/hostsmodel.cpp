@@ -31,14 +31,20 @@ bool HostsModel::setData(const QModelIndex &index, const QVariant &value, int ro
         return false;
     const auto editedHostField =
         index.column() == NameColumn ? &HostEntry::name : &HostEntry::address;
-    const HostEntry shown{rows()[index.row()].name, rows()[index.row()].address};
-    HostEntry edited = shown;
-    edited.*editedHostField = value.toString().trimmed();
+    const QString text = value.toString().trimmed();
+    const QStringList values = text.contains(u'[') ? splitHostNames(text) : QStringList{text};
     m_session.update(tr("change of a host"), [&](ClusterPlan &plan) {
-        if (const qsizetype i = m_hostIndexByRow[index.row()]; i < plan.hosts.size())
-            plan.hosts[i] = edited;
-        else if (edited != shown)
-            plan.hosts.append(edited);
+        const qsizetype listedHostCount = plan.hosts.size();
+        for (int row = index.row(); const QString &cellText : values) {
+            const HostEntry shown{rows().value(row).name, rows().value(row).address};
+            HostEntry edited = shown;
+            edited.*editedHostField = cellText;
+            if (const qsizetype i = m_hostIndexByRow.value(row++, listedHostCount);
+                i < listedHostCount)
+                plan.hosts[i] = edited;
+            else if (edited != shown)
+                plan.hosts.append(edited);
+        }
     });
     return true;
 }

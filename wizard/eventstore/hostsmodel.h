@@ -17,6 +17,8 @@ public:
 
     explicit HostsModel(PlanSession &session, QObject *parent = nullptr);
 
+    /// Sets a name or an address. A range such as "192.0.2.[31-33]" continues down the column, and
+    /// adds the rows that it needs.
     bool setData(const QModelIndex &index, const QVariant &value, int role) override;
 
     /// Adds a host without a name, and returns its row.
