@@ -2,6 +2,7 @@
 
 #include "look/colours.h"
 #include "look/icons.h"
+#include "steps/stepstatus.h"
 #include "support/text.h"
 #include "widgets/controls.h"
 #include "widgets/pagebody.h"
