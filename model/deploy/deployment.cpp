@@ -92,13 +92,26 @@ QList<Phase> serverPhases()
             {kConfiguring, changeNodes},      {kCheckingCluster, judgeServers}};
 }
 
+/// Checks every host that can be inspected. This is one phase, so that a host that cannot be
+/// reached does not hide the issues of the others.
+Result<> checkReachableHosts(DeploymentRun &run)
+{
+    return inspectNodes(run).and_then([&run]() -> Result<> {
+        for (const NodeProgress &node : std::as_const(run.result.nodes)) {
+            if (node.hasFailed || node.step == DeploymentStep::Waiting)
+                run.skippedNodes.append(node.node);
+        }
+        if (run.stopRequest() != StopRequest::None)
+            return {};
+        return preparePack(run).and_then([&run] { return checkHosts(run); });
+    });
+}
+
 QList<Phase> phasesOf(const RunRequest &request)
 {
     switch (request.kind) {
     case DeploymentKind::Check:
-        return {{kInspecting, inspectNodes},
-                {kCheckingHosts, preparePack},
-                {kCheckingHosts, checkHosts}};
+        return {{kCheckingHosts, checkReachableHosts}};
     case DeploymentKind::Compare:
         if (request.isLocal)
             return {{kInspecting, inspectFolders},

@@ -23,6 +23,23 @@ enum class DeploymentStep : quint8 {
     Stopped, ///< The server has stopped because the user asked for that.
 };
 
+/// A failure or a warning of `node.sh check`. A front end can show `text`, or word the message
+/// itself from `key` and `values`.
+struct HostCheckMessage {
+    bool isError = false;
+    QString text = {}; ///< The whole message, translated.
+    /// The untranslated text of the script, with placeholders such as %1. If the script has joined
+    /// a problem and its advice, this is the key of the advice.
+    QString key = {};
+    QStringList values = {}; ///< The values of the placeholders in `key`.
+    QString problem = {};    ///< The translated problem to which the script has joined the advice.
+
+    bool operator==(const HostCheckMessage &) const = default;
+};
+
+/// Returns the failures and warnings in the `output` of `node.sh check --message-keys`.
+QList<HostCheckMessage> parseHostCheckMessages(const QByteArray &output);
+
 /// The progress of one node during a deployment. All texts are translated.
 struct NodeProgress {
     QString node = {};
@@ -39,7 +56,9 @@ struct NodeProgress {
     QStringList details = {};   ///< The end of the server's log, or the results of the host check.
     QStringList warnings = {};  ///< The warnings of the host check. They are not translated.
     QString suitableJava =
-        {};                  ///< A JDK that the host check proposes in place of an unsuitable one.
+        {}; ///< A JDK that the host check proposes in place of an unsuitable one.
+    bool isHostChecked = false;
+    QList<HostCheckMessage> checkMessages = {};
     HostKey newHostKey = {}; ///< The key of its host or jump host, if the user has not trusted it.
 
     bool isBusy() const { return !activity.isEmpty(); }

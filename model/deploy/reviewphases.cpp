@@ -346,6 +346,10 @@ Result<> checkHosts(DeploymentRun &run)
             run.result.hostRisks = {Risk::RootServer};
         if (!valuesForKey(lines, "removes_folder"_L1).isEmpty())
             announceFolderRemoval(run, node);
+        if (!isUndoCheck) {
+            run.progressForNode(node).isHostChecked = true;
+            run.progressForNode(node).checkMessages = parseHostCheckMessages(outputs[i].output);
+        }
         if (!isUndoCheck && (failure || run.isCheckOnly()))
             showCheckResults(run.progressForNode(node), lines);
         if (failure && (!isUndoCheck || outputs[i].exitCode != kExitCodeHasChanges))

@@ -93,7 +93,7 @@ QList<KnownSshError> knownNetworkErrors()
           Text::tr("Correct the name, or use the IP address")}},
         {u"Connection refused"_s,
          {Unreachable, Text::tr("The host refused the connection to the SSH port"),
-          Text::tr("Start its SSH server, or set the port as ssh.port in the plan or in your SSH "
+          Text::tr("Start its SSH server, or set the SSH port in the plan or in your SSH "
                    "configuration")}},
         {u"(Connection|Operation) timed out"_s,
          {Unreachable, Text::tr("The connection to the host timed out"), unreachableHostAdvice}},
@@ -139,9 +139,15 @@ SshRefusal explainSshError(const QString &errorOutput, const QString &user)
     const QList<KnownSshError> knownErrors =
         knownSudoErrors(name) + knownSignInErrors(name) + knownNetworkErrors();
     for (const KnownSshError &known : knownErrors) {
-        if (errorOutput.contains(
+        if (!errorOutput.contains(
                 QRegularExpression(known.pattern, QRegularExpression::CaseInsensitiveOption)))
-            return known.refusal;
+            continue;
+        SshRefusal refusal = known.refusal;
+        if (user.isEmpty() && errorOutput.contains(deniedUserPattern))
+            refusal.remedy = Text::tr("Enter the SSH user, which is empty. If %1 is the right "
+                                      "user: %2")
+                                 .arg(name, refusal.remedy);
+        return refusal;
     }
     QString line = lastErrorLine(errorOutput);
     if (line.endsWith(u'.') && !line.endsWith("..."_L1))

@@ -31,7 +31,8 @@ private slots:
             QTest::newRow(output) << QString::fromUtf8(output) << int(kind)
                                   << QString::fromUtf8(text);
         };
-        addRow("ssh: connect to host a port 22: Connection refused", Unreachable, "ssh.port");
+        addRow("ssh: connect to host a port 22: Connection refused", Unreachable,
+               "set the SSH port");
         addRow("Connection timed out during banner exchange", Unreachable, "timed out");
         addRow("ssh: Could not resolve hostname a", Unreachable, "name is unknown");
         addRow("Host key verification failed.", UnknownHostKey, "not trusted");
