@@ -26,7 +26,6 @@ add_library(das_wizard STATIC
     deploy/historypage.cpp
     deploy/localdeploytarget.cpp
     deploy/interruptionmarker.cpp
-    deploy/nodecheckmessage.cpp
     deploy/sshdeploytarget.cpp
     deploymentsync/deploymentsyncpage.cpp
     diagram/accessiblediagram.cpp
@@ -46,6 +45,7 @@ add_library(das_wizard STATIC
     look/desktoplook.cpp
     look/grid.cpp
     look/icons.cpp
+    nodes/accesspanel.cpp
     nodes/nodeactions.cpp
     nodes/nodecolumns.cpp
     nodes/nodedelegate.cpp
@@ -71,6 +71,8 @@ add_library(das_wizard STATIC
     review/changetree.cpp
     review/changetreemodel.cpp
     review/diffview.cpp
+    review/hostcheckrows.cpp
+    review/hostissues.cpp
     review/interactiverun.cpp
     review/nodecheck.cpp
     review/passwordchange.cpp

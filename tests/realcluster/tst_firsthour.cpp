@@ -75,7 +75,7 @@ private:
                                   u"2 nodes would start with a Java that does not fit"_s,
                                   test::kBackgroundWorkTimeoutMs);
         m_keyboardUser.simulatedUser().click(u"writeRemedyButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"2 nodes are ready"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"2 hosts are ready"_s,
                                   test::kBackgroundWorkTimeoutMs);
     }
 

@@ -102,10 +102,7 @@ class TestWindowDeployment : public QObject {
         return files;
     }
 
-    const NodeCheck &comparison()
-    {
-        return *driver().wizard().page(u"review"_s)->findChild<NodeCheck *>();
-    }
+    const NodeCheck &comparison() { return *driver().session().findChild<NodeCheck *>(); }
 
     void waitForComparisonWithNodes()
     {
@@ -293,7 +290,7 @@ private:
         QTest::keyClick(driver().find(u"rolloutTargetRadio"_s), Qt::Key_Space);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 unknown host keys"_s, kDeploymentTimeoutMs);
         press(Qt::Key_R, Qt::AltModifier);
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes are ready"_s, kDeploymentTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 hosts are ready"_s, kDeploymentTimeoutMs);
         QCOMPARE(snapshotFilesOnAllHosts(), m_initialSnapshot);
     }
 

@@ -2,14 +2,23 @@
 #include "nodes/nodetablemodel.h"
 #include "page/planpage.h"
 #include "plan/sampleplan.h"
+#include "review/nodecheck.h"
+#include "support/clirun.h"
+#include "support/fakenodes.h"
+#include "support/fileio.h"
+#include "support/resultmacros.h"
+#include "support/simulateduser.h"
+#include "support/stock.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
+#include "widgets/checklist.h"
 
 #include <QAction>
 #include <QApplication>
 #include <QCheckBox>
 #include <QClipboard>
 #include <QComboBox>
+#include <QDir>
 #include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
@@ -51,8 +60,41 @@ private slots:
     void issue_list_leaves_room_for_the_node_table();
     void empty_state_is_shown_only_without_nodes();
     void range_adds_two_hundred_nodes_with_unique_names();
+    void host_check_shows_all_obstacles_at_once();
+    void proposed_jdk_is_used_before_the_plan_is_complete();
+    void host_results_stay_until_a_setting_of_the_hosts_changes();
+    void no_message_of_the_host_check_names_an_option_or_a_plan_key();
 
 private:
+    /// Opens the sample plan with its product pack, which the host check needs.
+    void openSampleCluster()
+    {
+        const QString folder = m_driver->files().path(u"sample"_s);
+        QCOMPARE(test::runCliCommand({u"sample"_s, u"--out"_s, folder}).exitCode, 0);
+        QVERIFY_OK(m_driver->session().open(folder + u"/sample.dasplan"_s));
+        m_driver->wizard().resize(1200, 780);
+    }
+    const QList<CheckRow> &hostRows()
+    {
+        return m_driver->find<CheckList>(u"hostCheckList"_s)->rows();
+    }
+    QStringList hostRowTitles()
+    {
+        QStringList titles;
+        for (const CheckRow &row : hostRows())
+            titles.append(row.title);
+        return titles;
+    }
+    void clickAndWaitForHostCheck(const QString &buttonName)
+    {
+        m_driver->click(buttonName);
+        QTRY_VERIFY_WITH_TIMEOUT(hostRows().first().state != CheckRow::State::Running,
+                                 test::kBackgroundWorkTimeoutMs);
+    }
+    QString hostState(int row)
+    {
+        return model().cell(row, NodeColumn::HostCheck).data().toString();
+    }
     void showNodesPage(const ClusterPlan &plan)
     {
         m_driver = std::make_unique<test::WizardDriver>(plan);
@@ -327,16 +369,17 @@ void TestNodesPage::row_selection_is_kept_when_switching_table_tabs()
     table().selectRows({2, 3});
     m_driver->click(u"nodeColumnsButton"_s);
     QVERIFY(table().isColumnHidden(int(NodeColumn::Receiver)));
-    QVERIFY(!table().isColumnHidden(int(NodeColumn::Home)));
+    QVERIFY(!table().isColumnHidden(int(NodeColumn::Port)));
     QCOMPARE(table().selectedRows(), (QList<int>{2, 3}));
     m_driver->click(u"nodeColumnsButton"_s);
-    QVERIFY(table().isColumnHidden(int(NodeColumn::Home)));
+    QVERIFY(table().isColumnHidden(int(NodeColumn::Port)));
+    QVERIFY(!table().isColumnHidden(int(NodeColumn::Home)));
     QCOMPARE(table().selectedRows(), (QList<int>{2, 3}));
 }
 
 void TestNodesPage::database_column_is_shown_only_when_nodes_have_databases()
 {
-    table().setColumnSet(NodeColumnSet::NamesAndFolders);
+    table().setColumnSet(NodeColumnSet::PortsAndNames);
     const auto isHidden = [this] { return table().isColumnHidden(int(NodeColumn::Database)); };
     QVERIFY(!isHidden());
     m_driver->session().update(u"x"_s, [](ClusterPlan &plan) {
@@ -345,7 +388,7 @@ void TestNodesPage::database_column_is_shown_only_when_nodes_have_databases()
             node.database.clear();
     });
     QVERIFY(isHidden());
-    QVERIFY(!table().isColumnHidden(int(NodeColumn::Home)));
+    QVERIFY(!table().isColumnHidden(int(NodeColumn::HostName)));
     undoStack().undo();
     QVERIFY(!isHidden());
 }
@@ -354,9 +397,9 @@ void TestNodesPage::issue_selects_its_cell_and_can_be_fixed()
 {
     model().setData(model().cell(1, NodeColumn::Database), plan().nodes[0].database);
     QVERIFY(m_driver->wizard().page(u"nodes"_s)->focusField(u"nodes/1/database"_s));
-    QCOMPARE(table().columnSet(), NodeColumnSet::NamesAndFolders);
+    QCOMPARE(table().columnSet(), NodeColumnSet::PortsAndNames);
     QCOMPARE(m_driver->find<QPushButton>(u"nodeColumnsButton"_s)->text(),
-             u"Show roles and ports"_s);
+             u"Show roles and folders"_s);
     QCOMPARE(table().currentIndex(), model().cell(1, NodeColumn::Database));
     QVERIFY(!m_driver->isNextEnabled());
     QPushButton *fixButton = nullptr;
@@ -410,6 +453,107 @@ void TestNodesPage::range_adds_two_hundred_nodes_with_unique_names()
     QTRY_COMPARE(plan().nodes.size(), 207);
     const QStringList names = nodeIds();
     QCOMPARE(QSet<QString>(names.cbegin(), names.cend()).size(), 207);
+}
+
+void TestNodesPage::host_check_shows_all_obstacles_at_once()
+{
+    const test::FakeNodes hosts;
+    openSampleCluster();
+    const QList<NodePlan> nodes = plan().nodes;
+    hosts.setSshError(nodes[0].ip, "me@host: Permission denied (publickey).");
+    for (const int index : {1, 2})
+        hosts.setCommandFailure(
+            nodes[index].ip, u"check"_s,
+            "failed=\002%1 is version %2, but the server needs %3\t/usr/bin/java\t17\t"
+            "\002%1 or %2\t1.7\t1.8\003\003: \002set javaHome in the plan to %1, which has a "
+            "suitable version\t/opt/jdk8\003\nsuitable_java=/opt/jdk8\n"
+            "failed=\002%1 may not create %2: choose another installation folder, or enter the "
+            "user who runs the servers, so that sudo is used\tme\t/opt/das\003");
+    hosts.setCheckOutput(nodes[5].ip,
+                         "warning=\002this user can open only %1 files: increase nofile to "
+                         "4096 or more in /etc/security/limits.conf\t1024\003\n");
+    clickAndWaitForHostCheck(u"checkHostsButton"_s);
+    m_driver->saveScreenshot(u"nodes-obstacles"_s);
+    QCOMPARE(hostRowTitles(),
+             QStringList({u"receiver1: Cannot sign in"_s,
+                          u"receiver2, analyzer1: Java is not suitable"_s,
+                          u"receiver2, analyzer1: Folder is not writable"_s, u"4 hosts are ready"_s,
+                          u"indexer2: Limit of open files is low"_s}));
+    QVERIFY2(hostRows()[0].detail.contains("Enter the SSH user"_L1),
+             qPrintable(hostRows()[0].detail));
+    QCOMPARE(hostRows()[1].detail, u"/usr/bin/java is version 17, but the server needs 1.7 or 1.8. "
+                                   "A suitable JDK is in /opt/jdk8."_s);
+    QCOMPARE(hostState(0), u"Cannot sign in"_s);
+    QCOMPARE(hostState(3), u"Ready"_s);
+    QCOMPARE(hostState(5), u"Limit of open files is low"_s);
+    QCOMPARE(m_driver->wizard().currentPage()->status().state, StepState::Error);
+    QVERIFY(m_driver->isNextEnabled()); // Bundles need no access to the hosts.
+    hostRows()[0].actions.first().trigger();
+    QVERIFY(m_driver->find(u"sshUserEdit"_s)->hasFocus());
+    hostRows()[2].actions.first().trigger();
+    QVERIFY(m_driver->find(u"sshOwnerEdit"_s)->hasFocus());
+
+    hosts.setSshError(nodes[0].ip, {});
+    for (const int index : {1, 2})
+        hosts.setCommandFailure(nodes[index].ip, u"check"_s, {});
+    clickAndWaitForHostCheck(u"checkHostsButton"_s);
+    m_driver->saveScreenshot(u"nodes-checked"_s);
+    QCOMPARE(m_driver->wizard().currentPage()->status().state, StepState::Warning);
+}
+
+void TestNodesPage::proposed_jdk_is_used_before_the_plan_is_complete()
+{
+    const test::FakeNodes hosts;
+    openSampleCluster();
+    m_driver->session().update({}, [](ClusterPlan &plan) { plan.connection().host.clear(); });
+    hosts.setUnknownHostKey(plan().nodes[0].ip, "SHA256:first");
+    for (const NodePlan &node : plan().nodes)
+        hosts.setCommandFailure(node.ip, u"check"_s,
+                                "failed=\002Java is missing\003: \002set javaHome in the plan to "
+                                "%1\t/opt/jdk8\003\nsuitable_java=/opt/jdk8");
+    clickAndWaitForHostCheck(u"checkHostsButton"_s);
+    QVERIFY(hostRows().first().detail.contains("SHA256:first"_L1));
+    clickAndWaitForHostCheck(u"trustHostKeysButton"_s);
+    QCOMPARE(hostRowTitles(), QStringList(u"All 7 hosts: Java is not suitable"_s));
+    for (const NodePlan &node : plan().nodes)
+        hosts.setCommandFailure(node.ip, u"check"_s, {});
+    clickAndWaitForHostCheck(u"useJdkButton"_s);
+    QCOMPARE(m_driver->find<QLineEdit>(u"javaHomeEdit"_s)->text(), u"/opt/jdk8"_s);
+    QCOMPARE(hostRowTitles(), QStringList(u"7 hosts are ready"_s));
+}
+
+void TestNodesPage::host_results_stay_until_a_setting_of_the_hosts_changes()
+{
+    const test::FakeNodes hosts;
+    openSampleCluster();
+    hosts.setSshError(plan().nodes[0].ip, "me@host: Permission denied (publickey).");
+    clickAndWaitForHostCheck(u"checkHostsButton"_s);
+    m_driver->session().update({}, [](ClusterPlan &plan) { plan.connection().port = 3307; });
+    QCOMPARE(hostState(0), u"Cannot sign in"_s);
+    QVERIFY(m_driver->session().findChild<NodeCheck *>()->needsDryRun());
+    m_driver->fill(u"sshUserEdit"_s, u"admin"_s);
+    QCOMPARE(hostState(0), u"Not checked"_s);
+    QVERIFY(!m_driver->find(u"hostCheckList"_s)->isVisible());
+}
+
+void TestNodesPage::no_message_of_the_host_check_names_an_option_or_a_plan_key()
+{
+    const QRegularExpression messagePattern(
+        u"\\b(?:failed|warned|format_message) \"((?:[^\"$\\\\]|\\\\\")+)\""_s);
+    const QRegularExpression forbiddenPattern(
+        u" --[a-z]|javaHome|\\b(ssh|cluster)\\.[a-z]|bundle"_s);
+    NodeProgress node{.node = u"receiver1"_s, .step = DeploymentStep::Reached};
+    const QDir scripts(test::projectRootFolder() + u"/resources/node"_s);
+    for (const QFileInfo &script : scripts.entryInfoList({u"*.sh"_s})) {
+        const QString text = QString::fromUtf8(readFile(script.filePath()).value());
+        for (const QRegularExpressionMatch &match : messagePattern.globalMatch(text))
+            node.checkMessages +=
+                parseHostCheckMessages("failed=\002" + match.captured(1).toUtf8() + '\003');
+    }
+    const QList<HostIssue> issues = checkedHostsOf({.nodes = {node}}, plan()).first().issues;
+    QVERIFY(issues.size() > 40);
+    for (const HostIssue &issue : issues)
+        QVERIFY2(!issue.detail.contains(forbiddenPattern), qPrintable(issue.detail));
 }
 
 const test::Registration<TestNodesPage, QApplication> registration;

@@ -64,7 +64,7 @@ public:
     }
     void waitUntilNodesAreReady()
     {
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes are ready"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 hosts are ready"_s,
                                   test::kBackgroundWorkTimeoutMs);
     }
     bool hasRun(const QString &address, const QString &command) const
@@ -99,7 +99,7 @@ public:
     void checkAgain()
     {
         driver.click(u"writeRemedyButton"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(headline() != u"Checking the nodes"_s,
+        QTRY_VERIFY_WITH_TIMEOUT(headline() != u"Checking the hosts"_s,
                                  test::kBackgroundWorkTimeoutMs);
     }
 
@@ -209,7 +209,7 @@ private slots:
             fixture.nodes.setCheckOutput(fixture.nodeAddress(node), "warning=ps is missing\n");
         fixture.chooseSsh();
         fixture.waitUntilNodesAreReady();
-        QCOMPARE(fixture.detail(), u"receiver1, receiver2: ps is missing"_s);
+        QCOMPARE(fixture.detail(), u"receiver1, receiver2: Needs attention\nps is missing."_s);
     }
 
     void root_as_the_servers_user_must_be_accepted()
@@ -282,9 +282,11 @@ private slots:
         fixture.nodes.setUnknownHostKey(fixture.nodeAddress(u"receiver1"_s), "SHA256:first");
         fixture.nodes.setUnknownHostKey(fixture.nodeAddress(u"receiver2"_s), "SHA256:second");
         fixture.driver.click(u"writeRemedyButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"2 unknown host keys"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(),
+                                  u"receiver1, receiver2: Host key is unknown"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QVERIFY(fixture.detail().contains(u"receiver2: SHA256:second"_s));
+        QVERIFY(
+            fixture.detail().contains(fixture.nodeAddress(u"receiver2"_s) + u": SHA256:second"_s));
         QVERIFY(!fixture.page()->isComplete());
         fixture.driver.saveScreenshot(u"ssh-new-hosts"_s);
         fixture.driver.click(u"writeRemedyButton"_s);
@@ -301,13 +303,13 @@ private slots:
         fixture.nodes.setSshError(fixture.nodeAddress(u"indexer2"_s),
                                   "ssh: connect to host 10.0.0.6 port 22: Connection refused");
         fixture.driver.click(u"writeRemedyButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Cannot sign in to 2 nodes"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"indexer1, indexer2: Cannot sign in"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QVERIFY(!fixture.page()->isComplete());
         QVERIFY(fixture.detail().contains(u"ssh-add"_s));
         fixture.driver.saveScreenshot(u"ssh-not-reached"_s);
         fixture.driver.click(u"writeAlternativeButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"5 nodes are ready"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"5 hosts are ready"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QCOMPARE(fixture.page()->nextButtonText(), u"&Deploy to 5 nodes"_s);
     }
@@ -319,7 +321,7 @@ private slots:
             fixture.nodes.setSshError(node.ip, "admin@host: Permission denied (publickey).");
         fixture.driver.session().update({}, [](ClusterPlan &plan) { plan.ssh.user = u"admin"_s; });
         fixture.chooseSsh();
-        fixture.waitForHeadline(u"Cannot sign in to 7 nodes"_s);
+        fixture.waitForHeadline(u"All 7 hosts: Cannot sign in"_s);
         QCOMPARE(fixture.detail().count(u"Access denied for admin"_s), 1);
         QVERIFY2(fixture.detail().contains("ssh-copy-id"_L1), qPrintable(fixture.detail()));
         fixture.driver.saveScreenshot(u"ssh-denied"_s);
@@ -350,7 +352,7 @@ private slots:
         fixture.nodes.setCommandFailure(fixture.nodeAddress(u"analyzer2"_s), u"check"_s,
                                         "failed=no Java");
         fixture.driver.click(u"writeRemedyButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"2 nodes have issues"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"analyzer1, analyzer2: Not ready"_s,
                                   test::kBackgroundWorkTimeoutMs);
         fixture.driver.saveScreenshot(u"ssh-not-ready"_s);
         QVERIFY(!fixture.page()->isComplete());
@@ -608,24 +610,6 @@ private slots:
                  QStringList{u"Another deployment has not finished: admin@elsewhere, today"_s});
         fixture.checkAgain();
         fixture.deployAndExpectHeadline(kDeployedHeadline);
-    }
-
-    void nodes_page_proposes_a_jdk_before_the_plan_is_complete()
-    {
-        WizardWithFakeNodes fixture(false);
-        QVERIFY(fixture.driver.wizard().goToStep(u"nodes"_s));
-        fixture.driver.session().update({},
-                                        [](ClusterPlan &plan) { plan.connection().host.clear(); });
-        for (const NodePlan &node : fixture.plan().nodes)
-            fixture.nodes.setCommandFailure(node.ip, u"check"_s,
-                                            "failed=Java 17\nsuitable_java=/opt/jdk8");
-        fixture.checkAgain();
-        fixture.driver.saveScreenshot(u"nodes-java"_s);
-        for (const NodePlan &node : fixture.plan().nodes)
-            fixture.nodes.setCommandFailure(node.ip, u"check"_s, {});
-        fixture.checkAgain();
-        QCOMPARE(fixture.driver.find<QLineEdit>(u"javaHomeEdit"_s)->text(), u"/opt/jdk8"_s);
-        QCOMPARE(fixture.headline(), u"7 nodes are ready"_s);
     }
 
     void ssh_settings_are_stored_in_the_plan()

@@ -237,6 +237,11 @@ void TestWalkthrough::fillNodesPage()
     emit table->model()->dataChanged(address, address);
     QCOMPARE(editor->selectedText(), m_samplePlan.nodes[0].ip);
     m_user->press(Qt::Key_Escape);
+    for (int row = 0; row < m_samplePlan.nodes.size(); ++row) {
+        m_user->clickCell(table, row, int(NodeColumn::Home));
+        m_user->type(m_samplePlan.nodes[row].home);
+        m_user->press(Qt::Key_Return);
+    }
     m_user->click(u"nodeColumnsButton"_s);
     for (int row = 0; row < m_samplePlan.nodes.size(); ++row) {
         const NodePlan &node = m_samplePlan.nodes[row];
@@ -244,8 +249,6 @@ void TestWalkthrough::fillNodesPage()
         m_user->type(node.hostName);
         m_user->press(Qt::Key_Tab);
         m_user->type(node.managementHostName);
-        m_user->press(Qt::Key_Tab);
-        m_user->type(node.home);
         m_user->press(Qt::Key_Return);
     }
     advanceToPage(u"databases"_s);

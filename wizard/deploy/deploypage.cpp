@@ -40,7 +40,7 @@ namespace das {
 
 DeployPage::DeployPage(PlanSession &session)
     : PlanPage(session, u"review"_s, {}),
-      m_nodeCheck(new NodeCheck(session, *this)),
+      m_nodeCheck(&NodeCheck::of(session, *this)),
       m_jarDownload(new JarDownloadBox(*this, session)),
       m_sshMethod(new SshDeployTarget(*this, session, *m_nodeCheck, *m_jarDownload)),
       m_localFoldersMethod(new LocalDeployTarget(*this, session)),

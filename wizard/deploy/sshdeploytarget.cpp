@@ -3,13 +3,13 @@
 #include "bundle/ansible.h"
 #include "cluster/diagnosismarks.h"
 #include "deploy/clusterrun.h"
-#include "deploy/nodecheckmessage.h"
 #include "deploy/progressmarks.h"
 #include "diagram/diagramview.h"
 #include "drawing/topologylayout.h"
 #include "pack/jardownloads.h"
 #include "plan/planvalues.h"
 #include "product/jardownloadbox.h"
+#include "review/hostcheckrows.h"
 #include "review/nodecheck.h"
 #include "session/clusterkeys.h"
 #include "session/deploymentstate.h"
@@ -119,7 +119,7 @@ void SshDeployTarget::refresh()
         if (!shown.hasUnreachableFormerNodes)
             m_giveUpCheckBox->setChecked(false);
     }
-    if (m_nodeCheck.state() == NodeCheck::State::NotAsked && m_nodeCheck.canConnect() &&
+    if (m_nodeCheck.needsDryRun() && m_nodeCheck.canConnect() &&
         checkSshDeploymentSupport(plan()) && countIssues(session().issues()).errors == 0 &&
         ClusterKeys::of(session()).reasonNotReady().isEmpty())
         m_nodeCheck.start(createRequest(DeploymentKind::DryRun));
@@ -147,7 +147,14 @@ DeployMessage SshDeployTarget::readyMessage() const
     if (!m_nodeCheck.canConnect())
         return {u"hint"_s, impossible, tr("Enter the address and folder of each node first.")};
 
-    DeployMessage message = messageForNodeCheck(m_nodeCheck);
+    const QList<CheckRow> rows = hostCheckRows(m_nodeCheck, page());
+    DeployMessage message{checkIconName(rows.first().state), rows.first().title,
+                          rows.first().detail, tr("Chec&k again")};
+    for (const CheckRow &row : rows.sliced(1))
+        message.detail = (message.detail + u'\n' + row.title + u'\n' + row.detail).trimmed();
+    if (m_nodeCheck.state() == NodeCheck::State::UnknownHostKeys ||
+        m_nodeCheck.state() == NodeCheck::State::UnsuitableJava)
+        message.fixButtonText = rows.first().actions.value(0, {tr("Chec&k again"), {}, {}}).text;
     const NodeCheck::State state = m_nodeCheck.state();
     if (state == NodeCheck::State::Unreachable &&
         std::ranges::count_if(m_nodeCheck.result().nodes, &NodeProgress::isUnreachable) < count())
@@ -164,7 +171,12 @@ void SshDeployTarget::handleFixButtonClick()
 {
     m_skippedNodeIds.clear();
     m_skipsHostChecks = false;
-    m_nodeCheck.applyRemedy();
+    if (m_nodeCheck.state() == NodeCheck::State::UnknownHostKeys)
+        m_nodeCheck.applyRemedyAndCheckAgain(HostIssue::Remedy::TrustHostKey);
+    else if (m_nodeCheck.state() == NodeCheck::State::UnsuitableJava)
+        m_nodeCheck.applyRemedyAndCheckAgain(HostIssue::Remedy::UseJdk);
+    else
+        m_nodeCheck.invalidate();
     emit deploymentResultOutdated();
 }
 

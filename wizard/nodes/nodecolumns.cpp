@@ -11,8 +11,8 @@ namespace das {
 namespace {
 
 struct ColumnInfo {
-    /// The key under which the plan file stores this column's value, such as "port". Empty for the
-    /// HTTPS port column, because that port is computed and not stored.
+    /// The key under which the plan file stores this column's value, such as "port". Empty for a
+    /// read-only column.
     QLatin1StringView key;
     /// A typical long value, used to size the column.
     const char *widthSampleText = "";
@@ -26,6 +26,7 @@ struct ColumnInfo {
 /// The description of each column, indexed by NodeColumn.
 constexpr std::array<ColumnInfo, kNodeColumnCount> kColumnInfos{
     {{"id"_L1, "dashboard1"},
+     {"ip"_L1, "192.168.100.200"},
      {"roles"_L1, "", QT_TRANSLATE_NOOP("das", "Receiver"),
       QT_TRANSLATE_NOOP("das", "Receives and stores events. Starts with -receiverNode."),
       Role::Receiver},
@@ -37,7 +38,6 @@ constexpr std::array<ColumnInfo, kNodeColumnCount> kColumnInfos{
       Role::Indexer},
      {"roles"_L1, "", QT_TRANSLATE_NOOP("das", "Dashboard"),
       QT_TRANSLATE_NOOP("das", "Shows the results in dashboards."), Role::Dashboard},
-     {"ip"_L1, "192.168.100.200"},
      {"port"_L1, "40000"},
      {"portOffset"_L1, "100"},
      {{},
@@ -50,7 +50,11 @@ constexpr std::array<ColumnInfo, kNodeColumnCount> kColumnInfos{
      {"database"_L1, "dasdashboard"},
      {"home"_L1},
      {"heapSize"_L1, "16384m"},
-     {"like"_L1, "dashboard1"}}};
+     {"like"_L1, "dashboard1"},
+     {{},
+      "",
+      QT_TRANSLATE_NOOP("das", "Host check"),
+      QT_TRANSLATE_NOOP("das", "Shows whether the host is ready for a deployment over SSH.")}}};
 
 const ColumnInfo &columnInfo(NodeColumn column)
 {
@@ -58,7 +62,7 @@ const ColumnInfo &columnInfo(NodeColumn column)
 }
 
 /// Returns the Setting (label, help text and accessor) that `column` edits. Returns nullptr for the
-/// role check box columns and for the read-only HTTPS port column.
+/// role check box columns and for the read-only columns.
 const Setting *settingForColumn(NodeColumn column)
 {
     const std::span<const Setting> settings = settingDescriptions(NodePlan());
@@ -73,7 +77,7 @@ const char *englishTitle(NodeColumn column)
     return setting == nullptr ? columnInfo(column).title : setting->label;
 }
 
-/// Returns the node's value in the column, or an invalid QVariant for the role and HTTPS columns.
+/// Returns the node's value in the column, or an invalid QVariant for role and read-only columns.
 QVariant cellValue(const NodePlan &node, NodeColumn column)
 {
     const Setting *setting = settingForColumn(column);
@@ -101,9 +105,10 @@ std::optional<bool> parseCheckState(const QString &text)
 QList<NodeColumn> columnsInSet(NodeColumnSet columnSet)
 {
     using enum NodeColumn;
-    if (columnSet == NodeColumnSet::NamesAndFolders)
-        return {Id, HostName, ManagementHostName, Database, Home, HeapSize, TemplateNodeId};
-    return {Id, Receiver, Analyzer, Indexer, Dashboard, Address, Port, PortOffset, HttpsPort};
+    if (columnSet == NodeColumnSet::PortsAndNames)
+        return {Id,       Port,     PortOffset,    HttpsPort, HostName, ManagementHostName,
+                Database, HeapSize, TemplateNodeId};
+    return {Id, Address, Receiver, Analyzer, Indexer, Dashboard, Home, HostCheck};
 }
 
 QString columnTitle(NodeColumn column)
@@ -148,6 +153,11 @@ std::optional<NodeColumn> findColumnByName(QStringView name)
 std::optional<Role> roleForColumn(NodeColumn column)
 {
     return columnInfo(column).role;
+}
+
+bool isReadOnlyColumn(NodeColumn column)
+{
+    return columnInfo(column).key.isEmpty();
 }
 
 bool isNumberColumn(NodeColumn column)

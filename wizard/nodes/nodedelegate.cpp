@@ -6,7 +6,10 @@
 #include "look/grid.h"
 #include "look/icons.h"
 #include "nodes/nodetablemodel.h"
+#include "widgets/statedelegate.h"
+#include "widgets/stateicon.h"
 
+#include <QAbstractItemView>
 #include <QApplication>
 #include <QLineEdit>
 #include <QMouseEvent>
@@ -66,13 +69,34 @@ QRect paintIssueIcon(QPainter *painter, const QStyleOptionViewItem &option, Seve
                                                : rect.adjusted(0, 0, -iconWidth, 0);
 }
 
+/// Paints the icon `name` at the leading edge of `rect` and returns the remaining part of `rect`.
+QRect paintHostStateIcon(QPainter *painter, const QStyleOptionViewItem &option, const QString &name,
+                         const QRect &rect)
+{
+    const int size = iconSize(option.font);
+    if (const auto *view = qobject_cast<const QAbstractItemView *>(option.widget))
+        paintStateIcon(*painter,
+                       QStyle::alignedRect(option.direction, Qt::AlignLeft | Qt::AlignVCenter,
+                                           {size, size}, rect),
+                       name, *view);
+    const int width = size + Grid(option.font).lines(4.0 / 9);
+    return option.direction == Qt::RightToLeft ? rect.adjusted(0, 0, -width, 0)
+                                               : rect.adjusted(width, 0, 0, 0);
+}
+
+QColor cellTextColour(const QPalette &palette, NodeColumn column, const QString &stateIcon)
+{
+    for (const Severity severity : {Severity::Error, Severity::Warning}) {
+        if (stateIcon == severityIconName(severity))
+            return severityColour(severity, palette);
+    }
+    return isReadOnlyColumn(column) ? secondaryTextColour(palette) : palette.color(QPalette::Text);
+}
+
 void paintText(QPainter *painter, const QStyleOptionViewItem &option, NodeColumn column,
                const QRect &rect)
 {
-    const bool isReadOnlyColumn = column == NodeColumn::HttpsPort;
     painter->setFont(option.font);
-    painter->setPen(isReadOnlyColumn ? secondaryTextColour(option.palette)
-                                     : option.palette.color(QPalette::Text));
     const Qt::TextElideMode elideMode =
         column == NodeColumn::Home ? Qt::ElideMiddle : Qt::ElideRight;
     const QString text =
@@ -143,6 +167,10 @@ void NodeDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     const std::optional<Role> role = roleForColumn(column);
     if (severity && (!role || column == NodeColumn::Dashboard))
         rect = paintIssueIcon(painter, cellOption, *severity, rect);
+    const QString stateIcon = index.data(StateDelegate::IconNameRole).toString();
+    if (!stateIcon.isEmpty())
+        rect = paintHostStateIcon(painter, cellOption, stateIcon, rect);
+    painter->setPen(cellTextColour(cellOption.palette, column, stateIcon));
     if (role)
         paintRoleCheckBox(painter, cellOption, *role,
                           index.data(Qt::CheckStateRole).toInt() == Qt::Checked);

@@ -325,7 +325,7 @@ const QList<PastedColumnMapping> &allColumnMappings()
         QList<PastedColumnMapping> mappingsInMenuOrder{
             {}, {NodeColumn::Id}, {.containsRoleNames = true}};
         for (int i = 1; i < kNodeColumnCount; ++i) {
-            if (static_cast<NodeColumn>(i) != NodeColumn::HttpsPort)
+            if (!isReadOnlyColumn(static_cast<NodeColumn>(i)))
                 mappingsInMenuOrder.append({static_cast<NodeColumn>(i)});
         }
         return mappingsInMenuOrder;
@@ -361,10 +361,9 @@ PastedTable detectPastedColumns(const ClusterPlan &plan, QList<QStringList> cell
             continue;
         const PastedColumnMapping mapping =
             columnMappingForHeader(title).value_or(PastedColumnMapping());
-        const bool isReadOnlyColumn = mapping.column == NodeColumn::HttpsPort;
-        paste.columnMappings.append(isReadOnlyColumn || paste.columnMappings.contains(mapping)
-                                        ? PastedColumnMapping()
-                                        : mapping);
+        const bool isReadOnly = mapping.column && isReadOnlyColumn(*mapping.column);
+        paste.columnMappings.append(
+            isReadOnly || paste.columnMappings.contains(mapping) ? PastedColumnMapping() : mapping);
     }
     if (!paste.hasTitleRow)
         paste.columnMappings = guessColumnMappings(plan, paste);

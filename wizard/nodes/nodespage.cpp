@@ -1,8 +1,7 @@
 #include "nodes/nodespage.h"
 
-#include "deploy/deploypanel.h"
-#include "deploy/nodecheckmessage.h"
-#include "look/colours.h"
+#include "look/icons.h"
+#include "nodes/accesspanel.h"
 #include "nodes/nodeactions.h"
 #include "nodes/nodetable.h"
 #include "nodes/nodetablemodel.h"
@@ -33,7 +32,8 @@ NodesPage::NodesPage(PlanSession &session)
                   "below it.")),
       m_model(new NodeTableModel(session, this)),
       m_table(new NodeTable(*m_model)),
-      m_nodeActions(new NodeActions(session, *m_model, *m_table))
+      m_nodeActions(new NodeActions(session, *m_model, *m_table)),
+      m_hostCheck(NodeCheck::of(session, *this))
 {
     body()->addWidget(m_table);
     body()->addWidget(buildToolbar());
@@ -43,10 +43,13 @@ NodesPage::NodesPage(PlanSession &session)
     body()->addWidget(newIssueStrip({u"nodes"_s, u"pattern"_s}, u"nodesFindings"_s));
     connect(m_nodeActions, &NodeActions::rowsPasted, this, &NodesPage::openPastePopover);
 
+    addAccessPanel();
     m_form = addForm();
-    addAccessFields();
-    addHostCheck();
     addAdvancedFields();
+    connect(&m_hostCheck, &NodeCheck::changed, this, [this] {
+        showHostStates();
+        emit statusChanged();
+    });
 }
 
 StepStatus NodesPage::status() const
@@ -55,13 +58,22 @@ StepStatus NodesPage::status() const
     if (count == 0)
         return {.summary = tr("No nodes"), .subject = tr("No nodes")};
     const QString nodes = tr("%n nodes", nullptr, count);
+    const auto hostCount = [this](Severity severity) {
+        return int(std::ranges::count_if(m_hostCheck.hosts(), [severity](const CheckedHost &host) {
+            return !host.issues.isEmpty() && host.issues.first().severity == severity;
+        }));
+    };
+    if (const int errorCount = hostCount(Severity::Error); errorCount > 0)
+        return {tr("%n hosts are not ready", nullptr, errorCount), StepState::Error, nodes};
+    if (const int warningCount = hostCount(Severity::Warning); warningCount > 0)
+        return {tr("%n hosts have warnings", nullptr, warningCount), StepState::Warning, nodes};
     return {.summary = nodes, .subject = nodes};
 }
 
 bool NodesPage::focusField(const QString &planKey)
 {
     if (!matchesAnySettingPrefix(planKey, {u"nodes"_s}))
-        return PlanPage::focusField(planKey);
+        return m_accessPanel->form().focusField(planKey) || PlanPage::focusField(planKey);
     m_table->setFocus(Qt::OtherFocusReason);
     m_table->goToCell(m_model->cellForKey(planKey));
     return true;
@@ -69,12 +81,16 @@ bool NodesPage::focusField(const QString &planKey)
 
 QString NodesPage::helpText() const
 {
-    return tr(
-        "The table has one row per server. Enter addresses that all nodes can reach, not "
-        "localhost. The cluster port is Hazelcast's; nodes on one host need different ones. The "
-        "port offset is added to the server's ports, such as HTTPS 9443. The installation folder "
-        "(DAS_HOME) contains the unpacked product pack. To change several nodes at once, select "
-        "their rows and type. You can also paste rows from a spreadsheet.");
+    return QStringList{
+        tr("The table has one row for each server. Enter addresses that all nodes can reach, not "
+           "localhost. The installation folder (DAS_HOME) contains the unpacked product pack."),
+        tr("To change several nodes at once, select their rows and type. You can also paste rows "
+           "from a spreadsheet."),
+        tr("Nodes on one host need different cluster ports and port offsets. The offset is added "
+           "to the server's ports, such as HTTPS 9443."),
+        tr("Check hosts signs in over SSH and checks Java, folders, ports and connections. It "
+           "changes nothing.")}
+        .join(u"\n\n"_s);
 }
 
 void NodesPage::load(const ClusterPlan &plan)
@@ -92,7 +108,8 @@ void NodesPage::load(const ClusterPlan &plan)
     m_emptyTablePlaceholder->setVisible(plan.nodes.isEmpty());
     m_nodeActions->updateActionsEnabled();
     m_form->load(plan);
-    showHostCheck();
+    m_accessPanel->load();
+    showHostStates();
     // Hide the option to persist the event processor's state if this DAS version does not support
     // persistence in a high-availability cluster (facts: event processing, state).
     const ProductProfile *profile = session().profile();
@@ -131,15 +148,14 @@ QWidget *NodesPage::buildToolbar()
     editButton->setMenu(menu);
 
     using enum NodeColumnSet;
-    QPushButton *columnsButton =
-        newLinkButton(tr("Show names and folders"), u"nodeColumnsButton"_s);
+    QPushButton *columnsButton = newLinkButton(tr("Show ports and names"), u"nodeColumnsButton"_s);
     connect(columnsButton, &QPushButton::clicked, this, [this] {
-        m_table->setColumnSet(m_table->columnSet() == RolesAndPorts ? NamesAndFolders
-                                                                    : RolesAndPorts);
+        m_table->setColumnSet(m_table->columnSet() == RolesAndFolders ? PortsAndNames
+                                                                      : RolesAndFolders);
     });
     connect(m_table, &NodeTable::columnSetChanged, this, [columnsButton](NodeColumnSet columns) {
-        columnsButton->setText(columns == RolesAndPorts ? tr("Show names and folders")
-                                                        : tr("Show roles and ports"));
+        columnsButton->setText(columns == RolesAndFolders ? tr("Show ports and names")
+                                                          : tr("Show roles and folders"));
     });
 
     auto *toolbar = new QWidget;
@@ -165,44 +181,39 @@ void NodesPage::buildEmptyTablePlaceholder()
     addButton(m_nodeActions->pasteAction(), u"emptyPasteButton"_s);
 }
 
-void NodesPage::addAccessFields()
+void NodesPage::addAccessPanel()
 {
     auto *heading = newLayout<QHBoxLayout>();
+    heading->setContentsMargins(0, Grid(this).lines(1.0 / 3), 0, 0);
     heading->addWidget(newHeading(tr("Access"), 1.2));
     heading->addWidget(
-        new SecondaryLabel(tr("Bundles and folders on this computer need none of these settings.")),
+        new SecondaryLabel(tr("Leave it empty if you only want zips or folders on this computer.")),
         1);
-    m_form->addLayout(heading);
-    FormRow *row = m_form->addRow();
-    row->addLineEdit(
-        {u"ssh/user"_s, u"sshUserEdit"_s, kNoWidthLimit, tr("from your SSH configuration")});
-    row->addLineEdit({u"ssh/owner"_s, u"sshOwnerEdit"_s, kNoWidthLimit, tr("owner of the folder")});
-    row->addLineEdit(
-        {u"cluster/javaHome"_s, u"javaHomeEdit"_s, kNoWidthLimit, tr("the Java of that user")});
+    body()->addLayout(heading);
+    m_accessPanel = new AccessPanel(session(), *this, m_hostCheck);
+    body()->addWidget(m_accessPanel);
 }
 
-void NodesPage::addHostCheck()
+void NodesPage::showHostStates()
 {
-    m_hostCheck = new NodeCheck(session(), *this);
-    m_hostCheckPanel = new DeployPanel;
-    m_form->addWidget(m_hostCheckPanel);
-    connect(m_hostCheck, &NodeCheck::changed, this, &NodesPage::showHostCheck);
-    connect(m_hostCheckPanel, &DeployPanel::fixButtonClicked, this, [this] {
-        m_hostCheck->applyRemedy();
-        testConnections();
-    });
-}
-
-void NodesPage::showHostCheck()
-{
-    m_hostCheckPanel->showMessage(messageForNodeCheck(*m_hostCheck));
-    m_hostCheckPanel->setEnabled(m_hostCheck->canConnect());
+    QHash<QString, StateText> states;
+    if (m_hostCheck.state() == NodeCheck::State::Running) {
+        for (const NodePlan &node : plan().nodes)
+            states.insert(node.id, {u"running"_s, tr("Checking...")});
+    }
+    for (const CheckedHost &host : m_hostCheck.hosts()) {
+        if (!host.issues.isEmpty())
+            states.insert(host.node, {severityIconName(host.issues.first().severity),
+                                      host.issues.first().summary});
+        else if (host.isChecked)
+            states.insert(host.node, {u"ok"_s, tr("Ready")});
+    }
+    m_model->setHostStates(states);
 }
 
 void NodesPage::testConnections()
 {
-    if (m_hostCheck->canConnect())
-        m_hostCheck->start({.kind = DeploymentKind::Check, .allowsMissingDriver = true});
+    m_hostCheck.checkHosts();
 }
 
 /// Adds the settings that few users change.
@@ -210,11 +221,6 @@ void NodesPage::addAdvancedFields()
 {
     m_form->addAdvancedSection();
     FormRow *row = m_form->addAdvancedRow();
-    row->addLineEdit({u"ssh/keyFile"_s, u"sshKeyFileEdit"_s});
-    row->addLineEdit({u"ssh/jumpHost"_s, u"sshJumpHostEdit"_s});
-    row->addSpinBox(u"ssh/port"_s, u"sshPortEdit"_s)->setSpecialValueText(tr("Not set"));
-
-    row = m_form->addAdvancedRow();
     row->addLineEdit({u"cluster/domain"_s, u"clusterDomainEdit"_s});
     row->setExplanation(tr("Nodes with the same domain form one cluster."));
 

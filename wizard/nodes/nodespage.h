@@ -9,7 +9,7 @@ class QLabel;
 
 namespace das {
 
-class DeployPanel;
+class AccessPanel;
 class EmptyState;
 class FormRow;
 class NodeActions;
@@ -37,17 +37,16 @@ protected:
 private:
     QWidget *buildToolbar();
     void buildEmptyTablePlaceholder();
-    void addAccessFields();
-    void addHostCheck();
-    void showHostCheck();
+    void addAccessPanel();
+    void showHostStates();
     void addAdvancedFields();
     void openPastePopover(const QList<QStringList> &cells);
 
     NodeTableModel *m_model;
     NodeTable *m_table;
     NodeActions *m_nodeActions;
-    NodeCheck *m_hostCheck = nullptr;
-    DeployPanel *m_hostCheckPanel = nullptr;
+    NodeCheck &m_hostCheck;
+    AccessPanel *m_accessPanel = nullptr;
     /// The popover that previews pasted spreadsheet rows. It is null until the first paste.
     PastePopover *m_pastePopover = nullptr;
     EmptyState *m_emptyTablePlaceholder = nullptr;

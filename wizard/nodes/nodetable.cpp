@@ -12,6 +12,7 @@
 #include <QScrollBar>
 #include <QSet>
 #include <QSignalBlocker>
+#include <QTimer>
 
 #include <utility>
 
@@ -44,10 +45,11 @@ NodeTable::NodeTable(NodeTableModel &nodes) : m_model(nodes), m_delegate(new Nod
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setItemDelegate(m_delegate);
     buildHeaders();
-    connect(&nodes, &QAbstractItemModel::dataChanged, this, [this] {
-        if (m_columnSet == NodeColumnSet::NamesAndFolders)
-            updateColumnWidths();
-    });
+    // One edit can change many rows, so the columns are measured once, afterwards.
+    auto *measureTimer = new QTimer(this);
+    measureTimer->setSingleShot(true);
+    connect(measureTimer, &QTimer::timeout, this, &NodeTable::updateColumnWidths);
+    connect(&nodes, &QAbstractItemModel::dataChanged, measureTimer, qOverload<>(&QTimer::start));
     usePaleSelectionColour(*this);
     updateRowAndHeaderSizes();
     updateColumnVisibility();
@@ -108,8 +110,9 @@ void NodeTable::goToCell(const QModelIndex &cell)
         return;
     const NodeColumn column = NodeTableModel::columnAt(cell.column());
     if (!columnsInSet(m_columnSet).contains(column))
-        setColumnSet(m_columnSet == NodeColumnSet::RolesAndPorts ? NodeColumnSet::NamesAndFolders
-                                                                 : NodeColumnSet::RolesAndPorts);
+        setColumnSet(m_columnSet == NodeColumnSet::RolesAndFolders
+                         ? NodeColumnSet::PortsAndNames
+                         : NodeColumnSet::RolesAndFolders);
     setCurrentIndex(cell);
     scrollTo(cell);
 }
@@ -279,9 +282,9 @@ void NodeTable::updateColumnVisibility()
 
 void NodeTable::updateColumnWidths()
 {
-    if (m_columnSet == NodeColumnSet::RolesAndPorts) {
+    if (m_columnSet == NodeColumnSet::PortsAndNames) {
         int neededWidth = 0;
-        for (const NodeColumn column : columnsInSet(m_columnSet))
+        for (const NodeColumn column : shownColumns())
             neededWidth += preferredWidth(column);
         setColumnHidden(static_cast<int>(NodeColumn::HttpsPort), neededWidth > viewport()->width());
     }
@@ -296,12 +299,19 @@ int NodeTable::preferredWidth(NodeColumn column) const
         std::max(metrics.horizontalAdvance(columnTitle(column)),
                  metrics.horizontalAdvance(sampleTextForColumnWidth(column)) +
                      (needsSpaceForIssueIcon(column) ? NodeDelegate::issueIconWidth(font()) : 0));
-    const int paddedTextWidth = textWidth + Grid(font()).lines(2.0 / 3) + 4;
-    // Columns of roles and ports have a fixed width. Columns of names and paths grow to fit their
-    // content.
-    return m_columnSet == NodeColumnSet::RolesAndPorts
-               ? paddedTextWidth
-               : std::max(paddedTextWidth, sizeHintForColumn(static_cast<int>(column)));
+    const int padding = Grid(font()).lines(2.0 / 3) + 4;
+    // The host check has a fixed width, so that no column moves when its results arrive.
+    if (column == NodeColumn::HostCheck)
+        return Grid(font()).lines(10.5);
+    // Columns of names and paths grow to fit their content.
+    int contentWidth = 0;
+    if (isNameOrPathColumn(column)) {
+        for (int row = 0; row < m_model.rowCount(); ++row)
+            contentWidth =
+                std::max(contentWidth,
+                         metrics.horizontalAdvance(m_model.cell(row, column).data().toString()));
+    }
+    return std::max(textWidth, contentWidth) + padding;
 }
 
 } // namespace das

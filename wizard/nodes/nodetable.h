@@ -70,7 +70,7 @@ private:
 
     NodeTableModel &m_model;
     NodeDelegate *m_delegate;
-    NodeColumnSet m_columnSet = NodeColumnSet::RolesAndPorts;
+    NodeColumnSet m_columnSet = NodeColumnSet::RolesAndFolders;
     QList<NodeColumn> m_inapplicableColumns;
 };
 

@@ -1,10 +1,12 @@
 #include "nodes/nodetablemodel.h"
 
+#include "look/colours.h"
 #include "look/icons.h"
 #include "nodes/nodeedits.h"
 #include "profile/ports.h"
 #include "session/derivedvalues.h"
 #include "widgets/fieldhelp.h"
+#include "widgets/statedelegate.h"
 
 #include <QApplication>
 
@@ -106,6 +108,8 @@ QVariant NodeTableModel::data(const QModelIndex &index, int role) const
             return font;
         }
         return {};
+    case StateDelegate::IconNameRole:
+        return column == NodeColumn::HostCheck ? hostState(index.row()).icon : QVariant();
     case SeverityRole:
         return issue != nullptr ? static_cast<int>(issue->severity) : QVariant();
     default:
@@ -118,8 +122,9 @@ QVariant NodeTableModel::toolTipAt(const QModelIndex &index) const
     if (const Issue *issue = issueAt(index))
         return issue->detail.isEmpty() ? issue->message : issue->message + u'\n' + issue->detail;
     const NodeColumn column = columnAt(index.column());
-    return isNameOrPathColumn(column) && column != NodeColumn::Id ? displayTextAt(index)
-                                                                  : QVariant();
+    const bool mayBeElided =
+        column == NodeColumn::HostCheck || (isNameOrPathColumn(column) && column != NodeColumn::Id);
+    return mayBeElided ? displayTextAt(index) : QVariant();
 }
 
 bool NodeTableModel::setData(const QModelIndex &index, const QVariant &value, int role)
@@ -162,6 +167,9 @@ QVariant NodeTableModel::headerData(int section, Qt::Orientation orientation, in
         return columnTitle(column);
     if (role == Qt::TextAlignmentRole)
         return textAlignmentForColumn(column);
+    if (const std::optional<Role> nodeRole = roleForColumn(column);
+        nodeRole && role == Qt::ForegroundRole)
+        return roleColour(*nodeRole, QApplication::palette());
     return helpTextForRole(columnHelp(column), role);
 }
 
@@ -173,7 +181,7 @@ Qt::ItemFlags NodeTableModel::flags(const QModelIndex &index) const
     const NodeColumn column = columnAt(index.column());
     if (roleForColumn(column))
         return flags | Qt::ItemIsUserCheckable;
-    return column == NodeColumn::HttpsPort ? flags : flags | Qt::ItemIsEditable;
+    return isReadOnlyColumn(column) ? flags : flags | Qt::ItemIsEditable;
 }
 
 QModelIndex NodeTableModel::cell(int row, NodeColumn column) const
@@ -199,6 +207,18 @@ void NodeTableModel::syncWithSession()
     if (nodes != m_nodes)
         updateRowsToMatch(nodes);
     reloadCellIssues();
+}
+
+void NodeTableModel::setHostStates(const QHash<QString, StateText> &states)
+{
+    if (std::exchange(m_hostStateByNode, states) != states && !m_nodes.isEmpty())
+        emit dataChanged(cell(0, NodeColumn::HostCheck),
+                         cell(rowCount() - 1, NodeColumn::HostCheck));
+}
+
+StateText NodeTableModel::hostState(int row) const
+{
+    return m_hostStateByNode.value(m_nodes[row].id, {{}, tr("Not checked")});
 }
 
 void NodeTableModel::updateRowsToMatch(const QList<NodePlan> &nodes)
@@ -310,6 +330,8 @@ QVariant NodeTableModel::displayTextAt(const QModelIndex &index) const
     const NodeColumn column = columnAt(index.column());
     if (roleForColumn(column))
         return {};
+    if (column == NodeColumn::HostCheck)
+        return hostState(index.row()).words;
     return column == NodeColumn::HttpsPort ? httpsPortText(index.row())
                                            : cellText(m_nodes[index.row()], column);
 }

@@ -33,7 +33,7 @@ void ClusterTask::postToGuiThread(const std::function<void()> &function)
 
 ClusterTasks::ClusterTasks(PlanSession &session, const PlanPage &page)
     : m_session(session),
-      m_page(page)
+      m_page(&page)
 {
     // Do not limit the number of threads. A task that starts a server may wait for another server
     // to start. If the task for that other server were stuck in the queue, both would wait.
@@ -94,12 +94,12 @@ bool ClusterTasks::areNodesLocal() const
 
 Dialogs &ClusterTasks::dialogs() const
 {
-    return m_page.dialogs();
+    return m_page->dialogs();
 }
 
 QWidget *ClusterTasks::window() const
 {
-    return m_page.window();
+    return m_page->window();
 }
 
 NodeAccess ClusterTasks::createNodeAccess(ClusterTask &task)

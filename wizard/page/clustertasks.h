@@ -71,6 +71,8 @@ public:
     /// must be one that DAS Setup supports.
     std::shared_ptr<ClusterTask> start(const Function &function);
     void cancelAll();
+    /// Sets the page whose dialogs show the questions of the tasks.
+    void setPage(const PlanPage &page) { m_page = &page; }
     /// Returns true if the plan has a supported product, and every node has a valid ID, address and
     /// folder.
     bool canConnect() const;
@@ -89,7 +91,7 @@ private:
                         const std::function<void(QString)> &answer);
 
     PlanSession &m_session;
-    const PlanPage &m_page;
+    const PlanPage *m_page;
     QList<std::weak_ptr<ClusterTask>> m_tasks;
     QThreadPool m_threadPool;
 };

@@ -20,18 +20,44 @@ void useJavaFolders(ClusterPlan &plan, const QMap<QString, QString> &folders)
         node.javaHome = isSameEverywhere ? QString() : folders.value(node.id, node.javaHome);
 }
 
+bool haveSameHostSettings(const ClusterPlan &first, const ClusterPlan &second)
+{
+    return first.nodes == second.nodes && first.ssh == second.ssh &&
+           first.cluster == second.cluster && first.spark == second.spark &&
+           first.product == second.product && first.pattern == second.pattern &&
+           first.source == second.source;
+}
+
 } // namespace
 
+NodeCheck &NodeCheck::of(PlanSession &session, PlanPage &page)
+{
+    auto *check = session.findChild<NodeCheck *>({}, Qt::FindDirectChildrenOnly);
+    if (check == nullptr)
+        check = new NodeCheck(session, page);
+    check->m_tasks.setPage(page);
+    disconnect(check->m_pageConnection);
+    // No signal is emitted here, because the other pages are being destroyed too.
+    check->m_pageConnection = connect(&page, &QObject::destroyed, check, [check] {
+        const QSignalBlocker blocker(check);
+        check->invalidate();
+    });
+    return *check;
+}
+
 NodeCheck::NodeCheck(PlanSession &session, PlanPage &page)
-    : QObject(&page),
+    : QObject(&session),
       m_session(session),
       m_tasks(session, page)
 {
-    connect(&session, &PlanSession::planReplaced, this, [this] { m_trustedHostKeys.clear(); });
-    connect(&session, &PlanSession::planChanged, this, &NodeCheck::invalidate);
+    connect(&session, &PlanSession::planReplaced, this, [this] {
+        m_trustedHostKeys.clear();
+        m_hosts.clear();
+    });
+    connect(&session, &PlanSession::planChanged, this, &NodeCheck::discardOutdatedResults);
     connect(&session, &PlanSession::newPasswordNamesChanged, this, &NodeCheck::invalidate);
     connect(&DeploymentState::of(session), &DeploymentState::nodesChanged, this,
-            &NodeCheck::invalidate);
+            &NodeCheck::discardAllResults);
 }
 
 bool NodeCheck::canConnect() const
@@ -43,7 +69,10 @@ void NodeCheck::start(const RunRequest &request)
 {
     m_tasks.cancelAll();
     m_state = State::Running;
+    m_isDryRun = request.kind == DeploymentKind::DryRun;
     m_result = {};
+    m_hosts.clear();
+    m_checkedPlan = m_session.plan();
     m_tasks.start([this, request, trustedKeys = m_trustedHostKeys,
                    input = deploymentInputFromSession(m_session)](
                       ClusterTask &task, const DeploymentInput & /*inputWithoutPasswords*/,
@@ -67,6 +96,12 @@ void NodeCheck::start(const RunRequest &request)
     emit changed();
 }
 
+void NodeCheck::checkHosts()
+{
+    if (canConnect())
+        start({.kind = DeploymentKind::Check, .allowsMissingDriver = true});
+}
+
 void NodeCheck::invalidate()
 {
     if (std::exchange(m_state, State::NotAsked) == State::NotAsked)
@@ -77,34 +112,52 @@ void NodeCheck::invalidate()
     emit changed();
 }
 
-void NodeCheck::applyRemedy()
+void NodeCheck::applyRemedyAndCheckAgain(HostIssue::Remedy remedy)
 {
-    for (const NodeProgress &node : std::as_const(m_result.nodes)) {
-        if (node.hasNewHostKey())
-            m_trustedHostKeys.append(node.newHostKey.fingerprint);
+    QMap<QString, QString> valueByNode;
+    for (const CheckedHost &host : std::as_const(m_hosts)) {
+        for (const HostIssue &issue : host.issues) {
+            if (issue.remedy == remedy)
+                valueByNode.insert(host.node, issue.remedyValue);
+        }
     }
-    if (m_state == State::UnsuitableJava)
+    if (remedy == HostIssue::Remedy::TrustHostKey)
+        m_trustedHostKeys += valueByNode.values();
+    else if (!valueByNode.isEmpty())
         m_session.update(tr("change of the Java folder"),
-                         [folders = proposedJavaFolders()](ClusterPlan &plan) {
-                             useJavaFolders(plan, folders);
-                         });
-    invalidate();
+                         [&valueByNode](ClusterPlan &plan) { useJavaFolders(plan, valueByNode); });
+    if (m_state != State::Running)
+        discardAllResults();
+    if (m_state == State::NotAsked) // The Review page has not begun its dry run by itself.
+        checkHosts();
 }
 
-QMap<QString, QString> NodeCheck::proposedJavaFolders() const
+void NodeCheck::discardOutdatedResults()
 {
-    QMap<QString, QString> folders;
-    for (const NodeProgress &node : m_result.nodes) {
-        if (!node.suitableJava.isEmpty())
-            folders.insert(node.node, node.suitableJava);
-    }
-    return folders;
+    const bool dependsOnServices = std::ranges::any_of(m_hosts, [](const CheckedHost &host) {
+        return std::ranges::any_of(host.issues, &HostIssue::dependsOnServices);
+    });
+    if (dependsOnServices || !haveSameHostSettings(m_checkedPlan, m_session.plan()))
+        discardAllResults();
+    else
+        invalidate();
+}
+
+void NodeCheck::discardAllResults()
+{
+    const bool hadHosts = !std::exchange(m_hosts, {}).isEmpty();
+    if (m_state != State::NotAsked)
+        invalidate();
+    else if (hadHosts)
+        emit changed();
 }
 
 void NodeCheck::finish(const DeploymentResult &result, const ReviewDiffs &diffs)
 {
     m_result = result;
     m_diffs = diffs;
+    m_hosts = checkedHostsOf(result, m_checkedPlan);
+    m_checkedAt = QTime::currentTime();
     m_state = stateOfResult();
     DeploymentState &deployment = DeploymentState::of(m_session);
     if (m_state == State::Unreachable)
@@ -122,7 +175,7 @@ NodeCheck::State NodeCheck::stateOfResult() const
         return State::UnknownHostKeys;
     if (std::ranges::any_of(m_result.nodes, &NodeProgress::isUnreachable))
         return State::Unreachable;
-    if (!proposedJavaFolders().isEmpty())
+    if (!std::ranges::all_of(m_result.nodes, &QString::isEmpty, &NodeProgress::suitableJava))
         return State::UnsuitableJava;
     return std::ranges::any_of(m_result.nodes, &NodeProgress::hasFailed) ? State::HostErrors
                                                                          : State::FailedLocally;

@@ -2,6 +2,7 @@
 
 #include "deploy/deployment.h"
 #include "page/clustertasks.h"
+#include "review/hostissues.h"
 #include "review/reviewdiffs.h"
 
 namespace das {
@@ -11,7 +12,7 @@ class PlanSession;
 
 /// Asks the nodes of the open plan over SSH, and changes nothing. It checks the hosts as `das-setup
 /// deploy --check` does, or reviews a deployment as `--dry-run` does. The result is discarded when
-/// the plan or the nodes change.
+/// the plan or the nodes change. The pages Nodes and Review share one instance.
 class NodeCheck : public QObject {
     Q_OBJECT
 
@@ -28,34 +29,50 @@ public:
         FailedLocally
     };
 
-    NodeCheck(PlanSession &session, PlanPage &page);
+    /// Returns the instance for `session`, which owns it. From now on, it asks its questions in the
+    /// window of `page`.
+    static NodeCheck &of(PlanSession &session, PlanPage &page);
 
     /// Returns true if the plan says how to reach its nodes.
     bool canConnect() const;
     /// Starts a run of the kind Check or DryRun, and adds the sign-in to `request`. A host whose
-    /// key is unknown gets no credentials before applyRemedy() was called.
+    /// key is unknown gets no credentials before the user has trusted that key.
     void start(const RunRequest &request);
+    /// Starts a run that only checks the hosts, if the plan says how to reach them.
+    void checkHosts();
+    /// Discards the state and the result. hosts() stays as it is.
     void invalidate();
-    /// Trusts the unknown host keys or enters the proposed JDK in the plan, if that is what the
-    /// result asks for. The result is discarded in any case.
-    void applyRemedy();
+    /// Trusts the unknown host keys, or enters the proposed JDKs in the plan, and checks again.
+    void applyRemedyAndCheckAgain(HostIssue::Remedy remedy);
 
     State state() const { return m_state; }
+    /// Returns true unless the state is that of a dry run.
+    bool needsDryRun() const { return m_state == State::NotAsked || !m_isDryRun; }
     const DeploymentResult &result() const { return m_result; }
     /// Returns the diffs of the result's review.
     const ReviewDiffs &diffs() const { return m_diffs; }
-    /// Returns the JDK that the check proposes for each node whose Java is unsuitable, by node ID.
-    QMap<QString, QString> proposedJavaFolders() const;
+    /// Returns what the last run has found on each host. Unlike result(), the list outlives changes
+    /// of the plan that cannot affect it.
+    const QList<CheckedHost> &hosts() const { return m_hosts; }
+    QTime checkedAt() const { return m_checkedAt; }
 
 signals:
     void changed();
 
 private:
+    NodeCheck(PlanSession &session, PlanPage &page);
+    void discardOutdatedResults();
+    void discardAllResults();
     void finish(const DeploymentResult &result, const ReviewDiffs &diffs);
     State stateOfResult() const;
 
     PlanSession &m_session;
     State m_state = State::NotAsked;
+    bool m_isDryRun = false;
+    QList<CheckedHost> m_hosts;
+    ClusterPlan m_checkedPlan; ///< The plan for which m_hosts was found.
+    QTime m_checkedAt;
+    QMetaObject::Connection m_pageConnection;
     DeploymentResult m_result;
     ReviewDiffs m_diffs;
     QStringList m_trustedHostKeys;

@@ -1,0 +1,77 @@
+#include "nodes/accesspanel.h"
+
+#include "review/hostcheckrows.h"
+#include "review/nodecheck.h"
+#include "widgets/controls.h"
+#include "widgets/form.h"
+#include "widgets/secondarylabel.h"
+
+#include <QBoxLayout>
+#include <QPushButton>
+#include <QSpinBox>
+
+namespace das {
+
+AccessPanel::AccessPanel(PlanSession &session, PlanPage &page, NodeCheck &hostCheck)
+    : m_page(page),
+      m_hostCheck(hostCheck),
+      m_form(new Form(session)),
+      m_results(new QWidget),
+      m_list(new CheckList(u"hostCheckList"_s, tr("Host check"))),
+      m_timeLabel(new SecondaryLabel)
+{
+    m_form->setMaximumWidth(QWIDGETSIZE_MAX);
+    addFields();
+    auto *separator = new QFrame;
+    separator->setFrameShape(QFrame::HLine);
+    m_timeLabel->setObjectName(u"hostCheckTime"_s);
+    auto *results = newLayout<QVBoxLayout>(m_results, 1.0 / 3);
+    results->addWidget(separator);
+    results->addWidget(m_list);
+    m_timeLabel->setAlignment(Qt::AlignTrailing);
+    results->addWidget(m_timeLabel);
+    auto *column = newLayout<QVBoxLayout>(this, 0);
+    column->addWidget(m_form);
+    column->addWidget(m_results);
+    connect(&hostCheck, &NodeCheck::changed, this, &AccessPanel::showResults);
+}
+
+void AccessPanel::load()
+{
+    m_form->load(m_form->session().plan());
+    showResults();
+}
+
+void AccessPanel::addFields()
+{
+    FormRow *row = m_form->addRow();
+    row->addLineEdit(
+        {u"ssh/user"_s, u"sshUserEdit"_s, kNoWidthLimit, tr("from your SSH configuration")});
+    row->addLineEdit({u"ssh/owner"_s, u"sshOwnerEdit"_s, kNoWidthLimit, tr("owner of the folder")});
+    row->addLineEdit(
+        {u"cluster/javaHome"_s, u"javaHomeEdit"_s, kNoWidthLimit, tr("the Java of that user")});
+    m_checkButton = row->addButton(tr("Chec&k hosts"), u"checkHostsButton"_s);
+    connect(m_checkButton, &QPushButton::clicked, &m_hostCheck, &NodeCheck::checkHosts);
+
+    auto *moreButton = m_form->addAdvancedSection()->findChild<QAbstractButton *>();
+    moreButton->setObjectName(u"moreAccessOptionsButton"_s);
+    moreButton->setText(tr("More options"));
+    moreButton->setToolTip(tr("Key file, jump host, SSH port"));
+    row = m_form->addAdvancedRow();
+    row->addLineEdit({u"ssh/keyFile"_s, u"sshKeyFileEdit"_s});
+    row->addLineEdit({u"ssh/jumpHost"_s, u"sshJumpHostEdit"_s});
+    row->addSpinBox(u"ssh/port"_s, u"sshPortEdit"_s)->setSpecialValueText(tr("Not set"));
+}
+
+void AccessPanel::showResults()
+{
+    m_checkButton->setEnabled(m_hostCheck.canConnect());
+    const QList<CheckRow> rows = hostCheckRows(m_hostCheck, m_page);
+    const bool hasResults = rows.size() > 1 || rows.first().state != CheckRow::State::NotChecked;
+    m_list->setRows(rows);
+    m_results->setVisible(hasResults);
+    m_timeLabel->setVisible(!m_hostCheck.hosts().isEmpty());
+    m_timeLabel->setText(tr("Checked at %1").arg(m_hostCheck.checkedAt().toString(u"HH:mm")));
+}
+
+} // namespace das

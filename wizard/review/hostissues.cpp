@@ -1,0 +1,180 @@
+#include "review/hostissues.h"
+
+#include "deploy/deployment.h"
+#include "steps/stepstatus.h"
+#include "support/text.h"
+
+#include <algorithm>
+#include <array>
+
+namespace das {
+
+namespace {
+
+/// Describes how the window presents some messages of `node.sh check`.
+struct HostMessageWording {
+    /// A part of the messages' untranslated keys, which are listed in resources/node/.
+    const char *keyPart;
+    const char *summary;
+    /// The plan key of the field that resolves the issue. "%1" is the index of the node.
+    const char *planKey = nullptr;
+    /// Replaces the advice of the script. "%1" is the first value of the message.
+    const char *advice = nullptr;
+    bool dependsOnServices = false;
+};
+
+constexpr const char *kUnsuitableJava = QT_TRANSLATE_NOOP("das", "Java is not suitable");
+constexpr const char *kFolderNotWritable = QT_TRANSLATE_NOOP("das", "Folder is not writable");
+constexpr const char *kRunsAsRoot = QT_TRANSLATE_NOOP("das", "Server would run as root");
+constexpr const char *kPortInUse = QT_TRANSLATE_NOOP("das", "A port is in use");
+constexpr const char *kNameNotResolved = QT_TRANSLATE_NOOP("das", "A name does not resolve");
+
+constexpr std::array kHostMessageWordings{
+    HostMessageWording{"set javaHome in the plan to", kUnsuitableJava, "cluster/javaHome",
+                       QT_TRANSLATE_NOOP("das", "A suitable JDK is in %1.")},
+    HostMessageWording{"install a suitable JDK", kUnsuitableJava, "cluster/javaHome",
+                       QT_TRANSLATE_NOOP("das", "Install a suitable JDK, and enter its folder.")},
+    HostMessageWording{"%1 may not create %2", kFolderNotWritable, "ssh/owner"},
+    HostMessageWording{"%1 may not write in %2", kFolderNotWritable, "nodes/%1/home"},
+    HostMessageWording{"is on a read-only file system", kFolderNotWritable, "nodes/%1/home"},
+    HostMessageWording{"create the user %1", QT_TRANSLATE_NOOP("das", "User does not exist"),
+                       "ssh/owner"},
+    HostMessageWording{"but the server runs as %3",
+                       QT_TRANSLATE_NOOP("das", "Folder has another owner"), "ssh/owner"},
+    HostMessageWording{
+        "will belong to root", kRunsAsRoot, "ssh/owner",
+        QT_TRANSLATE_NOOP("das", "Enter the user who runs the servers. Otherwise %1 will belong "
+                                 "to root.")},
+    HostMessageWording{"%1 belongs to root", kRunsAsRoot},
+    HostMessageWording{"can open only %1 files",
+                       QT_TRANSLATE_NOOP("das", "Limit of open files is low")},
+    HostMessageWording{"%1 has %2 MB free", QT_TRANSLATE_NOOP("das", "Disk space is low")},
+    HostMessageWording{"the heap size is", QT_TRANSLATE_NOOP("das", "Memory is low"),
+                       "nodes/%1/heapSize"},
+    HostMessageWording{"the clock ", QT_TRANSLATE_NOOP("das", "Clock is not synchronized")},
+    HostMessageWording{"are in use by other programs", kPortInUse, "nodes/%1/portOffset"},
+    HostMessageWording{"is in use by another program", kPortInUse, "nodes/%1/port"},
+    HostMessageWording{
+        "this host does not have the address", QT_TRANSLATE_NOOP("das", "Address does not match"),
+        "nodes/%1/ip",
+        QT_TRANSLATE_NOOP("das", "Enter an address of the host itself. It does not have %1.")},
+    HostMessageWording{"cannot resolve its own name", kNameNotResolved},
+    HostMessageWording{"add each name to DNS", kNameNotResolved, nullptr, nullptr, true},
+    HostMessageWording{"%1:%2 ", QT_TRANSLATE_NOOP("das", "A connection fails"), nullptr, nullptr,
+                       true},
+    HostMessageWording{"ssh.manageHostsFile",
+                       QT_TRANSLATE_NOOP("das", "Hosts file is not writable"), nullptr,
+                       QT_TRANSLATE_NOOP("das", "Make %1 writable, so that the deployment can add "
+                                                "the names of the cluster.")},
+    HostMessageWording{"set ssh.service to false", QT_TRANSLATE_NOOP("das", "Service is disabled"),
+                       nullptr, QT_TRANSLATE_NOOP("das", "The deployment enables %1.")},
+    HostMessageWording{"cluster.closeEventPorts",
+                       QT_TRANSLATE_NOOP("das", "Event ports will stay open"),
+                       "cluster/closeEventPorts",
+                       QT_TRANSLATE_NOOP("das", "%1 will no longer close the event ports while "
+                                                "the server starts.")},
+    HostMessageWording{"KillExcludeUsers", QT_TRANSLATE_NOOP("das", "Server would end at logout"),
+                       "ssh/owner",
+                       QT_TRANSLATE_NOOP("das", "Enter the user who runs the servers, or add %1 "
+                                                "to KillExcludeUsers in logind.conf.")}};
+
+/// Returns the text of `message` as a sentence. A name at its beginning keeps its case.
+QString hostMessageSentence(const HostCheckMessage &message)
+{
+    QString text = message.text;
+    if (!text.isEmpty() && message.problem.isEmpty() && !message.key.isEmpty() &&
+        !text.startsWith(message.values.value(0, u"%"_s)))
+        text[0] = text[0].toUpper();
+    return withFullStop(text);
+}
+
+HostIssue issueForHostMessage(const HostCheckMessage &message, const NodeProgress &node,
+                              qsizetype nodeIndex)
+{
+    HostIssue issue{.severity = message.isError ? Severity::Error : Severity::Warning,
+                    .summary =
+                        message.isError ? Text::tr("Not ready") : Text::tr("Needs attention"),
+                    .detail = hostMessageSentence(message),
+                    .dependsOnServices = true};
+    const auto *wording =
+        std::ranges::find_if(kHostMessageWordings, [&message](const HostMessageWording &candidate) {
+            return message.key.contains(QLatin1StringView(candidate.keyPart));
+        });
+    if (wording == kHostMessageWordings.end())
+        return issue;
+    issue.summary = Text::tr(wording->summary);
+    issue.dependsOnServices = wording->dependsOnServices;
+    if (wording->advice != nullptr) {
+        const QString advice = Text::tr(wording->advice).replace("%1"_L1, message.values.value(0));
+        issue.detail = (withFullStop(message.problem) + u' ' + advice).trimmed();
+    }
+    if (wording->summary == kUnsuitableJava && !node.suitableJava.isEmpty()) {
+        issue.remedy = HostIssue::Remedy::UseJdk;
+        issue.remedyValue = node.suitableJava;
+    } else if (wording->planKey != nullptr) {
+        issue.remedy = HostIssue::Remedy::EditSetting;
+        issue.remedyValue =
+            QString::fromLatin1(wording->planKey).replace("%1"_L1, QString::number(nodeIndex));
+    }
+    return issue;
+}
+
+HostIssue issueForHostKey(const HostKey &key)
+{
+    return {.summary = Text::tr("Host key is unknown"),
+            .detail = key.isJumpHost ? Text::tr("Jump host %1: %2").arg(key.host, key.fingerprint)
+                                     : Text::tr("%1: %2").arg(key.host, key.fingerprint),
+            .remedy = HostIssue::Remedy::TrustHostKey,
+            .remedyValue = key.fingerprint};
+}
+
+QList<HostIssue> issuesOfHost(const NodeProgress &node, qsizetype nodeIndex)
+{
+    if (node.hasNewHostKey())
+        return {issueForHostKey(node.newHostKey)};
+    const QString failure = withFullStop(withFixInstructions(node.message, {node.remedy}));
+    if (node.isUnreachable())
+        return {{.summary = Text::tr("Cannot sign in"),
+                 .detail = failure,
+                 .remedy = HostIssue::Remedy::EditSetting,
+                 .remedyValue = u"ssh/user"_s}};
+    QList<HostIssue> issues;
+    if (node.hasFailed && std::ranges::none_of(node.checkMessages, &HostCheckMessage::isError))
+        issues.append(
+            {.summary = Text::tr("Not ready"), .detail = failure, .dependsOnServices = true});
+    QList<HostCheckMessage> messages = node.checkMessages;
+    for (const QString &warning : node.warnings) {
+        if (std::ranges::count(messages, warning, &HostCheckMessage::text) == 0)
+            messages.append({.text = warning});
+    }
+    for (const HostCheckMessage &message : std::as_const(messages))
+        issues.append(issueForHostMessage(message, node, nodeIndex));
+    std::ranges::stable_sort(issues, std::greater{}, &HostIssue::severity);
+    return issues;
+}
+
+} // namespace
+
+bool CheckedHost::isReady() const
+{
+    return isChecked && std::ranges::count(issues, Severity::Error, &HostIssue::severity) == 0;
+}
+
+QList<CheckedHost> checkedHostsOf(const DeploymentResult &result, const ClusterPlan &plan)
+{
+    const auto indexOf = [&plan](const QString &node) {
+        return std::ranges::find(plan.nodes, node, &NodePlan::id) - plan.nodes.begin();
+    };
+    QList<CheckedHost> hosts;
+    for (const NodeProgress &node : result.nodes) {
+        // A dry run that reaches its end needs no check of a host on which nothing will change.
+        const bool isChecked = node.isHostChecked || (result.outcome.isComplete() &&
+                                                      node.step != DeploymentStep::Waiting);
+        hosts.append({node.node, isChecked, issuesOfHost(node, indexOf(node.node))});
+    }
+    std::ranges::stable_sort(hosts, {},
+                             [&indexOf](const CheckedHost &host) { return indexOf(host.node); });
+    return hosts;
+}
+
+} // namespace das
