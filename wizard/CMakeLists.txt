@@ -145,7 +145,6 @@ add_library(das_wizard STATIC
     widgets/whybutton.cpp
     widgets/wrappingcheckbox.cpp
     widgets/wrappingrow.cpp
-    window/allissues.cpp
     window/pagetable.cpp
     window/pendingbar.cpp
     window/planfiles.cpp

@@ -10,7 +10,6 @@
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
-#include "widgets/issuesview.h"
 
 #include <QApplication>
 #include <QDir>
@@ -294,16 +293,9 @@ void TestPackChoice::traces_of_an_earlier_server_run_are_reported()
     QVERIFY2(noticeTitles.first().contains(notice), qPrintable(noticeTitles.first()));
     QCOMPARE(pageIssues.first().message, noticeTitles.first());
 
-    // The window's list of all issues also contains the warning about the product pack. Activating
-    // that list entry opens the Product page.
-    driver.session().markStepVisited(u"nodes"_s);
-    QVERIFY(driver.wizard().goToStep(u"nodes"_s));
-    driver.click(u"allFindingsButton"_s);
-    auto *list = driver.find<IssuesView>(u"allFindingsList"_s);
-    const QModelIndexList matchingRows = list->model()->match(
-        list->model()->index(0, 0), Qt::DisplayRole, noticeTitles.first(), -1, Qt::MatchExactly);
-    QCOMPARE_EQ(matchingRows.size(), 1);
-    emit list->activated(matchingRows.first());
+    // From another page, F8 leads to the warning about the product pack.
+    QVERIFY(driver.wizard().goToStep(u"history"_s));
+    driver.wizard().goToAdjacentIssue(true);
     QCOMPARE(driver.wizard().currentStepId(), u"start"_s);
 }
 

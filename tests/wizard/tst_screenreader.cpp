@@ -72,9 +72,8 @@ void TestScreenReader::every_control_of_every_page_has_a_name()
         pages.insert(stepTitle(step),
                      m_reader.read(step, {u"pages"_s, stepTitle(step)})[stepTitle(step)]);
     QCOMPARE(pages.keys().size(), titles.size());
-    // Every page shows the plan menu, the issues button, the step list and one list item for
-    // each step.
-    const qsizetype controlCountOutsidePage = 3 + titles.size();
+    // Every page shows the plan menu, the step list and one list item for each of the seven steps.
+    const qsizetype controlCountOutsidePage = 2 + 7;
     for (const QString &title : titles) {
         int controlCount = 0;
         QString previousControlName;

@@ -4,7 +4,9 @@
 #include "page/planpage.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
+#include "session/deploymentstate.h"
 #include "session/rememberedpasswords.h"
+#include "steps/stepmodel.h"
 #include "support/fakekeyring.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
@@ -133,21 +135,49 @@ class TestSetupWizard : public QObject {
     Q_OBJECT
 
 private slots:
-    void next_skips_pages_that_have_nothing_to_ask()
+    void pair_is_led_through_synchronizer_and_security()
     {
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.deploymentSync = {};
         test::WizardDriver driver(plan);
-        QVERIFY(driver.wizard().page(u"review"_s) != nullptr);
         QVERIFY(driver.wizard().goToStep(u"databases"_s));
-        const auto *nextButton = driver.find<QAbstractButton>(u"nextButton"_s);
-        QCOMPARE(nextButton->text(), u"&Next"_s);
-        driver.fill(u"mysqlPasswordEdit"_s, u"secret"_s);
-        QTRY_COMPARE(nextButton->text(), u"Review pla&n"_s);
-        driver.next();
-        QCOMPARE(driver.step(), u"review"_s);
-        QCOMPARE(nextButton->text(), u"&Create 2 bundles"_s);
+        QTRY_COMPARE(driver.find<QAbstractButton>(u"nextButton"_s)->text(),
+                     u"&Next: Synchronizer"_s);
+        for (const QString &step : {u"deployment-synchronizer"_s, u"security"_s, u"review"_s}) {
+            driver.next();
+            QCOMPARE(driver.step(), step);
+        }
         QVERIFY(driver.session().isStepVisited(u"event-store"_s));
+    }
+
+    void side_list_has_cluster_and_history_only_after_a_deployment()
+    {
+        test::WizardDriver driver(validPlan());
+        const auto *steps = driver.wizard().findChild<StepModel *>();
+        QCOMPARE(steps->rowCount(), 7);
+        QVERIFY(!steps->indexOfStep(u"cluster"_s).isValid());
+
+        ClusterPlan deployed = validPlan();
+        deployed.connection().port = 3307;
+        QVERIFY(driver.wizard().goToStep(u"security"_s));
+        DeploymentState::of(driver.session()).setStoredPlans({deployed});
+        QCOMPARE(steps->indexOfStep(u"history"_s).row(), 1);
+        QVERIFY(!steps->indexOfStep(u"review"_s).isValid());
+        QCOMPARE(steps->index(2).data(StepModel::HeadingRole).toString(), u"Settings"_s);
+        QTRY_VERIFY(steps->indexOfStep(u"databases"_s).data(StepModel::PendingRole).toBool());
+        driver.saveScreenshot(u"side-list-deployed"_s);
+    }
+
+    void side_list_counts_the_same_errors_as_the_footer()
+    {
+        FivePageWizardDriver driver;
+        QVERIFY(driver.wizard().goToStep(u"c"_s));
+        driver.session().setConnectionTestIssues(
+            {{.id = u"test.failed"_s, .where = u"cluster"_s, .message = u"A test has failed"_s}});
+        driver.fill(u"cEdit"_s, {});
+        QCOMPARE(driver.reason(), u"Fix 1 error to continue"_s);
+        const auto *steps = driver.wizard().findChild<StepModel *>();
+        QCOMPARE(steps->indexOfStep(u"c"_s).data(StepModel::SummaryRole).toString(), u"1 error"_s);
     }
 
     void next_visits_every_page_in_order()
@@ -329,8 +359,8 @@ private slots:
         QCOMPARE(driver.step(), u"a"_s);
         QTest::keyClick(&driver.wizard(), Qt::Key_2, Qt::ControlModifier);
         QCOMPARE(driver.step(), u"b"_s);
-        QTest::keyClick(&driver.wizard(), Qt::Key_5, Qt::ControlModifier);
-        QCOMPARE(driver.step(), u"e"_s);
+        QTest::keyClick(&driver.wizard(), Qt::Key_4, Qt::ControlModifier);
+        QCOMPARE(driver.step(), u"d"_s);
     }
 
     void f8_focuses_the_field_of_an_issue()
@@ -350,43 +380,6 @@ private slots:
         QVERIFY(driver.find(u"stepList"_s)->hasFocus());
         QTest::keyClick(&driver.wizard(), Qt::Key_F6);
         QVERIFY(driver.find(u"aEdit"_s)->hasFocus());
-    }
-
-    void issue_list_entry_focuses_its_field()
-    {
-        FivePageWizardDriver driver;
-        driver.session().update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
-        driver.click(u"allFindingsButton"_s);
-        const auto *issueListPopover = driver.find(u"allFindings"_s);
-        QVERIFY(issueListPopover->isVisible());
-        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Escape);
-        QVERIFY(!issueListPopover->isVisible());
-        QVERIFY(driver.wizard().isVisible());
-        driver.click(u"allFindingsButton"_s);
-        QTest::keyClick(driver.find(u"allFindingsList"_s), Qt::Key_Return);
-        QVERIFY(!issueListPopover->isVisible());
-        QCOMPARE(driver.step(), u"c"_s);
-        QVERIFY(driver.find(u"cEdit"_s)->hasFocus());
-    }
-
-    void issue_list_closes_on_outside_click_or_page_change()
-    {
-        FivePageWizardDriver driver;
-        driver.session().update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
-        auto *button = driver.find(u"allFindingsButton"_s);
-        QTest::mouseClick(button, Qt::LeftButton);
-        const auto *issueListPopover = driver.find(u"allFindings"_s);
-        QVERIFY(issueListPopover->isVisible());
-        QTest::mouseClick(button, Qt::LeftButton);
-        QVERIFY(!issueListPopover->isVisible());
-        QTest::mouseClick(button, Qt::LeftButton);
-        QTest::mouseClick(driver.find(u"allFindingsList"_s), Qt::LeftButton, {}, {1, 1});
-        QTest::mouseClick(driver.find(u"aEdit"_s), Qt::LeftButton);
-        QVERIFY(!issueListPopover->isVisible());
-        QTest::mouseClick(button, Qt::LeftButton);
-        QVERIFY(issueListPopover->isVisible());
-        driver.next();
-        QVERIFY(!issueListPopover->isVisible());
     }
 
     void file_dialog_opens_in_the_last_used_folder()
@@ -552,7 +545,7 @@ private slots:
     {
         FivePageWizardDriver driver;
         driver.session().setSecrets({{kDatabasePasswordName, u"sesame"_s}});
-        QCOMPARE(driver.wizard().windowTitle(), u"New plan - DAS Setup"_s);
+        QCOMPARE(driver.wizard().windowTitle(), u"New cluster - DAS Setup"_s);
         driver.dialogs().path = driver.files().path(u"orders.dasplan"_s);
         driver.wizard().files().save();
         QCOMPARE(driver.wizard().windowTitle(), u"orders - DAS Setup"_s);
@@ -619,11 +612,9 @@ private slots:
         SetupWizard wizard(session, fivePages());
         QSignalSpy issuesChangedSpy(&session, &PlanSession::issuesChanged);
         wizard.show();
-        const auto *errorCountLabel = wizard.findChild<QLabel *>(u"errorCount"_s);
-        QVERIFY(errorCountLabel->isHidden());
+        QVERIFY(session.issues().isEmpty());
         QVERIFY(issuesChangedSpy.wait());
-        QVERIFY(!errorCountLabel->isHidden());
-        QCOMPARE(errorCountLabel->text(), u"1"_s);
+        QCOMPARE(countIssues(session.issues()).errors, 1);
     }
 
     void next_button_opens_a_page_that_was_not_yet_created()

@@ -362,7 +362,7 @@ QString PlanSession::name() const
 {
     if (!m_plan.name.isEmpty())
         return m_plan.name;
-    return m_filePath.isEmpty() ? tr("New plan") : QFileInfo(m_filePath).completeBaseName();
+    return m_filePath.isEmpty() ? tr("New cluster") : QFileInfo(m_filePath).completeBaseName();
 }
 
 void PlanSession::rename(const QString &clusterName)

@@ -255,7 +255,7 @@ void ProductPage::updateImportPanel()
         return;
     const auto homes = static_cast<int>(m_importedCluster->plan.nodes.size());
     m_importSummaryLabel->setText(
-        tr("This plan was imported from %n installation folders: %1.", nullptr, homes)
+        tr("This cluster was imported from %n installation folders: %1.", nullptr, homes)
             .arg(importIssueCountsText(m_importedCluster->issues)));
 }
 

@@ -171,11 +171,12 @@ void StartPage::listClusters()
     heading->addStretch();
     if (m_session.filePath().isEmpty() ? m_session.isModified()
                                        : !paths.contains(m_session.filePath())) {
-        QPushButton *back = newLinkButton(tr("&Return to the open plan"), u"returnToPlanButton"_s);
+        QPushButton *back =
+            newLinkButton(tr("&Return to the open cluster"), u"returnToPlanButton"_s);
         connect(back, &QPushButton::clicked, this, &StartPage::returnRequested);
         heading->addWidget(back);
     }
-    QPushButton *open = newLinkButton(tr("&Open a plan file..."), u"openPlanButton"_s);
+    QPushButton *open = newLinkButton(tr("&Open a saved cluster..."), u"openPlanButton"_s);
     connect(open, &QPushButton::clicked, this, [this] { emit openPlanRequested({}); });
     heading->addWidget(open);
     for (const QString &path : paths) {

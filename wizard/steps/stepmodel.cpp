@@ -65,8 +65,10 @@ QVariant StepModel::data(const QModelIndex &index, int role) const
         return QVariant::fromValue(step.status.state);
     case CurrentRole:
         return step.isCurrent;
-    case NumberedRole:
-        return step.isNumbered;
+    case IconRole:
+        return step.icon;
+    case HeadingRole:
+        return step.heading;
     case PendingRole:
         return step.hasPendingSettings;
     default:

@@ -16,7 +16,9 @@ struct Step {
     StepStatus status = {};
     bool isReachable = false;
     bool isCurrent = false;
-    bool isNumbered = true; ///< False for a deployed plan, whose pages are not a sequence.
+    /// The name of the page's icon. Only a step without an icon shows its number and its summary.
+    QString icon = {};
+    QString heading = {}; ///< The heading above the row, if a group of pages begins with it.
     bool hasPendingSettings = false;
 
     bool operator==(const Step &) const = default;
@@ -32,7 +34,8 @@ public:
         StateRole,
         SummaryRole,
         CurrentRole,
-        NumberedRole,
+        IconRole,
+        HeadingRole,
         PendingRole
     };
 

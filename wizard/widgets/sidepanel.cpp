@@ -6,13 +6,11 @@
 #include "widgets/chevronbutton.h"
 #include "widgets/controls.h"
 #include "widgets/secondarylabel.h"
-#include "widgets/stateicon.h"
 #include "widgets/steplist.h"
 
 #include <QApplication>
 #include <QEvent>
 #include <QGridLayout>
-#include <QHBoxLayout>
 #include <QMenu>
 #include <QPainter>
 #include <QVBoxLayout>
@@ -31,41 +29,22 @@ SidePanel::SidePanel(StepModel &steps, QMenu *planMenu, QWidget *parent)
     layout->setSpacing(0);
     layout->addWidget(createHeader(planMenu));
     layout->addWidget(m_stepList, 1);
-    m_footer = createFooter();
-    layout->addWidget(m_footer);
     layout->addLayout(createLinks());
     connect(m_stepList, &StepList::stepChosen, this, &SidePanel::stepChosen);
-    connect(&steps, &StepModel::modelReset, this, &SidePanel::updateStepListWidth);
+    connect(&steps, &StepModel::modelReset, this, &SidePanel::updatePanelWidth);
 }
 
 void SidePanel::showPlanName(const QString &name, const QString &subtitle)
 {
     m_planMenuButton->setText(name);
-    m_planMenuButton->setAccessibleName(tr("Plan %1").arg(name));
+    m_planMenuButton->setAccessibleName(tr("Cluster %1").arg(name));
     m_planMenuButton->updateGeometry();
     m_subtitleLabel->setText(subtitle);
 }
 
-void SidePanel::setIssueCounts(const IssueCounts &counts)
-{
-    const std::array values{counts.errors, counts.warnings, counts.hints};
-    for (qsizetype i = 0; i < m_issueCountLabels.size(); ++i) {
-        const qsizetype count = values.at(static_cast<size_t>(i));
-        m_issueCountLabels[i]->setText(QString::number(count));
-        m_issueCountLabels[i]->setVisible(count > 0);
-        m_issueCountIcons[i]->setVisible(count > 0);
-    }
-    m_issuesButton->setEnabled(counts.errors + counts.warnings + counts.hints > 0);
-    m_issuesButton->setAccessibleDescription(tr("errors: %1, warnings: %2, hints: %3")
-                                                 .arg(counts.errors)
-                                                 .arg(counts.warnings)
-                                                 .arg(counts.hints));
-    updatePanelWidth();
-}
-
 QList<QWidget *> SidePanel::tabStops() const
 {
-    return QList<QWidget *>{m_planMenuButton, m_stepList, m_issuesButton} + m_links;
+    return QList<QWidget *>{m_planMenuButton, m_stepList} + m_links;
 }
 
 void SidePanel::paintEvent(QPaintEvent * /*event*/)
@@ -81,7 +60,7 @@ void SidePanel::changeEvent(QEvent *event)
 {
     QWidget::changeEvent(event);
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
-        updateStepListWidth();
+        updatePanelWidth();
 }
 
 QWidget *SidePanel::createHeader(QMenu *planMenu)
@@ -109,39 +88,6 @@ QWidget *SidePanel::createHeader(QMenu *planMenu)
     return header;
 }
 
-QWidget *SidePanel::createFooter()
-{
-    const Grid grid(QApplication::font());
-    auto *footer = new QWidget;
-    auto *row = new QHBoxLayout(footer);
-    row->setContentsMargins(
-        marginsMirroredForRtl(16, grid.lines(1.0 / 3), grid.lines(1.0 / 6), grid.lines(1.0 / 3)));
-    row->setSpacing(0);
-    for (const QString &name : {u"error"_s, u"warning"_s, u"hint"_s}) {
-        auto *severityIcon = new StateIcon(name);
-        severityIcon->setAlignedToFirstLine(false);
-        severityIcon->setIconSize(14);
-        row->addWidget(severityIcon);
-        m_issueCountIcons.append(severityIcon);
-        auto *count = new SecondaryLabel;
-        count->setObjectName(name + u"Count"_s);
-        count->setFontScale(0.9);
-        count->setWordWrap(false);
-        count->setContentsMargins(
-            marginsMirroredForRtl(grid.lines(1.0 / 6), 0, grid.lines(1.0 / 6), 0));
-        row->addWidget(count);
-        m_issueCountLabels.append(count);
-    }
-    row->addStretch();
-    m_issuesButton = new ChevronButton(Qt::RightArrow);
-    m_issuesButton->setObjectName(u"allFindingsButton"_s);
-    m_issuesButton->setFont(scaledFont(QApplication::font(), 0.9));
-    m_issuesButton->setText(tr("Plan issues"));
-    connect(m_issuesButton, &QToolButton::clicked, this, &SidePanel::allIssuesRequested);
-    row->addWidget(m_issuesButton);
-    return footer;
-}
-
 QLayout *SidePanel::createLinks()
 {
     const int margin = Grid(QApplication::font()).lines(4.0 / 9);
@@ -160,7 +106,7 @@ QLayout *SidePanel::createLinks()
     return column;
 }
 
-void SidePanel::updateStepListWidth()
+void SidePanel::updatePanelWidth()
 {
     const QFontMetrics metrics(scaledFont(QApplication::font(), 1, QFont::DemiBold));
     int widestTitleWidth = 0;
@@ -168,14 +114,8 @@ void SidePanel::updateStepListWidth()
         widestTitleWidth = std::max(
             widestTitleWidth, metrics.horizontalAdvance(m_stepModel.index(row).data().toString()));
     const Grid grid(QApplication::font());
-    m_stepListWidth = std::max(grid.lines(11), widestTitleWidth + grid.lines(4));
-    updatePanelWidth();
-}
-
-void SidePanel::updatePanelWidth()
-{
     constexpr int kSeparatorWidth = 1;
-    setFixedWidth(std::max(m_stepListWidth, m_footer->sizeHint().width()) + kSeparatorWidth);
+    setFixedWidth(std::max(grid.lines(11), widestTitleWidth + grid.lines(4)) + kSeparatorWidth);
 }
 
 } // namespace das

@@ -65,21 +65,59 @@ void paintStepNumber(QPainter &painter, const QRectF &rect, const QModelIndex &s
     painter.drawText(rect, Qt::AlignCenter, QString::number(step.row() + 1));
 }
 
-/// Paints the number or the state of a step. A dot replaces the tick of undeployed settings.
+void paintStepState(QPainter &painter, const QRect &rect, StepState state,
+                    const QStyleOptionViewItem &option)
+{
+    if (const auto *view = qobject_cast<const QAbstractItemView *>(option.widget))
+        paintStateIcon(painter, rect, stepIconName(state), *view);
+}
+
+/// Paints the number of a step that is current or not visited, and otherwise its state.
 void paintStepMark(QPainter &painter, const QRect &rect, const QModelIndex &step,
                    const QStyleOptionViewItem &option)
 {
     const auto state = step.data(StepModel::StateRole).value<StepState>();
-    if (state == StepState::NotVisited && step.data(StepModel::NumberedRole).toBool()) {
+    if (state == StepState::NotVisited ||
+        (step.data(StepModel::CurrentRole).toBool() && state != StepState::Running))
         paintStepNumber(painter, rect, step, option.palette);
-    } else if (step.data(StepModel::PendingRole).toBool() && state != StepState::Error &&
-               state != StepState::Warning) {
+    else
+        paintStepState(painter, rect, state, option);
+}
+
+/// Paints the icon of a page at the start of `row`. The end shows a state that needs attention, or
+/// else a dot for settings that are not deployed.
+void paintPageMarks(QPainter &painter, const QRect &row, const QModelIndex &step,
+                    const QStyleOptionViewItem &option)
+{
+    const Grid grid(QApplication::font());
+    const QSize size(grid.lines(8.0 / 9), grid.lines(8.0 / 9));
+    const QRect area = row.adjusted(grid.lines(), 0, -grid.lines(), 0);
+    const QRect start =
+        QStyle::alignedRect(option.direction, Qt::AlignLeft | Qt::AlignVCenter, size, area);
+    const QRect end =
+        QStyle::alignedRect(option.direction, Qt::AlignRight | Qt::AlignVCenter, size, area);
+    const QColor colour = step.data(StepModel::CurrentRole).toBool()
+                              ? accentColour(option.palette)
+                              : secondaryTextColour(option.palette);
+    painter.drawPixmap(start, iconPixmap(step.data(StepModel::IconRole).toString(), colour, colour,
+                                         size, painter.device()->devicePixelRatioF()));
+    const auto state = step.data(StepModel::StateRole).value<StepState>();
+    const bool isPending = step.data(StepModel::PendingRole).toBool();
+    if (state == StepState::Error ||
+        (!isPending && (state == StepState::Warning || state == StepState::Running))) {
+        paintStepState(painter, end, state, option);
+    } else if (isPending) {
         painter.setPen(Qt::NoPen);
         painter.setBrush(accentColour(option.palette));
-        painter.drawEllipse(QRectF(rect).center(), rect.width() / 4.0, rect.width() / 4.0);
-    } else if (const auto *view = qobject_cast<const QAbstractItemView *>(option.widget)) {
-        paintStateIcon(painter, rect, stepIconName(state), *view);
+        painter.drawEllipse(QRectF(end).center(), end.width() / 4.0, end.width() / 4.0);
     }
+}
+
+int headingHeightOfStep(const QModelIndex &step)
+{
+    return step.data(StepModel::HeadingRole).toString().isEmpty()
+               ? 0
+               : Grid(QApplication::font()).lines(2.6);
 }
 
 /// Paints a step with its state icon, title and summary.
@@ -98,7 +136,8 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     painter->save();
     painter->setRenderHint(QPainter::Antialiasing);
     const QString title = index.data(Qt::DisplayRole).toString();
-    const StepRowGeometry geometry(option.rect);
+    const QRect row = option.rect.adjusted(0, headingHeightOfStep(index), 0, 0);
+    const StepRowGeometry geometry(row);
     const auto toVisualRect = [&option](const QRect &rect) {
         return QStyle::visualRect(option.direction, option.rect, rect);
     };
@@ -120,10 +159,6 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         painter->drawRoundedRect(QRectF(geometry.highlightRect).adjusted(1, 1, -1, -1), radius,
                                  radius);
     }
-    const QString summary = index.data(StepModel::SummaryRole).toString();
-    // Centre the title vertically if there is no summary.
-    const int titleVerticalOffset = summary.isEmpty() ? geometry.summary.height() / 2 : 0;
-    paintStepMark(*painter, toVisualRect(geometry.icon), index, option);
     const auto alignment = static_cast<int>(
         QStyle::visualAlignment(option.direction, Qt::AlignLeft | Qt::AlignVCenter));
     const auto drawTextLine = [&](const QRect &rect, const QFont &font, const QColor &colour,
@@ -135,19 +170,36 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     };
     const QColor textColour = option.palette.color(QPalette::Active, QPalette::Text);
     const QColor secondaryColour = secondaryTextColour(option.palette);
-    drawTextLine(
-        geometry.title.translated(0, titleVerticalOffset),
-        scaledFont(QApplication::font(), 1, isCurrentStep ? QFont::DemiBold : QFont::Normal),
-        isEnabled || isCurrentStep ? textColour : secondaryColour, title);
-    drawTextLine(geometry.summary, scaledFont(QApplication::font(), 0.9), secondaryColour, summary);
+    const QFont titleFont =
+        scaledFont(QApplication::font(), 1, isCurrentStep ? QFont::DemiBold : QFont::Normal);
+    const QColor titleColour = isEnabled || isCurrentStep ? textColour : secondaryColour;
+    if (index.data(StepModel::IconRole).toString().isEmpty()) {
+        const QString summary = index.data(StepModel::SummaryRole).toString();
+        // Centre the title vertically if there is no summary.
+        const int titleOffset = summary.isEmpty() ? geometry.summary.height() / 2 : 0;
+        paintStepMark(*painter, toVisualRect(geometry.icon), index, option);
+        drawTextLine(geometry.title.translated(0, titleOffset), titleFont, titleColour, title);
+        drawTextLine(geometry.summary, scaledFont(QApplication::font(), 0.9), secondaryColour,
+                     summary);
+    } else {
+        const Grid grid(QApplication::font());
+        paintPageMarks(*painter, row, index, option);
+        drawTextLine(row.adjusted(grid.lines(2.45), 0, -grid.lines(2), 0), titleFont, titleColour,
+                     title);
+        drawTextLine({geometry.icon.left(), row.top() - grid.lines(1.4), geometry.title.width(),
+                      grid.lines(1.2)},
+                     scaledFont(QApplication::font(), 0.9, QFont::DemiBold), secondaryColour,
+                     index.data(StepModel::HeadingRole).toString());
+    }
     painter->restore();
 }
 
-QSize StepDelegate::sizeHint(const QStyleOptionViewItem &option,
-                             const QModelIndex & /*index*/) const
+QSize StepDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
     const Grid grid(QApplication::font());
     const int width = option.rect.width();
+    if (!index.data(StepModel::IconRole).toString().isEmpty())
+        return {width, headingHeightOfStep(index) + grid.lines(1.8)};
     const int summary = QFontMetrics(scaledFont(QApplication::font(), 0.9)).height();
     return {width, QFontMetrics(QApplication::font()).height() + summary + grid.lines(5.0 / 9)};
 }

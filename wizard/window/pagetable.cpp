@@ -15,10 +15,10 @@ namespace das {
 namespace {
 
 template <typename Page>
-PageEntry makePageEntry(const QString &id, StepSection section)
+PageEntry makePageEntry(const QString &id, StepSection section, const QString &icon = {})
 {
     return {id, section, [id] { return stepTitle(id); },
-            [](PlanSession &session) -> PlanPage * { return new Page(session); }};
+            [](PlanSession &session) -> PlanPage * { return new Page(session); }, icon};
 }
 
 } // namespace
@@ -26,15 +26,16 @@ PageEntry makePageEntry(const QString &id, StepSection section)
 const QList<PageEntry> &pageTable()
 {
     static const QList<PageEntry> pages{
-        makePageEntry<ProductPage>(u"start"_s, StepSection::Plan),
-        makePageEntry<NodesPage>(u"nodes"_s, StepSection::Plan),
-        makePageEntry<DatabasesPage>(u"databases"_s, StepSection::Plan),
-        makePageEntry<EventStorePage>(u"event-store"_s, StepSection::Plan),
-        makePageEntry<DeploymentSyncPage>(u"deployment-synchronizer"_s, StepSection::Plan),
-        makePageEntry<SecurityPage>(u"security"_s, StepSection::Plan),
+        makePageEntry<ProductPage>(u"start"_s, StepSection::Plan, u"package"_s),
+        makePageEntry<NodesPage>(u"nodes"_s, StepSection::Plan, u"server"_s),
+        makePageEntry<DatabasesPage>(u"databases"_s, StepSection::Plan, u"database"_s),
+        makePageEntry<EventStorePage>(u"event-store"_s, StepSection::Plan, u"disks"_s),
+        makePageEntry<DeploymentSyncPage>(u"deployment-synchronizer"_s, StepSection::Plan,
+                                          u"branch"_s),
+        makePageEntry<SecurityPage>(u"security"_s, StepSection::Plan, u"locked"_s),
         makePageEntry<DeployPage>(u"review"_s, StepSection::Review),
-        makePageEntry<ClusterPage>(u"cluster"_s, StepSection::Operate),
-        makePageEntry<HistoryPage>(u"history"_s, StepSection::Operate),
+        makePageEntry<ClusterPage>(u"cluster"_s, StepSection::Operate, u"pulse"_s),
+        makePageEntry<HistoryPage>(u"history"_s, StepSection::Operate, u"clock"_s),
     };
     return pages;
 }

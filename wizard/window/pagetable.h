@@ -18,6 +18,8 @@ struct PageEntry {
     StepSection section;
     std::function<QString()> title; ///< Returns the step's title in the current language.
     std::function<PlanPage *(PlanSession &)> create;
+    /// The name of the icon that the side list of a deployed cluster shows.
+    QString icon = {};
 };
 
 /// Returns all pages of the wizard in order. To add a page, add a row to this table and a title to

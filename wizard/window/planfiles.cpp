@@ -67,7 +67,7 @@ void PlanFiles::open(const QString &path)
             emit opened();
         };
         if (path.isEmpty())
-            m_dialogs->openFile(tr("Open plan"), planFileDialogFilter(), u"plans"_s, openFile);
+            m_dialogs->openFile(tr("Open cluster"), planFileDialogFilter(), u"plans"_s, openFile);
         else
             openFile(path);
     });
@@ -176,7 +176,7 @@ void PlanFiles::offerRecovery()
     if (!planLeftByCrash)
         return;
     const QString name = planLeftByCrash->filePath.isEmpty()
-                             ? tr("A new plan")
+                             ? tr("A new cluster")
                              : QFileInfo(planLeftByCrash->filePath).completeBaseName();
     m_dialogs->confirm(tr("%1 has unsaved changes").arg(name),
                        tr("DAS Setup closed before you saved them."), tr("&Discard"),

@@ -4,6 +4,7 @@
 #include "deploy/deploypage.h"
 #include "deploy/interruptionmarker.h"
 #include "product/folderscanner.h"
+#include "profile/productprofile.h"
 #include "session/deploymentstate.h"
 #include "session/generatedpasswords.h"
 #include "session/startplan.h"
@@ -11,10 +12,10 @@
 #include "start/startpage.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
+#include "widgets/popover.h"
 #include "widgets/screenreader.h"
 #include "widgets/sidepanel.h"
 #include "widgets/steplist.h"
-#include "window/allissues.h"
 #include "window/pendingbar.h"
 #include "window/planfiles.h"
 #include "window/sandboxbanner.h"
@@ -290,6 +291,7 @@ void SetupWizard::connectPages()
         // appeared.
         updateTabOrder();
         refresh();
+        refreshTitle();
         emit opened();
     });
     m_pages->ensurePage(0);
@@ -314,8 +316,6 @@ void SetupWizard::addSidePanel()
     connect(m_sidePanel, &SidePanel::stepChosen, this, &SetupWizard::goToStep);
     connect(m_sidePanel, &SidePanel::startPageRequested, this, &SetupWizard::showStartPage);
     connect(m_sidePanel, &SidePanel::helpRequested, this, &SetupWizard::showHelp);
-    connect(m_sidePanel, &SidePanel::allIssuesRequested, this,
-            [this] { issuesPopover().togglePopover(m_sidePanel->issuesButton()); });
 }
 
 void SetupWizard::arrangeWidgets()
@@ -353,8 +353,6 @@ void SetupWizard::connectSession()
 
 void SetupWizard::onPageEntered(int id)
 {
-    if (m_issuesPopover != nullptr)
-        m_issuesPopover->hide();
     m_session.endUndoMerging();
     m_planFiles->saveAutomatically();
     if (m_pages->entries()[id].section != StepSection::Plan)
@@ -377,7 +375,6 @@ void SetupWizard::refresh()
 void SetupWizard::refreshSidePanel()
 {
     m_stepModel->setSteps(m_pages->steps());
-    m_sidePanel->setIssueCounts(countIssues(m_session.allIssues()));
     // Move the keyboard cursor of the step list to the page being shown, so that the arrow keys
     // start from there.
     if (!m_sidePanel->stepList()->hasFocus())
@@ -391,10 +388,12 @@ void SetupWizard::refreshFooter()
         return;
     const int id = m_pages->currentId();
     QString nextText = page->nextButtonText();
-    if (nextText.isEmpty() && m_pages->entries()[id].section == StepSection::Plan &&
-        id + 1 < m_pages->entries().size())
-        nextText = m_pages->reviewPageIdIfSkipAllowed(id) >= 0 ? WizardFooter::tr("Review pla&n")
-                                                               : WizardFooter::tr("&Next");
+    if (nextText.isEmpty() && m_pages->entries()[id].section == StepSection::Plan) {
+        // Before the window has appeared, the next page is not created only to learn its title.
+        const int nextId = m_hasBeenPainted ? m_pages->nextPageId(id) : id + 1;
+        if (nextId >= 0 && nextId < m_pages->entries().size())
+            nextText = WizardFooter::tr("&Next: %1").arg(m_pages->entries()[nextId].title());
+    }
     const DeploymentState &deployment = DeploymentState::of(m_session);
     // A page with settings always has the bar, so that nothing moves when the user begins to type.
     const bool hasBar = deployment.isKnownAsDeployed() &&
@@ -411,10 +410,11 @@ void SetupWizard::refreshFooter()
 
 void SetupWizard::refreshTitle()
 {
+    const ProductProfile *profile =
+        m_session.isValidationDeferred() ? nullptr : m_session.profile();
+    const QString product = profile == nullptr ? QString() : profile->title;
     m_sidePanel->showPlanName(m_session.name(),
-                              m_planFiles->hasUnsavedChanges()
-                                  ? tr("Not saved")
-                                  : tr("%n nodes", nullptr, int(m_session.plan().nodes.size())));
+                              m_planFiles->hasUnsavedChanges() ? tr("Not saved") : product);
     setWindowTitle(tr("%1 - DAS Setup")
                        .arg(isStartPageShown() ? m_startPage->accessibleName() : m_session.name()));
 }
@@ -435,8 +435,10 @@ void SetupWizard::updateTabOrder()
 
 void SetupWizard::goToAdjacentStep(bool forward)
 {
-    if (DeploymentState::of(m_session).isKnownAsDeployed())
-        return goToListedStep(m_stepModel->indexOfStep(currentStepId()).row() + (forward ? 1 : -1));
+    if (DeploymentState::of(m_session).isKnownAsDeployed()) {
+        const QModelIndex row = m_stepModel->indexOfStep(currentStepId());
+        return goToListedStep(row.isValid() ? row.row() + (forward ? 1 : -1) : 0);
+    }
     if (forward && !currentPage()->isComplete())
         return;
     const int id = m_pages->adjacentPageId(m_pages->currentId(), forward);
@@ -451,11 +453,10 @@ void SetupWizard::next()
     m_planFiles->saveAutomatically();
     if (!currentPage()->validatePage())
         return;
-    const int reviewId = m_pages->reviewPageIdIfSkipAllowed(m_pages->currentId());
-    for (int id = m_pages->currentId() + 1; id < reviewId; ++id)
+    const int nextId = m_pages->nextPageId(m_pages->currentId());
+    for (int id = m_pages->currentId() + 1; id < nextId; ++id)
         m_session.markStepVisited(stepIds()[id]);
-    goToStep(stepIds().value(reviewId >= 0 ? reviewId
-                                           : m_pages->adjacentPageId(m_pages->currentId(), true)));
+    goToStep(stepIds().value(nextId));
 }
 
 void SetupWizard::focusFirstIssue()
@@ -463,37 +464,28 @@ void SetupWizard::focusFirstIssue()
     PlanPage *page = currentPage();
     if (!page->missingValueIssues().isEmpty())
         m_session.revealMissingValueIssues();
-    // pageIssues() lists errors first, so an error gets the focus before a warning.
-    const QList<Issue> issues = page->pageIssues();
-    if (!issues.isEmpty())
+    // Errors are listed first, so an error gets the focus before a warning.
+    const QList<Issue> issues = m_pages->issuesForStep(m_pages->currentId());
+    if (!page->pageIssues().isEmpty())
         page->focusField(issues.first().where);
-    else if (page->reasonNotReady().isEmpty())
-        issuesPopover().togglePopover(m_sidePanel->issuesButton());
+    else if (!issues.isEmpty() && page->reasonNotReady().isEmpty())
+        goToField(issues.first().where);
     else
         page->focusInitialField();
 }
 
-AllIssues &SetupWizard::issuesPopover()
-{
-    if (m_issuesPopover == nullptr) {
-        m_issuesPopover = new AllIssues(*m_pages, this);
-        connect(m_issuesPopover, &AllIssues::issueChosen, this, &SetupWizard::goToField);
-    }
-    return *m_issuesPopover;
-}
-
 void SetupWizard::goToAdjacentIssue(bool forward)
 {
-    if (!currentPage()->goToNextItem(forward))
-        issuesPopover().activateAdjacentIssue(*currentPage(), forward);
+    if (currentPage()->goToNextItem(forward))
+        return;
+    if (const QString key = m_pages->adjacentIssueKey(forward); !key.isEmpty())
+        goToField(key);
 }
 
 QList<QWidget *> SetupWizard::focusCycleWidgets() const
 {
     QList<QWidget *> focusCycleWidgets{m_sidePanel->stepList()};
     focusCycleWidgets += currentPage()->tabStops().mid(0, 1);
-    if (m_sidePanel->issuesButton()->isEnabled())
-        focusCycleWidgets.append(m_sidePanel->issuesButton());
     if (m_footer->isVisible())
         focusCycleWidgets.append(m_footer->buttonToFocus());
     if (m_pendingBar->isVisible())

@@ -14,7 +14,6 @@
 
 namespace das {
 
-class AllIssues;
 class FolderScanner;
 struct ImportedCluster;
 class PendingBar;
@@ -75,7 +74,7 @@ public:
     /// Goes to the next or previous validation issue. On a page with its own list, such as the list
     /// of changed files, goes to the next or previous item of that list instead.
     void goToAdjacentIssue(bool forward);
-    /// Returns the widgets that F6 cycles through: step list, page, issues button and footer.
+    /// Returns the widgets that F6 cycles through: step list, page and footer.
     QList<QWidget *> focusCycleWidgets() const;
     void showHelp();
     void showAbout();
@@ -119,7 +118,6 @@ private:
     void refreshTitle();
     void updateTabOrder();
     void focusFirstIssue();
-    AllIssues &issuesPopover();
     void closeOpenPopover();
 
     PlanSession &m_session;
@@ -133,8 +131,7 @@ private:
     PendingBar *m_pendingBar;
     SidePanel *m_sidePanel = nullptr;
     WizardFooter *m_footer = nullptr;
-    AllIssues *m_issuesPopover = nullptr; ///< The issues popover, which is created on first use.
-    QUndoGroup m_undoGroup;               ///< Disables Undo and Redo while a run uses the plan.
+    QUndoGroup m_undoGroup; ///< Disables Undo and Redo while a run uses the plan.
     bool m_isCloseConfirmed = false;
     bool m_hasBeenPainted = false;
 };

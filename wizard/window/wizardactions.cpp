@@ -136,11 +136,11 @@ QMenu *createPlanMenu(SetupWizard &wizard, QWidget &pages, PlanFiles &files, QUn
         // Add the action to the wizard too, so that its shortcut works while the menu is closed.
         wizard.addAction(menu->addAction(text, keys, &wizard, function));
     };
-    addMenuAction(SetupWizard::tr("&New plan"), QKeyCombination(Qt::CTRL, Qt::Key_N),
+    addMenuAction(SetupWizard::tr("&New cluster"), QKeyCombination(Qt::CTRL, Qt::Key_N),
                   [&wizard] { wizard.newPlan(); });
-    addMenuAction(SetupWizard::tr("&Open plan..."), QKeyCombination(Qt::CTRL, Qt::Key_O),
+    addMenuAction(SetupWizard::tr("&Open cluster..."), QKeyCombination(Qt::CTRL, Qt::Key_O),
                   [&files] { files.open(); });
-    QMenu *recentMenu = menu->addMenu(SetupWizard::tr("Open &recent plan"));
+    QMenu *recentMenu = menu->addMenu(SetupWizard::tr("Open &recent cluster"));
     menu->addSeparator();
     // The plan saves itself, so this needs no menu item. The key still does what users expect.
     QObject::connect(new QShortcut(QKeySequence::Save, &wizard), &QShortcut::activated, &files,
@@ -155,6 +155,10 @@ QMenu *createPlanMenu(SetupWizard &wizard, QWidget &pages, PlanFiles &files, QUn
     redo->setShortcut(QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_Z));
     menu->addActions({undo, redo});
     pages.addActions({undo, redo});
+    menu->addSeparator();
+    // The side list of a new plan lacks these pages, but somebody else may have deployed the plan.
+    for (const QString &step : {u"cluster"_s, u"history"_s})
+        addMenuAction(stepTitle(step), {}, [&wizard, step] { wizard.goToStep(step); });
     menu->addSeparator();
     QMenu *languageMenu = createLanguageMenu(wizard);
     menu->addMenu(languageMenu);

@@ -98,8 +98,10 @@ void WizardFooter::updateButtonsForPage(const PlanPage &page, const QList<Issue>
         showIssue(tr("%1 (you can continue)").arg(errorAndWarningCountText(counts)),
                   counts.errors > 0 ? u"error"_s : u"warning"_s);
     } else if (const StepStatus status = page.status();
-               status.state == StepState::Warning && !m_nextButton->isHidden()) {
-        showIssue(tr("%1 (you can continue)").arg(status.summary), u"warning"_s);
+               !m_nextButton->isHidden() &&
+               (status.state == StepState::Warning ||
+                (status.state == StepState::Error && !page.settingPathPrefixes().isEmpty()))) {
+        showIssue(tr("%1 (you can continue)").arg(status.summary), stepIconName(status.state));
     } else {
         showIssue({}, {});
     }

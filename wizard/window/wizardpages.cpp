@@ -1,14 +1,27 @@
 #include "window/wizardpages.h"
 
-#include "change/computechanges.h"
+#include "node/nodefiles.h"
 #include "session/deploymentstate.h"
 #include "widgets/controls.h"
 
+#include <QFileInfo>
 #include <QVBoxLayout>
 
 #include <algorithm>
 
 namespace das {
+
+namespace {
+
+/// Returns true if a deployment has written into the folder of a node on this computer.
+bool hasDeployedFolder(const ClusterPlan &plan)
+{
+    return std::ranges::any_of(plan.nodes, [](const NodePlan &node) {
+        return QFileInfo::exists(node.folderOnThisComputer() + u'/' + kBackupFolderName);
+    });
+}
+
+} // namespace
 
 WizardPages::WizardPages(PlanSession &session, const QList<PageEntry> &entries)
     : m_session(session),
@@ -59,44 +72,65 @@ QList<PlanPage *> WizardPages::ensureAllPages()
 
 QList<Step> WizardPages::steps()
 {
-    const DeploymentState &deployment = DeploymentState::of(m_session);
-    const bool isDeployed = deployment.isKnownAsDeployed();
-    QList<Step> steps;
-    qsizetype leadingStepCount = 0;
-    for (int id = 0; id < m_pageEntries.size(); ++id) {
-        const PageEntry &entry = m_pageEntries[id];
-        Step step{.id = entry.id,
-                  .title = entry.title(),
-                  .status = {.state = StepState::NotVisited},
-                  .isCurrent = id == m_currentId,
-                  .isNumbered = !isDeployed && entry.section != StepSection::Operate};
-        if (const PlanPage *page = m_pages[id]) {
-            const StepStatus status = page->status();
-            step.status = combineStatusWithIssues(
-                status, isDeployed || m_session.isStepVisited(entry.id), issuesForStep(id));
-            const QList<Issue> missingValueIssues = page->missingValueIssues();
-            if (step.status.state == StepState::Complete &&
-                countIssues(missingValueIssues).errors > 0)
-                step.status = {.summary = tr("Incomplete"), .state = StepState::NotVisited};
-            step.isReachable = isPageReachable(id);
-            step.hasPendingSettings =
-                isDeployed &&
-                std::ranges::any_of(
-                    deployment.pendingSettings(), [page](const SettingChange &change) {
-                        return matchesAnySettingPrefix(change.key, page->settingPathPrefixes());
-                    });
+    const bool isDeployed = DeploymentState::of(m_session).isKnownAsDeployed();
+    const auto stepsOfSection = [this, isDeployed](StepSection section) {
+        QList<Step> steps;
+        for (int id = 0; id < m_pageEntries.size(); ++id) {
+            if (m_pageEntries[id].section == section)
+                steps.append(stepForPage(id, isDeployed));
         }
-        steps.insert(isDeployed && entry.section == StepSection::Operate ? leadingStepCount++
-                                                                         : steps.size(),
-                     step);
+        return steps;
+    };
+    const StepSection currentSection =
+        m_currentId < 0 ? StepSection::Plan : m_pageEntries[m_currentId].section;
+    QList<Step> settings = stepsOfSection(StepSection::Plan);
+    if (!isDeployed) {
+        const bool listsOperation =
+            currentSection == StepSection::Operate || hasDeployedFolder(m_session.plan());
+        return settings + stepsOfSection(StepSection::Review) +
+               (listsOperation ? stepsOfSection(StepSection::Operate) : QList<Step>());
     }
-    return steps;
+    QList<Step> operation = stepsOfSection(StepSection::Operate);
+    operation.first().isCurrent |= currentSection == StepSection::Review;
+    settings.first().heading = tr("Settings");
+    return operation + settings;
+}
+
+Step WizardPages::stepForPage(int id, bool isDeployed)
+{
+    const PageEntry &entry = m_pageEntries[id];
+    Step step{.id = entry.id,
+              .title = entry.title(),
+              .status = {.state = StepState::NotVisited},
+              .isCurrent = id == m_currentId,
+              .icon = isDeployed || entry.section == StepSection::Operate ? entry.icon : QString()};
+    const PlanPage *page = m_pages[id];
+    if (page == nullptr)
+        return step;
+    step.status = combineStatusWithIssues(
+        page->status(), isDeployed || m_session.isStepVisited(entry.id), issuesForStep(id));
+    if (step.status.state == StepState::Complete &&
+        countIssues(page->missingValueIssues()).errors > 0)
+        step.status = {.summary = tr("Incomplete"), .state = StepState::NotVisited};
+    step.isReachable = isPageReachable(id);
+    step.hasPendingSettings =
+        isDeployed &&
+        std::ranges::any_of(
+            DeploymentState::of(m_session).pendingSettings(), [page](const SettingChange &change) {
+                return matchesAnySettingPrefix(change.key, page->settingPathPrefixes());
+            });
+    return step;
 }
 
 QList<Issue> WizardPages::issuesForStep(int id)
 {
-    return m_pageEntries[id].section == StepSection::Review ? m_session.allIssues()
-                                                            : ensurePage(id)->pageIssues();
+    const bool isReview = m_pageEntries[id].section == StepSection::Review;
+    const PlanPage *page = ensurePage(id);
+    const QList<Issue> planIssues =
+        isReview ? m_session.issues() : m_session.issuesForSettings(page->settingPathPrefixes());
+    if (countIssues(planIssues).errors > 0)
+        return planIssues;
+    return isReview ? m_session.allIssues() : page->pageIssues();
 }
 
 int WizardPages::pageIdForSetting(const QString &settingPath)
@@ -122,20 +156,36 @@ int WizardPages::adjacentPageId(int id, bool forward)
     return id < m_pages.size() ? id : -1;
 }
 
-int WizardPages::reviewPageIdIfSkipAllowed(int id) const
+int WizardPages::nextPageId(int id)
 {
-    if (id < 0 || m_pageEntries[id].section != StepSection::Plan)
-        return -1;
-    for (++id; id < m_pages.size() && m_pages[id] != nullptr; ++id) {
-        if (m_pageEntries[id].section == StepSection::Review)
-            return id;
-        const IssueCounts counts =
-            countIssues(m_pages[id]->pageIssues() + m_pages[id]->missingValueIssues());
-        if (counts.errors + counts.warnings > 0 ||
-            !missingRequiredPasswordNames(m_session.plan(), m_session.secrets()).isEmpty())
-            break;
+    const int nextId = adjacentPageId(id, true);
+    if (nextId < 0 || m_pageEntries[nextId].id != "event-store"_L1)
+        return nextId;
+    const ClusterPlan &plan = m_session.plan();
+    const IssueCounts counts =
+        countIssues(m_pages[nextId]->pageIssues() + m_pages[nextId]->missingValueIssues());
+    const bool hasNothingToAsk = plan.pattern == Pattern::MinimumHa &&
+                                 plan.eventStore.kind == EventStoreKind::Database &&
+                                 counts.errors + counts.warnings == 0;
+    return hasNothingToAsk ? adjacentPageId(nextId, true) : nextId;
+}
+
+QString WizardPages::adjacentIssueKey(bool forward)
+{
+    QList<Issue> issues = m_pages[m_currentId]->pageIssues();
+    if (issues.isEmpty()) {
+        for (const PlanPage *page : ensureAllPages())
+            issues.append(page->pageIssues());
     }
-    return -1;
+    const qsizetype count = issues.size();
+    if (count == 0)
+        return {};
+    const auto previous = std::ranges::find(issues, m_lastIssueMessage, &Issue::message);
+    qsizetype index = forward ? 0 : count - 1;
+    if (previous != issues.end())
+        index = (previous - issues.begin() + (forward ? 1 : count - 1)) % count;
+    m_lastIssueMessage = issues[index].message;
+    return issues[index].where;
 }
 
 void WizardPages::createFirstMissingPage()

@@ -33,11 +33,13 @@ public:
     /// Returns whether the page applies to the current plan. The Next and Back buttons skip pages
     /// that do not apply.
     bool isPageNeeded(int id) { return ensurePage(id)->status().state != StepState::NotNeeded; }
-    /// Returns the title and status of every step, for the step list in the side panel. The list of
-    /// a deployed plan begins with Cluster and History.
+    /// Returns the rows of the side list. A new plan has its numbered steps, and gets Cluster and
+    /// History once it has been written into folders. A deployed cluster begins with those two, and
+    /// has no row for Review, which counts as a part of Cluster.
     QList<Step> steps();
-    /// Returns the issues that the side panel counts for page `id`. The Review page counts all
-    /// issues of the plan. Any other page counts only the issues in the settings that it edits.
+    /// Returns the issues that the side list and the footer count for page `id`: those of its
+    /// settings, or all for the Review page. While the plan has errors that must be fixed, failed
+    /// tests are left out, so that both show the same number.
     QList<Issue> issuesForStep(int id);
     /// Returns the ID of the page for the setting `settingPath`, such as "cluster/domain", or -1 if
     /// no page edits that setting.
@@ -48,10 +50,12 @@ public:
     /// Returns the ID of the next or previous page, skipping pages that do not apply to the plan.
     /// Returns -1 if there is no such page.
     int adjacentPageId(int id, bool forward);
-    /// Returns the ID of the Review page if the Next button on page `id` may jump straight there.
-    /// Returns -1 if a page in between has errors or warnings or is not created yet, or if the jump
-    /// would skip pages while a required password is missing.
-    int reviewPageIdIfSkipAllowed(int id) const;
+    /// Returns the ID of the page to which the Next button on page `id` leads, or -1. It skips
+    /// Event store for a pair that keeps its events in the database, unless that page has issues.
+    int nextPageId(int id);
+    /// Returns the plan key of the next or previous issue of the current page, or of any page if
+    /// the current one has none. Returns an empty string if there is no issue.
+    QString adjacentIssueKey(bool forward);
 
     /// Starts creating the remaining pages, one for each iteration of the event loop.
     void startCreatingRemainingPages() { m_pageCreationTimer.start(); }
@@ -62,6 +66,7 @@ signals:
     void allPagesCreated();
 
 private:
+    Step stepForPage(int id, bool isDeployed);
     void createFirstMissingPage();
 
     PlanSession &m_session;
@@ -69,6 +74,7 @@ private:
     QList<PlanPage *> m_pages; ///< The page of each entry, or nullptr if it is not created yet.
     int m_currentId = -1;
     QTimer m_pageCreationTimer;
+    QString m_lastIssueMessage; ///< Identifies the issue that adjacentIssueKey() has last chosen.
 };
 
 } // namespace das
