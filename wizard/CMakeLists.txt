@@ -124,6 +124,7 @@ add_library(das_wizard STATIC
     widgets/fieldissue.cpp
     widgets/form.cpp
     widgets/formrow.cpp
+    widgets/helppanel.cpp
     widgets/issuepanel.cpp
     widgets/issuestrip.cpp
     widgets/issuesview.cpp

@@ -148,6 +148,37 @@ private slots:
         QTRY_VERIFY(window.findChild<QTextBrowser *>(u"helpText"_s) == nullptr);
     }
 
+    void help_opens_beside_the_page_and_follows_it()
+    {
+        WizardWithAllPagesVisited driver;
+        SetupWizard &wizard = driver.wizard();
+        Dialogs dialogs(&wizard);
+        wizard.setDialogs(dialogs);
+        wizard.resize(1366, 768);
+        wizard.goToField(u"ssh/user"_s);
+        QTest::keyClick(&wizard, Qt::Key_F1);
+        const QWidget *panel = driver.find(u"helpPanel"_s);
+        QCOMPARE(panel->window(), &wizard);
+        QTRY_VERIFY(
+            wizard.currentPage()->mapTo(&wizard, wizard.currentPage()->rect().topRight()).x() <
+            panel->x());
+        const auto *view = driver.find<QTextBrowser>(u"helpText"_s);
+        for (QTextBlock block = view->document()->begin(); block.isValid(); block = block.next())
+            QVERIFY2(block.text().count(u' ') < 50, qPrintable(block.text()));
+        driver.saveScreenshot(u"help-panel"_s);
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
+        QCOMPARE(driver.step(), u"nodes"_s);
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Escape);
+        QVERIFY(driver.find(u"sshUserEdit"_s)->hasFocus());
+
+        wizard.showHelp();
+        QVERIFY(wizard.goToStep(u"security"_s));
+        QCOMPARE(driver.find(u"helpText"_s)->accessibleName(), u"Security"_s);
+        driver.find<QTextBrowser>(u"helpText"_s)
+            ->setSource(QUrl(u"qrc:/das/guide/first-cluster.md"_s));
+        driver.saveScreenshot(u"help-guide"_s);
+    }
+
     void last_line_of_the_help_opens_the_guide()
     {
         QWidget window;

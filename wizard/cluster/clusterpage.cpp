@@ -120,7 +120,9 @@ bool ClusterPage::blocksNavigation() const
 QString ClusterPage::helpText() const
 {
     return tr("While this page is open, DAS Setup asks each node for its state every few seconds. "
-              "It uses the SSH settings of the Nodes page, and changes nothing. Select a node "
+              "It uses the SSH settings of the Nodes page, and changes nothing.") +
+           u"\n\n"_s +
+           tr("Select a node "
               "with the mouse or the arrow keys to see its issues, to read its log, or to start "
               "it. F8 selects the next node with an issue.") +
            u"\n\n"_s +

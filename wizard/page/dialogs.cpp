@@ -2,7 +2,7 @@
 
 #include "look/appstyle.h"
 #include "look/grid.h"
-#include "widgets/textviewer.h"
+#include "widgets/helppanel.h"
 
 #include <QDesktopServices>
 #include <QDialogButtonBox>
@@ -16,7 +16,6 @@
 #include <QPushButton>
 #include <QSettings>
 #include <QStandardPaths>
-#include <QTextBrowser>
 
 // Registers the files of the user's guide with Qt's resource system. This function is at global
 // scope, because the macro Q_INIT_RESOURCE cannot be used inside a namespace.
@@ -198,14 +197,16 @@ void Dialogs::showText(const QString &text, const QString &detail)
 
 void Dialogs::showHelp(const QString &title, const QString &text, const QList<FieldHelp> &fields)
 {
-    QString html = u"<p>%1</p>"_s.arg(text.toHtmlEscaped());
+    QString html;
+    for (const QString &paragraph : text.split(u"\n\n"_s))
+        html += u"<p>%1</p>"_s.arg(paragraph.toHtmlEscaped());
     for (const FieldHelp &field : fields)
         html += u"<p><b>%1</b><br>%2</p>"_s.arg(field.label.toHtmlEscaped(),
                                                 field.text.toHtmlEscaped());
     initGuideResource();
     html += u"<p><a href=\"qrc:/das/guide/README.md\">%1</a></p>"_s.arg(
         tr("User's guide").toHtmlEscaped());
-    openTextViewer(m_window, title)->setHtml(html);
+    HelpPanel::open(*m_window, title).setHtml(html);
 }
 
 void Dialogs::openInBrowser(const QString &path)
@@ -219,7 +220,7 @@ void Dialogs::openInBrowser(const QString &path)
 void Dialogs::showGuide()
 {
     initGuideResource();
-    openTextViewer(m_window, tr("User's guide"))->setSource(QUrl(u"qrc:/das/guide/README.md"_s));
+    HelpPanel::open(*m_window, tr("User's guide")).setSource(QUrl(u"qrc:/das/guide/README.md"_s));
 }
 
 void Dialogs::showError(const QString &text, const Error &error)

@@ -91,7 +91,9 @@ QString ProductPage::helpText() const
            u"\n\n"_s +
            tr("Choose the product pack: the zip that you downloaded from WSO2, or the folder it "
               "was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines "
-              "which files change. Do not use a pack that has been started: all nodes would share "
+              "which files change.") +
+           u"\n\n"_s +
+           tr("Do not use a pack that has been started: all nodes would share "
               "its node ID. You can plan without a pack, but not create bundles.") +
            u"\n\n"_s +
            tr("Choose the product on the nodes and how the roles are spread over them. You can "

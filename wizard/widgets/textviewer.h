@@ -7,8 +7,8 @@ class QWidget;
 
 namespace das {
 
-/// Opens a dialog over `window` and returns its empty text browser for the caller to fill. The
-/// dialog deletes itself when it is closed.
+/// Opens a dialog for a long text, such as a log, and returns its empty view. The dialog deletes
+/// itself when it is closed.
 QTextBrowser *openTextViewer(QWidget *window, const QString &title);
 
 } // namespace das

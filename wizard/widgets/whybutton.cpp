@@ -2,9 +2,7 @@
 
 #include "rules/rulefacts.h"
 #include "support/literals.h"
-#include "widgets/textviewer.h"
-
-#include <QTextBrowser>
+#include "widgets/helppanel.h"
 
 namespace das {
 
@@ -16,7 +14,7 @@ WhyButton::WhyButton()
     setFocusPolicy(Qt::TabFocus);
     connect(this, &QToolButton::clicked, this, [this] {
         const ProductFact &ruleDocumentation = *documentationForRule(m_ruleId);
-        openTextViewer(window(), ruleDocumentation.title)->setMarkdown(ruleDocumentation.text);
+        HelpPanel::open(*window(), ruleDocumentation.title).setMarkdown(ruleDocumentation.text);
     });
 }
 

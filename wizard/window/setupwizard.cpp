@@ -12,6 +12,7 @@
 #include "start/startpage.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
+#include "widgets/helppanel.h"
 #include "widgets/popover.h"
 #include "widgets/screenreader.h"
 #include "widgets/sidepanel.h"
@@ -361,6 +362,8 @@ void SetupWizard::onPageEntered(int id)
         m_session.revealMissingValueIssues();
     refresh();
     updateTabOrder();
+    if (HelpPanel::ifOpenIn(*this) != nullptr)
+        showHelp();
     currentPage()->focusInitialField();
 }
 
@@ -490,6 +493,8 @@ QList<QWidget *> SetupWizard::focusCycleWidgets() const
         focusCycleWidgets.append(m_footer->buttonToFocus());
     if (m_pendingBar->isVisible())
         focusCycleWidgets.append(m_pendingBar->reviewButton());
+    if (const HelpPanel *help = HelpPanel::ifOpenIn(*this))
+        focusCycleWidgets.append(help->focusProxy());
     return focusCycleWidgets;
 }
 
@@ -513,6 +518,8 @@ void SetupWizard::closeOpenPopover()
         if (popover->isVisible())
             return popover->closeAndReturnFocus();
     }
+    if (HelpPanel *help = HelpPanel::ifOpenIn(*this))
+        help->closeAndReturnFocus();
 }
 
 PlanPage *SetupWizard::currentPage() const

@@ -74,7 +74,7 @@ public:
     /// Goes to the next or previous validation issue. On a page with its own list, such as the list
     /// of changed files, goes to the next or previous item of that list instead.
     void goToAdjacentIssue(bool forward);
-    /// Returns the widgets that F6 cycles through: step list, page and footer.
+    /// Returns the widgets that F6 cycles through: step list, page, footer and help.
     QList<QWidget *> focusCycleWidgets() const;
     void showHelp();
     void showAbout();
@@ -84,7 +84,7 @@ public:
     /// Shows the first page, unless a step has been chosen already.
     void setVisible(bool isVisible) override;
     /// Ignores Enter unless a single-line field or a button has the focus. Escape closes an open
-    /// popover instead of the window.
+    /// popover or the help instead of the window.
     void keyPressEvent(QKeyEvent *event) override;
     /// Returns whether the user must stay on the current page, for example during a deployment.
     bool isNavigationBlocked() const;
