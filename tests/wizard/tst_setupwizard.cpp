@@ -57,6 +57,8 @@ public:
 
     StepStatus status() const override { return m_status; }
     QString reasonNotReady() const override { return m_reasonNotReady; }
+    bool blocksNavigation() const override { return m_status.state == StepState::Running; }
+    void stopRun() override { m_status.summary = u"Stopping"_s; }
     void setStatus(const StepStatus &status)
     {
         m_status = status;
@@ -311,6 +313,23 @@ private slots:
         QCOMPARE(driver.step(), u"e"_s);
         QTest::keyClick(list, Qt::Key_Return);
         QCOMPARE(driver.step(), u"b"_s);
+    }
+
+    void closing_during_a_run_asks_whether_to_stop()
+    {
+        FivePageWizardDriver driver;
+        SingleFieldPage *page = driver.page(u"a"_s);
+        page->setStatus({.state = StepState::Running});
+        driver.dialogs().shouldAcceptQuestions = false;
+        QVERIFY(!driver.wizard().close());
+        QCOMPARE(driver.dialogs().confirmationQuestions, QStringList(u"Stop after this node?"_s));
+        QCOMPARE(page->status().summary, QString());
+
+        driver.dialogs().shouldAcceptQuestions = true;
+        QVERIFY(!driver.wizard().close());
+        QCOMPARE(page->status().summary, u"Stopping"_s);
+        page->setStatus({});
+        QTRY_VERIFY(!driver.wizard().isVisible());
     }
 
     void escape_never_closes_the_window()

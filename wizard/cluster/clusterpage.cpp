@@ -112,6 +112,11 @@ StepStatus ClusterPage::status() const
             .state = mark == StatusMark::Error ? StepState::Error : StepState::NotVisited};
 }
 
+void ClusterPage::stopRun()
+{
+    m_cluster->cancelCommand();
+}
+
 bool ClusterPage::blocksNavigation() const
 {
     return m_cluster->runningCommand().has_value();

@@ -23,6 +23,7 @@ public:
     StepStatus status() const override;
     bool hasFooter() const override { return false; }
     bool blocksNavigation() const override;
+    void stopRun() override;
     QString helpText() const override;
     /// Selects the next node that has an error or a warning.
     bool goToNextItem(bool forward) override;

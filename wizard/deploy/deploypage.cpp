@@ -221,6 +221,14 @@ void DeployPage::testConnections()
         m_reviewView->testConnections();
 }
 
+void DeployPage::stopRun()
+{
+    m_deploysAfterDownload = false;
+    if (m_phase == DeployPhase::Writing)
+        m_target->stop();
+    refresh();
+}
+
 bool DeployPage::blocksNavigation() const
 {
     return m_phase == DeployPhase::Writing || m_deploysAfterDownload;

@@ -42,6 +42,7 @@ public:
     bool goToNextItem(bool forward) override;
     void testConnections() override;
     bool blocksNavigation() const override;
+    void stopRun() override;
     QString nextButtonText() const override;
     /// Handles the main button. Returns true if nothing is left to deploy. Otherwise, starts the
     /// deployment if it is ready, and returns false.

@@ -83,6 +83,11 @@ StepStatus HistoryPage::status() const
     return {.state = m_undo->isRunning() ? StepState::Running : StepState::NotVisited};
 }
 
+void HistoryPage::stopRun()
+{
+    m_undo->stop();
+}
+
 bool HistoryPage::blocksNavigation() const
 {
     return m_undo->isRunning();

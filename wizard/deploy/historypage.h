@@ -26,6 +26,7 @@ public:
     StepStatus status() const override;
     bool hasFooter() const override { return false; }
     bool blocksNavigation() const override;
+    void stopRun() override;
     QString helpText() const override;
 
 protected:

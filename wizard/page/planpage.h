@@ -105,6 +105,8 @@ public:
     virtual bool goToNextItem(bool /*forward*/) { return false; }
     /// Returns whether the user must not leave the page right now, for example during a deployment.
     virtual bool blocksNavigation() const { return false; }
+    /// Asks the work that blocks navigation to end after its current step.
+    virtual void stopRun() {}
 
     /// Returns the help text that F1 shows for the page. The default is the subtitle.
     virtual QString helpText() const { return m_subtitle; }

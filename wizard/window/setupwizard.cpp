@@ -245,8 +245,10 @@ void SetupWizard::keyPressEvent(QKeyEvent *event)
 
 void SetupWizard::closeEvent(QCloseEvent *event)
 {
-    if (isNavigationBlocked())
-        return event->ignore();
+    if (isNavigationBlocked()) {
+        event->ignore();
+        return askToStopAndClose();
+    }
     if (m_isCloseConfirmed || !m_session.isModified()) {
         saveWizardGeometry(*this);
         event->accept();
@@ -258,6 +260,21 @@ void SetupWizard::closeEvent(QCloseEvent *event)
         // Queue the call, because Qt ignores close() while it is delivering a close event.
         QMetaObject::invokeMethod(this, &QWidget::close, Qt::QueuedConnection);
     });
+}
+
+void SetupWizard::askToStopAndClose()
+{
+    m_dialogs->confirm(tr("Stop after this node?"),
+                       tr("DAS Setup finishes the current step, and then closes. Running servers "
+                          "keep running."),
+                       tr("&Stop and close"), tr("&Continue"), [this](bool shouldStop) {
+                           if (!shouldStop)
+                               return;
+                           m_closesAfterRun = true;
+                           if (isNavigationBlocked())
+                               currentPage()->stopRun();
+                           refresh();
+                       });
 }
 
 void SetupWizard::showEvent(QShowEvent *event)
@@ -373,6 +390,10 @@ void SetupWizard::refresh()
     m_undoGroup.setActiveStack(isNavigationBlocked() ? nullptr : &m_session.undoStack());
     refreshSidePanel();
     refreshFooter();
+    // The window stays open after a failure, so that the user learns of it.
+    if (!isNavigationBlocked() && std::exchange(m_closesAfterRun, false) &&
+        currentPage()->status().state != StepState::Error)
+        QMetaObject::invokeMethod(this, &QWidget::close, Qt::QueuedConnection);
 }
 
 void SetupWizard::refreshSidePanel()

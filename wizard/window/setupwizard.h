@@ -119,6 +119,7 @@ private:
     void updateTabOrder();
     void focusFirstIssue();
     void closeOpenPopover();
+    void askToStopAndClose();
 
     PlanSession &m_session;
     std::unique_ptr<Dialogs> m_defaultDialogs;
@@ -133,6 +134,7 @@ private:
     WizardFooter *m_footer = nullptr;
     QUndoGroup m_undoGroup; ///< Disables Undo and Redo while a run uses the plan.
     bool m_isCloseConfirmed = false;
+    bool m_closesAfterRun = false;
     bool m_hasBeenPainted = false;
 };
 
