@@ -96,6 +96,7 @@ add_library(das_wizard STATIC
     session/sandboxrun.cpp
     session/sessioninput.cpp
     session/startplan.cpp
+    session/windowremedy.cpp
     start/importissues.cpp
     start/patternpicture.cpp
     start/productchoice.cpp

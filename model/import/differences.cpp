@@ -48,9 +48,8 @@ IssueDraft issueForPlannedChange(const EditRule &editRule, const ImportedInstall
                 reason + u'.', Text::tr("Set \"%1\" there").arg(plannedValue)};
     return {u"import.change"_s,
             currentValue.isEmpty()
-                ? Text::tr("%1: `das-setup deploy --local` would write \"%2\"")
-                      .arg(home.id, plannedValue)
-                : Text::tr(R"(%1: `das-setup deploy --local` would change "%2" to "%3")")
+                ? Text::tr("%1: a deployment would write \"%2\"").arg(home.id, plannedValue)
+                : Text::tr(R"(%1: a deployment would change "%2" to "%3")")
                       .arg(home.id, currentValue, plannedValue),
             Text::tr("%1. Without this change, the node keeps working as now.").arg(reason),
             Text::tr("Deploy the plan, or leave the node unchanged"), Severity::Hint};

@@ -63,7 +63,7 @@ void checkPlanKeepsDefaultAdminPassword(const RuleInput &input, Issues &issues)
         issues.add(u"security/ownAdminLogin"_s,
                    Text::tr("The plan keeps the default administrator password, admin"),
                    Text::tr("Anyone can sign in to the management console, unless you supply "
-                            "admin.password with every deployment."),
+                            "another password with every deployment."),
                    makeCustomAdminPasswordFix());
 }
 

@@ -1,6 +1,8 @@
+#include "cluster/logs/knownerrors.h"
 #include "plan/databases.h"
 #include "plan/planvalues.h"
 #include "plan/sampleplan.h"
+#include "session/windowremedy.h"
 #include "steps/stepmodel.h"
 #include "steps/stepnames.h"
 #include "support/testmain.h"
@@ -53,6 +55,15 @@ private slots:
         QCOMPARE(stepForPlanKey(planKeyForPassword(kDatabasePasswordName)), u"databases"_s);
         QCOMPARE(stepForPlanKey(planKeyForPassword(kSvnPasswordName)),
                  u"deployment-synchronizer"_s);
+    }
+
+    void no_remedy_of_a_known_error_names_a_command_in_the_window()
+    {
+        for (const KnownError &error : knownErrors()) {
+            const QString remedy =
+                fixInWindow({.id = error.id, .message = {}, .fix = {error.translatedFix()}}).label;
+            QVERIFY2(!remedy.contains("das-setup "_L1), qPrintable(error.id + u": "_s + remedy));
+        }
     }
 
     void unreachable_step_is_disabled()

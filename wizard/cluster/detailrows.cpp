@@ -3,6 +3,7 @@
 #include "bundle/clientsteps.h"
 #include "cluster/diagnosismarks.h"
 #include "drawing/primitives.h"
+#include "session/windowremedy.h"
 #include "steps/stepstatus.h"
 #include "support/text.h"
 
@@ -31,10 +32,12 @@ void appendSection(QList<IssueRow> &rows, const QString &title, const QString &t
 QList<IssueRow> rowsForCause(const ClusterIssue &cause, const ClusterDiagnosis &cluster,
                              const QString &shownNode)
 {
-    const auto titleOf = [&shownNode](const ClusterIssue &issue) {
-        return issue.node == shownNode ? issue.message : issue.messageWithNode();
+    const auto titleOf = [&shownNode](const ClusterIssue &shown) {
+        return shown.node == shownNode ? shown.message : shown.messageWithNode();
     };
-    QList<IssueRow> rows{toIssueRow(cause)};
+    Issue issue = cause;
+    issue.fix = fixInWindow(cause);
+    QList<IssueRow> rows{toIssueRow(issue)};
     rows.first().title = titleOf(cause);
     rows.first().detail = cause.detail;
     QStringList consequences = cluster.failuresCausedBy(cause);
@@ -42,7 +45,7 @@ QList<IssueRow> rowsForCause(const ClusterIssue &cause, const ClusterDiagnosis &
         consequences.append(withFixInstructions(titleOf(consequence), {consequence.detail}));
     for (QString &consequence : consequences)
         consequence.prepend(u"\u2022 "_s);
-    appendSection(rows, Text::tr("Remedy"), cause.fix.label);
+    appendSection(rows, Text::tr("Remedy"), issue.fix.label);
     appendSection(rows, Text::tr("Consequences"), consequences.join(QChar::LineSeparator));
     return rows;
 }
@@ -135,9 +138,12 @@ QList<IssueRow> rowsForTestEventSteps(QList<TestEventStep> eventSteps)
     });
     QList<IssueRow> rows;
     for (const TestEventStep &eventStep : std::as_const(eventSteps)) {
-        rows.append(createIssueRow(statusMarkIconName(markForEventStepOutcome(eventStep.outcome)),
-                                   u"%1 (%2)"_s.arg(eventStepTitle(eventStep.kind), eventStep.node),
-                                   withFixInstructions(eventStep.message, {eventStep.remedy})));
+        rows.append(
+            createIssueRow(statusMarkIconName(markForEventStepOutcome(eventStep.outcome)),
+                           u"%1 (%2)"_s.arg(eventStepTitle(eventStep.kind), eventStep.node),
+                           withFixInstructions(
+                               eventStep.message,
+                               fixInWindow({.id = {}, .message = {}, .fix = {eventStep.remedy}}))));
     }
     return rows;
 }

@@ -13,6 +13,7 @@
 #include "rules/validate.h"
 #include "session/derivedvalues.h"
 #include "session/recentplans.h"
+#include "session/windowremedy.h"
 #include "support/fileio.h"
 
 #include <QDir>
@@ -113,7 +114,7 @@ Fix adaptFixAdviceToGui(const Fix &fix)
     if (fix.label.contains("das-setup keys"_L1) && fix.label.contains("JKS"_L1))
         return {PlanSession::tr("With the keystore in the plan, click Convert to JKS on the "
                                 "Security page")};
-    if (!fix.label.contains("das-setup keys"_L1) || fix.label.contains("--from-nodes"_L1))
+    if (!fix.label.contains("das-setup keys"_L1))
         return fix;
     if (const Result<QString> keytool = findKeytool(); !keytool)
         return {keytool.error().message};
@@ -194,7 +195,7 @@ const QList<Issue> &PlanSession::issues() const
         m_issues.removeIf(isResolvedByDeployment);
         m_issues.removeIf(isExplainedBesideItsField);
         for (Issue &issue : m_issues)
-            issue.fix = adaptFixAdviceToGui(issue.fix);
+            issue.fix = adaptFixAdviceToGui(fixInWindow(issue));
         std::ranges::stable_sort(m_issues, std::ranges::greater{}, &Issue::severity);
         const auto missing =
             std::stable_partition(m_issues.begin(), m_issues.end(), [this](const Issue &issue) {
@@ -242,6 +243,8 @@ void PlanSession::setImportIssues(const QList<Issue> &issues)
 {
     m_importIssues = issues;
     m_importIssues.removeIf([](const Issue &issue) { return !issue.id.startsWith("import."_L1); });
+    for (Issue &issue : m_importIssues)
+        issue.fix = fixInWindow(issue);
     m_importedPlan = m_plan;
     // For a node imported over SSH, an issue gives its file as "HOST:FOLDER/PATH". Store
     // "HOST:FOLDER" as the node's path in m_importedPlan, so that indexOfNodeOwningFile() can match

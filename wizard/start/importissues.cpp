@@ -1,6 +1,6 @@
 #include "start/importissues.h"
 
-#include "steps/stepnames.h"
+#include "session/windowremedy.h"
 #include "steps/stepstatus.h"
 #include "widgets/controls.h"
 #include "widgets/issuesview.h"
@@ -107,12 +107,11 @@ void ImportIssues::openFor(const ImportedCluster &cluster, QWidget *anchor)
     m_issueCountsLabel->setText(
         tr("%1. Check the plan, then save it.").arg(importIssueCountsText(cluster.issues)));
     QList<IssueRow> rows;
-    for (Issue issue : cluster.issues) {
-        issue.message = replaceCommandsWithPageNames(issue.message);
-        issue.fix.label = replaceCommandsWithPageNames(issue.fix.label);
+    m_issues = cluster.issues;
+    for (Issue &issue : m_issues) {
+        issue.fix = fixInWindow(issue);
         rows.append(toIssueRow(issue));
     }
-    m_issues = cluster.issues;
     // The hidden fix button keeps its space, so that the list does not resize when the selection
     // changes.
     QSizePolicy policy = m_fixButton->sizePolicy();

@@ -72,22 +72,4 @@ QString stepForPlanKey(const QString &settingPath)
     return step == kStepInfos.end() ? QString() : step->id;
 }
 
-QString replaceCommandsWithPageNames(QString text, QString *step)
-{
-    static const QList<std::pair<QString, QString>> commandsAndEquivalentStepIds{
-        {u"das-setup diff"_s, u"review"_s},
-        {u"das-setup deploy --local"_s, u"review"_s},
-        {u"das-setup databases"_s, u"databases"_s}};
-    for (const auto &[verb, id] : commandsAndEquivalentStepIds) {
-        if (!text.contains(verb))
-            continue;
-        const QString page =
-            QCoreApplication::translate("das::StepNames", "the %1 page").arg(stepTitle(id));
-        text.replace(u'`' + verb + u'`', page).replace(verb, page);
-        if (step != nullptr)
-            *step = id;
-    }
-    return text;
-}
-
 } // namespace das

@@ -20,9 +20,4 @@ QStringList planKeysEditedByStep(const QString &id);
 /// "cluster/domain". Returns an empty string if there is none.
 QString stepForPlanKey(const QString &settingPath);
 
-/// Adapts a message that was written for the command line to the wizard: a command such as
-/// "das-setup diff" is replaced with the name of the equivalent page. If `step` is not null, it
-/// receives the ID of that page.
-QString replaceCommandsWithPageNames(QString text, QString *step = nullptr);
-
 } // namespace das
