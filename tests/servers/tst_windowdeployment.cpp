@@ -5,6 +5,8 @@
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "review/nodecheck.h"
+#include "session/deploymentstate.h"
+#include "start/startpage.h"
 #include "support/faultserver.h"
 #include "support/fileio.h"
 #include "support/keyboarduser.h"
@@ -185,7 +187,14 @@ class TestWindowDeployment : public QObject {
             QCOMPARE(node.roles, plannedRoles);
         }
         QCOMPARE(cluster->plan.spark.masterCount, plan.spark.masterCount);
-        driver().session().start(cluster->plan, true);
+        driver().dialogs().savePromptAnswer = SaveAnswer::CloseWithoutSaving;
+        emit driver().wizard().findChild<StartPage *>()->clusterImported(*cluster, true);
+        QCOMPARE(driver().step(), u"cluster"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(driver().wizard().currentPage()->status().summary,
+                                  u"7 of 7 running"_s, kDeploymentTimeoutMs);
+        for (const SettingChange &change :
+             DeploymentState::of(driver().session()).pendingSettings())
+            QFAIL(qPrintable(u"The import has changed "_s + change.key));
         driver().session().setSecrets({});
     }
 

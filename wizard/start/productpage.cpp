@@ -247,7 +247,9 @@ void ProductPage::showImportedCluster(const ImportedCluster &cluster)
 {
     m_importedCluster = cluster;
     updateImportPanel();
-    showIssues();
+    const IssueCounts counts = countIssues(cluster.issues);
+    if (isVisible() || counts.errors + counts.warnings > 0)
+        showIssues();
 }
 
 void ProductPage::updateImportPanel()

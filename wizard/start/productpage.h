@@ -29,7 +29,8 @@ public:
     QString reasonNotReady() const override;
     bool focusField(const QString &settingPath) override;
     QString helpText() const override;
-    /// Lists the issues of the import from which the open plan has just been created.
+    /// Lists the issues of the import from which the open plan has just been created. If
+    /// another page is shown, the list opens only for errors and warnings.
     void showImportedCluster(const ImportedCluster &cluster);
 
 protected:

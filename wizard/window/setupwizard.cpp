@@ -189,8 +189,8 @@ void SetupWizard::openImportedCluster(const ImportedCluster &cluster, bool isOve
         if (isOverSsh)
             DeploymentState::of(m_session).markAsDeployed();
         m_session.setImportIssues(cluster.issues);
-        goToStep(stepIds().first());
-        if (auto *product = qobject_cast<ProductPage *>(currentPage()))
+        goToStep(isOverSsh ? u"cluster"_s : stepIds().first());
+        if (auto *product = qobject_cast<ProductPage *>(page(stepIds().first())))
             product->showImportedCluster(cluster);
     });
 }
