@@ -1,6 +1,7 @@
 #include "databases/databasemodel.h"
 #include "eventstore/hostsmodel.h"
 #include "nodes/nodecolumns.h"
+#include "page/planpage.h"
 #include "plan/planjson.h"
 #include "review/plannedchanges.h"
 #include "session/startplan.h"

@@ -29,6 +29,7 @@ ConnectionPanel::ConnectionPanel(PlanSession &session, QStringList probeNames,
       m_probeNames(std::move(probeNames)),
       m_testButton(testButton)
 {
+    setFixedHeight(Grid(this).lines(15.5));
     QSizePolicy policy = sizePolicy();
     policy.setRetainSizeWhenHidden(true);
     setSizePolicy(policy);

@@ -207,6 +207,7 @@ void DatabasesPage::addDatabaseTableHeader()
 {
     m_databaseTableHeading = newHeading({}, 1.15);
     m_databaseTableHint = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
+    m_databaseTableHint->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_databaseTableHint->setObjectName(u"databasesHintLabel"_s);
     QPushButton *showSqlButton = newLinkButton(tr("Show S&QL"), u"showSqlButton"_s);
     connect(showSqlButton, &QPushButton::clicked, this, [this, showSqlButton] {

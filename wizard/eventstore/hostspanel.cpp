@@ -60,6 +60,7 @@ QWidget *HostsPanel::createHeadingRow()
     auto *heading = new QWidget;
     auto *layout = newLayout<QHBoxLayout>(heading);
     auto *hint = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
+    hint->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     hint->setText(
         tr("Enter the addresses that DNS lacks, or a range: %1").arg(u"192.0.2.[31-33]"_s));
     layout->addWidget(newHeading(tr("Host names"), 1.15));

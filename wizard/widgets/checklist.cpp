@@ -12,6 +12,7 @@
 
 #include <QPainter>
 #include <QPushButton>
+#include <QStyle>
 
 namespace das {
 
@@ -89,6 +90,8 @@ public:
             QSizePolicy policy = label->sizePolicy();
             policy.setHorizontalPolicy(QSizePolicy::Ignored);
             label->setSizePolicy(policy);
+            // A label would otherwise follow the direction of its own text, such as a host name.
+            label->setAlignment(QStyle::visualAlignment(layoutDirection(), Qt::AlignLeft));
             m_column->addWidget(label);
         }
         m_detail->setTextInteractionFlags(Qt::TextSelectableByMouse);

@@ -50,6 +50,7 @@ QWidget *Form::addAdvancedSection(const QString &contents)
     auto *section = new QWidget;
     auto *layout = newLayout<QVBoxLayout>(section, 3.0 / 5);
     auto *contentsLabel = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
+    contentsLabel->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     contentsLabel->setText(contents);
     auto *header = newLayout<QHBoxLayout>(nullptr, 1.0 / 6);
     layout->addLayout(header);
