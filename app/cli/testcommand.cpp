@@ -27,6 +27,8 @@ QString hintWithCommand(const ProbeReport &report)
         command = Text::tr("Create them with `das-setup databases --create`");
     else if (fixId == kCreateTablesFixId)
         command = Text::tr("Run `das-setup databases --create --tables`");
+    else if (fixId == kUseInnoDbFixId)
+        command = Text::tr("Set eventStore/innoDb to true in the plan");
     else if (fixId == kRunSqlFixId)
         command = Text::tr("`das-setup databases` prints that SQL");
     if (report.hint.isEmpty() || command.isEmpty())

@@ -189,7 +189,7 @@ private slots:
         QTest::newRow("Galera with MyISAM stores")
             << das300Id
             << Variables{{u"wsrep_on"_s, u"ON"_s}, {u"wsrep_provider"_s, u"/x/libgalera.so"_s}}
-            << kFailed << u"MyISAM tables of the stores"_s << u"eventStore/innoDb"_s;
+            << kFailed << u"MyISAM tables of the stores"_s << u"use InnoDB"_s;
         QTest::newRow("Galera that replicates MyISAM")
             << das300Id
             << Variables{{u"wsrep_on"_s, u"ON"_s},
@@ -214,7 +214,7 @@ private slots:
             {u"disabled_storage_engines"_s, u"MyISAM,BLACKHOLE"_s},
             {u"sql_mode"_s, u"NO_ENGINE_SUBSTITUTION"_s}};
         QTest::newRow("MyISAM disabled") << das300Id << myIsamDisabledVariables << kFailed
-                                         << u"MyISAM is disabled"_s << u"eventStore/innoDb"_s;
+                                         << u"MyISAM is disabled"_s << u"use InnoDB"_s;
         QTest::newRow("MyISAM disabled, but replaced")
             << das300Id << withVariable(myIsamDisabledVariables, u"sql_mode"_s, {}) << kPassed
             << QString() << QString();

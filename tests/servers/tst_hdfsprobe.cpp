@@ -192,7 +192,7 @@ private slots:
     {
         const QList<ProbeReport> reports =
             test::runProbeTask(hdfsTasksFor(u"hdfs://mycluster.invalid"_s).first(), 3s);
-        QVERIFY2(reports.first().hint.contains(u"eventStore/nameNodes"_s),
+        QVERIFY2(reports.first().hint.contains(u"NameNodes for failover"_s),
                  qPrintable(test::formatReports(reports)));
     }
 

@@ -184,6 +184,15 @@ private slots:
         QVERIFY(!run.out.contains("s3cret"));
     }
 
+    void missing_database_is_reported_with_the_command_that_creates_it()
+    {
+        m_plan.databases.users.name = u"not_created"_s;
+        const QStringList options{u"--only"_s, u"databases"_s};
+        QVERIFY(runTestCommand(options).out.contains("`das-setup databases --create`"));
+        useUserWithoutCreatePrivilege();
+        QVERIFY(runTestCommand(options).out.contains("`das-setup databases` prints that SQL"));
+    }
+
     /// Oracle databases must be created by an administrator, so "databases --create" only prints a
     /// script for them. That needs no Oracle password, so the test provides none.
     void create_option_skips_databases_that_only_an_administrator_can_create()

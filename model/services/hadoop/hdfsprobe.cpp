@@ -83,10 +83,8 @@ ProbeError withHintAboutHdfsUrl(const ProbeError &fault, ProbeRun &run, const Na
                                 const NameNodeAddress &target)
 {
     if (nameNode.isHostUnresolved() && !target.hasExplicitPort)
-        return {
-            fault.summary,
-            Text::tr(
-                "If it is a nameservice, enter its NameNodes for failover (eventStore/nameNodes)")};
+        return {fault.summary,
+                Text::tr("If it is a nameservice, enter its NameNodes for failover")};
     if (nameNode.isServerSilent() && isWebServer(run, target))
         return {Text::tr("%1 is not a NameNode, but a web server")
                     .arg(formatHostAndPort(target.host, target.port)),
@@ -145,8 +143,7 @@ void reportNameNodeVersion(ProbeRun &run, NameNode &nameNode, const HadoopReply 
 
 QString standbyHint()
 {
-    return Text::tr(
-        "Enter both NameNodes for failover (eventStore/nameNodes), and make one of them active");
+    return Text::tr("Enter both NameNodes for failover, and make one of them active");
 }
 
 /// Returns the address of the first of `nameNodes` that is active, or an empty string.

@@ -95,8 +95,7 @@ QList<CheckResult> findNewMyIsamTableIssues(const ProbeInput &input, const MySql
     const auto issue = [](ProbeStatus status, const QString &summary) {
         return QList<CheckResult>{{status,
                                    summary,
-                                   Text::tr("Let the stores use InnoDB: set eventStore/innoDb to "
-                                            "true in the plan"),
+                                   Text::tr("Let the stores use InnoDB"),
                                    {{kSuggestedFixJsonKey, kUseInnoDbFixId}}}};
     };
     if (isMyIsamDisabled(server))
