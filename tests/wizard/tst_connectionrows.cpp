@@ -132,11 +132,13 @@ private slots:
 
     void databases_that_the_user_can_create_are_not_an_issue()
     {
-        ConnectionTest test = createConnectionTest(fakeMysqlTest({{u"Databases"_s}}),
-                                                   ConnectionTestState::Done, {Warned});
-        test.reports[0].facts = {{u"fix"_s, u"create-databases"_s}};
-        QCOMPARE(formatRows({test}), QStringList{u"ok|The user may create the databases"_s});
-        test.reports[0].hint = u"Names are case-sensitive"_s;
+        ConnectionTest test =
+            createConnectionTest(fakeMysqlTest({{u"Sign-in"_s}, {u"Databases"_s}}),
+                                 ConnectionTestState::Done, {Passed, Warned});
+        test.reports[1].facts = {{u"fix"_s, u"create-databases"_s}};
+        QCOMPARE(formatRows({test}),
+                 QStringList{u"ok|The user can sign in and create the databases"_s});
+        test.reports[1].hint = u"Names are case-sensitive"_s;
         QCOMPARE(mergedProblems(test.reports).size(), 1);
     }
 

@@ -66,24 +66,19 @@ ProbeReport mergedReport(const QList<ProbeReport> &group)
     return merged;
 }
 
-/// Returns the sentence that confirms a passed check, or an empty string for a minor check.
-QString confirmationText(const ProbeReport &report)
-{
-    static const QStringList majorChecks{u"server"_s, u"sign-in"_s, u"commit"_s};
-    if (offersToCreateDatabases(report))
-        return Text::tr("The user may create the databases");
-    return report.status == ProbeStatus::Passed && majorChecks.contains(report.check)
-               ? report.summary
-               : QString();
-}
-
 /// Returns a row for each major check that the only server of a page has passed.
 QList<CheckRow> confirmationRows(const ConnectionTest &test)
 {
+    static const QStringList majorChecks{u"server"_s, u"sign-in"_s, u"commit"_s};
+    const bool mayCreateDatabases = std::ranges::any_of(test.reports, offersToCreateDatabases);
     QList<CheckRow> rows;
     for (const ProbeReport &report : test.reports) {
-        if (const QString text = confirmationText(report); !text.isEmpty())
-            rows.append({u"passed-"_s + report.check, CheckRow::State::Passed, text});
+        if (report.status != ProbeStatus::Passed || !majorChecks.contains(report.check))
+            continue;
+        rows.append({u"passed-"_s + report.check, CheckRow::State::Passed,
+                     report.check == "sign-in"_L1 && mayCreateDatabases
+                         ? Text::tr("The user can sign in and create the databases")
+                         : report.summary});
     }
     return rows;
 }
