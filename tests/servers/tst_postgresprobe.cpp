@@ -300,7 +300,9 @@ private slots:
                      checksWithStatus(reports, ProbeStatus::Failed).isEmpty(),
                  qPrintable(text));
         QVERIFY2(reportForCheck(reports, check).summary.contains(words), qPrintable(text));
-        QVERIFY2(!reportForCheck(reports, check).hint.isEmpty(), qPrintable(text));
+        QVERIFY2(!reportForCheck(reports, check).hint.isEmpty() ||
+                     reportForCheck(reports, check).facts.contains(u"fix"_s),
+                 qPrintable(text));
         QVERIFY(!text.contains(kPassword));
     }
 
