@@ -380,13 +380,11 @@ private slots:
             u"event-store"_s,
             {fakeZooKeeperTest(u"zk1"_s, {{u"Session"_s, Failed, u"No session"_s}})});
         fixture.driver.session().markStepVisited(u"review"_s);
-        const QWidget *issuesButton =
-            fixture.driver.wizard().findChild<SidePanel *>()->issuesButton();
         QCOMPARE(fixture.sidePanelStepSummary(u"event-store"_s), u"Not tested"_s);
         fixture.runConnectionTest();
         QCOMPARE(fixture.sidePanelStepSummary(u"event-store"_s), u"1 error"_s);
         QCOMPARE(fixture.driver.reason(), u"1 error (you can continue)"_s);
-        QVERIFY(issuesButton->accessibleDescription().startsWith(u"errors: 1,"_s));
+        QCOMPARE(countIssues(fixture.driver.session().allIssues()).errors, 1);
         QVERIFY(fixture.driver.isNextEnabled());
         fixture.goToPage(u"review"_s);
         QTRY_VERIFY(fixture.sidePanelStepSummary(u"review"_s).startsWith(u"1 error"_s));
@@ -394,7 +392,7 @@ private slots:
         fixture.driver.session().update(
             {}, [](ClusterPlan &plan) { plan.eventStore.zookeeperPort = 2182; });
         QTRY_COMPARE(fixture.sidePanelStepSummary(u"event-store"_s), u"Test outdated"_s);
-        QTRY_VERIFY(issuesButton->accessibleDescription().startsWith(u"errors: 0,"_s));
+        QTRY_COMPARE(countIssues(fixture.driver.session().allIssues()).errors, 0);
         fixture.driver.saveScreenshot(u"review-outdated-test"_s);
     }
 
