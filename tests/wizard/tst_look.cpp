@@ -9,6 +9,7 @@
 #include <QDir>
 #include <QImage>
 #include <QListView>
+#include <QPainter>
 #include <QPushButton>
 #include <QTest>
 
@@ -113,6 +114,23 @@ private slots:
         QApplication::setLayoutDirection(Qt::LeftToRight);
         QTEST(QString(isolatedText).replace(QChar(0x2066), u'[').replace(QChar(0x2069), u']'),
               "drawn");
+    }
+
+    void arabic_text_with_a_latin_word_fits_into_its_measured_height()
+    {
+        const QString text = u"\u0641\u064a Hadoop \u064a\u062c"_s;
+        const QFont font(u"DejaVu Sans"_s, 20);
+        const int height = QFontMetrics(font).size(0, text).height();
+        QImage image(400, 2 * height, QImage::Format_RGB32);
+        image.fill(Qt::white);
+        const QImage blank = image.copy(0, height, image.width(), height);
+        QPainter painter(&image);
+        painter.setFont(font);
+        QApplication::setLayoutDirection(Qt::RightToLeft);
+        AppStyle().drawItemText(&painter, image.rect(), Qt::AlignTop, themePalette(false), true,
+                                text, QPalette::Text);
+        QApplication::setLayoutDirection(Qt::LeftToRight);
+        QCOMPARE(image.copy(0, height, image.width(), height), blank);
     }
 
     void text_colours_have_enough_contrast_data()

@@ -75,6 +75,16 @@ void drawProgress(const QStyleOptionProgressBar &bar, QPainter &painter)
                   accentColour(bar.palette));
 }
 
+/// Replaces the bidi isolates in `text` with the older embeddings, which have the same effect
+/// between right-to-left marks. Fonts such as DejaVu Sans lack the isolates. Qt takes them from a
+/// taller font, which moves the line down, so that a label cuts off the dots below Arabic letters.
+QString withEmbeddingsForIsolates(QString text)
+{
+    const QString mark = text.isRightToLeft() ? u"\u200f"_s : QString();
+    return text.replace(QChar(0x2066), mark + QChar(0x202a))
+        .replace(QChar(0x2069), QChar(0x202c) + mark);
+}
+
 } // namespace
 
 QString withBidiIsolates(const QString &text)
@@ -336,7 +346,7 @@ void AppStyle::drawItemText(QPainter *painter, const QRect &rect, int flags,
                             const QPalette &palette, bool isEnabled, const QString &text,
                             QPalette::ColorRole role) const
 {
-    const QString displayText = withBidiIsolates(text);
+    const QString displayText = withEmbeddingsForIsolates(withBidiIsolates(text));
     if ((flags & Qt::TextForceLeftToRight) != 0 && displayText.isRightToLeft()) {
         flags ^= int(Qt::TextForceLeftToRight) | int(Qt::TextForceRightToLeft);
         constexpr int kLeftRightAlignmentMask = int(Qt::AlignLeft) | int(Qt::AlignRight);

@@ -83,6 +83,8 @@ QWidget *SidePanel::createHeader(QMenu *planMenu)
     m_subtitleLabel = new SecondaryLabel;
     m_subtitleLabel->setObjectName(u"planState"_s);
     m_subtitleLabel->setFontScale(0.9);
+    // The label would otherwise follow the direction of its own text, such as a product's name.
+    m_subtitleLabel->setAlignment(QStyle::visualAlignment(layoutDirection(), Qt::AlignLeft));
     m_subtitleLabel->setContentsMargins(marginsMirroredForRtl(grid.lines(1.0 / 3), 0, 0, 0));
     cells->addWidget(m_subtitleLabel, 1, 1);
     return header;
