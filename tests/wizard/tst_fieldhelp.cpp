@@ -211,8 +211,10 @@ private slots:
         WizardWithAllPagesVisited driver;
         driver.wizard().goToField(u"cluster/domain"_s);
         driver.find(u"sparkSymbolicLinkEdit"_s)->setFocus();
-        QCOMPARE(driver.pressF1AndReadHelp().section(u'\n', 1, 1).section(u':', 0, 0),
-                 u"Symbolic link"_s);
+        QCOMPARE(driver.pressF1AndReadHelp()
+                     .section(driver.wizard().currentPage()->helpText(), 1)
+                     .section(u':', 0, 0),
+                 u"\nSymbolic link"_s);
     }
 
     void accessible_description_changes_while_the_field_has_an_error()

@@ -47,6 +47,7 @@ public:
                 continue;
             QTextTableFormat format = table->format();
             format.setBorderCollapse(true);
+            format.setBorderStyle(QTextFrameFormat::BorderStyle_Solid);
             format.setBorderBrush(hairlineColour(palette()));
             format.setCellPadding(Grid(this).lines(1.0 / 4));
             table->setFormat(format);
@@ -185,9 +186,10 @@ void HelpPanel::paintEvent(QPaintEvent * /*event*/)
 
 void HelpPanel::placeInWindow()
 {
+    constexpr qreal kMinContentWidthChars = 125;
     QWidget &window = *parentWidget();
     const int width = std::min(Grid(this).lines(m_showsGuide ? 38 : 18), window.width());
-    const bool hasRoom = window.width() - width >= window.minimumWidth();
+    const bool hasRoom = window.width() - width >= Grid(this).chars(kMinContentWidthChars);
     const QMargins margins = marginsMirroredForRtl(0, 0, hasRoom ? width : 0, 0);
     setGeometry(QStyle::alignedRect(layoutDirection(), Qt::AlignRight, {width, window.height()},
                                     window.rect()));
