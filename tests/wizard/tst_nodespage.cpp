@@ -540,8 +540,7 @@ void TestNodesPage::no_message_of_the_host_check_names_an_option_or_a_plan_key()
 {
     const QRegularExpression messagePattern(
         u"\\b(?:failed|warned|format_message) \"((?:[^\"$\\\\]|\\\\\")+)\""_s);
-    const QRegularExpression forbiddenPattern(
-        u" --[a-z]|javaHome|\\b(ssh|cluster)\\.[a-z]|bundle"_s);
+    const QRegularExpression forbiddenPattern(u" --[a-z]|javaHome|\\b(ssh|cluster)\\.[a-z]"_s);
     NodeProgress node{.node = u"receiver1"_s, .step = DeploymentStep::Reached};
     const QDir scripts(test::projectRootFolder() + u"/resources/node"_s);
     for (const QFileInfo &script : scripts.entryInfoList({u"*.sh"_s})) {

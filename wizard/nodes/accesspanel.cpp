@@ -1,5 +1,6 @@
 #include "nodes/accesspanel.h"
 
+#include "look/colours.h"
 #include "review/hostcheckrows.h"
 #include "review/nodecheck.h"
 #include "widgets/controls.h"
@@ -7,6 +8,7 @@
 #include "widgets/secondarylabel.h"
 
 #include <QBoxLayout>
+#include <QPainter>
 #include <QPushButton>
 #include <QSpinBox>
 
@@ -22,24 +24,35 @@ AccessPanel::AccessPanel(PlanSession &session, PlanPage &page, NodeCheck &hostCh
 {
     m_form->setMaximumWidth(QWIDGETSIZE_MAX);
     addFields();
-    auto *separator = new QFrame;
-    separator->setFrameShape(QFrame::HLine);
     m_timeLabel->setObjectName(u"hostCheckTime"_s);
     auto *results = newLayout<QVBoxLayout>(m_results, 1.0 / 3);
-    results->addWidget(separator);
+    results->setContentsMargins(0, Grid(this).lines(5.0 / 6), 0, 0);
     results->addWidget(m_list);
     m_timeLabel->setAlignment(Qt::AlignTrailing);
     results->addWidget(m_timeLabel);
     auto *column = newLayout<QVBoxLayout>(this, 0);
     column->addWidget(m_form);
     column->addWidget(m_results);
-    connect(&hostCheck, &NodeCheck::changed, this, &AccessPanel::showResults);
+    connect(&hostCheck, &NodeCheck::changed, this, [this] {
+        showResults();
+        // The results may be below the visible part of the page, where the user waits for them.
+        if (!m_hostCheck.hosts().isEmpty() && (m_checkButton->hasFocus() || m_list->hasFocus()))
+            m_form->scrollTo(this);
+    });
 }
 
 void AccessPanel::load()
 {
     m_form->load(m_form->session().plan());
     showResults();
+}
+
+void AccessPanel::paintEvent(QPaintEvent *event)
+{
+    Panel::paintEvent(event);
+    if (!m_results->isHidden())
+        QPainter(this).fillRect(0, m_results->y() + Grid(this).lines(1.0 / 3), width(), 1,
+                                hairlineColour(palette()));
 }
 
 void AccessPanel::addFields()
@@ -70,6 +83,7 @@ void AccessPanel::showResults()
     const bool hasResults = rows.size() > 1 || rows.first().state != CheckRow::State::NotChecked;
     m_list->setRows(rows);
     m_results->setVisible(hasResults);
+    update();
     m_timeLabel->setVisible(!m_hostCheck.hosts().isEmpty());
     m_timeLabel->setText(tr("Checked at %1").arg(m_hostCheck.checkedAt().toString(u"HH:mm")));
 }

@@ -25,6 +25,9 @@ public:
     /// Updates the fields from the session's plan, and the results from the host check.
     void load();
 
+protected:
+    void paintEvent(QPaintEvent *event) override;
+
 private:
     void addFields();
     void showResults();
