@@ -163,8 +163,9 @@ QVariant NodeTableModel::headerData(int section, Qt::Orientation orientation, in
     if (section < 0 || section >= kNodeColumnCount)
         return {};
     const NodeColumn column = columnAt(section);
+    // The full title of the installation folder does not fit into a small window.
     if (role == Qt::DisplayRole)
-        return columnTitle(column);
+        return column == NodeColumn::Home ? u"DAS_HOME"_s : columnTitle(column);
     if (role == Qt::TextAlignmentRole)
         return textAlignmentForColumn(column);
     if (const std::optional<Role> nodeRole = roleForColumn(column);
