@@ -68,11 +68,10 @@ private:
     void fresh_hosts_are_ready_once_their_keys_are_trusted()
     {
         m_keyboardUser.simulatedUser().click(u"rolloutTargetRadio"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"2 unknown host keys"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"node1, node2: Host key is unknown"_s,
                                   test::kBackgroundWorkTimeoutMs);
         m_keyboardUser.simulatedUser().click(u"writeRemedyButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(headline(),
-                                  u"2 nodes would start with a Java that does not fit"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"node1, node2: Java is not suitable"_s,
                                   test::kBackgroundWorkTimeoutMs);
         m_keyboardUser.simulatedUser().click(u"writeRemedyButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"2 hosts are ready"_s,

@@ -297,8 +297,9 @@ private:
     void host_keys_are_trusted_and_nodes_are_checked()
     {
         QTest::keyClick(driver().find(u"rolloutTargetRadio"_s), Qt::Key_Space);
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 unknown host keys"_s, kDeploymentTimeoutMs);
-        press(Qt::Key_R, Qt::AltModifier);
+        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"All 7 hosts: Host key is unknown"_s,
+                                  kDeploymentTimeoutMs);
+        QTest::keyClick(driver().find(u"writeRemedyButton"_s), Qt::Key_Space);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 hosts are ready"_s, kDeploymentTimeoutMs);
         QCOMPARE(snapshotFilesOnAllHosts(), m_initialSnapshot);
     }

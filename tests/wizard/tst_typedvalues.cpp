@@ -49,7 +49,9 @@ private slots:
         keyboardUser.replaceFocusedText(u"db.example.com"_s);
         keyboardUser.tabTo(u"mysqlPasswordEdit"_s);
         keyboardUser.replaceFocusedText(u"secret"_s);
-        // The wizard skips the pages for the event store and the Deployment Synchronizer.
+        // The wizard skips the page for the event store.
+        user.advanceToPage(u"deployment-synchronizer"_s);
+        user.advanceToPage(u"security"_s);
         user.advanceToPage(u"review"_s);
         QTRY_VERIFY2_WITH_TIMEOUT(user.driver().isNextEnabled(), qPrintable(user.driver().reason()),
                                   test::kBackgroundWorkTimeoutMs);
