@@ -488,7 +488,11 @@ private:
 
         actions.last()->trigger();
         page.driver.wizard().newPlan();
+        page.driver.dialogs().shouldAcceptQuestions = false;
         QVERIFY(!page.driver.wizard().close());
+        QCOMPARE(page.driver.dialogs().confirmationQuestions.takeLast(),
+                 u"Stop after this node?"_s);
+        page.driver.dialogs().shouldAcceptQuestions = true;
         QCOMPARE(page.driver.session().plan(), m_plan);
         QVERIFY(page.waitUntilCommandHasEnded());
         QCOMPARE(page.status().summary, u"0 of 7 running"_s);
