@@ -187,7 +187,7 @@ void NodesPage::addAccessPanel()
     heading->setContentsMargins(0, Grid(this).lines(1.0 / 3), 0, 0);
     heading->addWidget(newHeading(tr("Access"), 1.2));
     heading->addWidget(
-        new SecondaryLabel(tr("Leave it empty if you only want zips or folders on this computer.")),
+        new SecondaryLabel(tr("Bundles and folders on this computer need none of these settings.")),
         1);
     body()->addLayout(heading);
     m_accessPanel = new AccessPanel(session(), *this, m_hostCheck);
