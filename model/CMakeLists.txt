@@ -136,6 +136,7 @@ set(sources
     bundle/databasescript.cpp
     bundle/databasesql.cpp
     bundle/documenttemplate.cpp
+    bundle/handover.cpp
     bundle/nodebundles.cpp
     bundle/nodescript.cpp
     bundle/readiness.cpp

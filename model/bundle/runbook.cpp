@@ -3,6 +3,7 @@
 #include "bundle/clientsteps.h"
 #include "bundle/databasesql.h"
 #include "bundle/documenttemplate.h"
+#include "bundle/handover.h"
 #include "bundle/nodebundles.h"
 #include "drawing/diagrampage.h"
 #include "drawing/portsummary.h"
@@ -141,63 +142,59 @@ QVariantList databaseServerValues(const ProductProfile &profile, const ClusterPl
 
 /// Returns the steps of the administrators of the databases and the other services.
 QVariantMap serviceStepValues(const ProductProfile &profile, const ClusterPlan &plan,
-                              const Readiness &readiness, bool hasNewNodes, bool isNewCluster)
+                              const RemainingWork &work)
 {
-    using enum ReadinessRow::Subject;
     const EventStorePlan &store = plan.eventStore;
-    const bool usesHadoop = isNewCluster && store.kind == EventStoreKind::HBase;
-    // The servers cannot create their folder in HDFS (facts: event store, hdfs).
-    const bool usesHdfs = usesHadoop && profile.traits.hasAnalyticsFileSystem;
-    const bool needsHBase =
-        usesHadoop && !(readiness.isReady(HBase) && readiness.isReady(ZooKeeper));
-    const bool usesSubversion = isNewCluster && plan.deploymentSync.kind == DeploymentSyncKind::Svn;
-    const QVariantList servers = databaseServerValues(profile, plan);
-    return {
-        {u"databaseServers"_s, servers},
-        {u"areDatabasesDone"_s, readiness.isReady(Databases)},
-        {u"needsDatabases"_s, hasNewNodes && !servers.isEmpty() && !readiness.isReady(Databases)},
-        {u"databaseClient"_s, databaseServerDisplayName(plan, plan.connection())},
-        {u"usesMySql"_s, isMySql(*plan.connection().type) &&
-                             unsupportedJdbcScheme(plan, plan.connection()).isEmpty()},
-        {u"needsHadoop"_s, needsHBase || usesHdfs},
-        {u"needsHBase"_s, needsHBase},
-        {u"zooKeeperQuorum"_s, store.zookeeperQuorum.join(u", "_s)},
-        {u"zooKeeperPort"_s, store.zookeeperPort},
-        {u"hdfsUrl"_s, usesHdfs ? hdfsFileSystemUrl(store) : QString()},
-        {u"needsSubversion"_s, usesSubversion && !readiness.isReady(Subversion)},
-        {u"subversionUrl"_s,
-         plan.deploymentSync.url.contains(u'@')
-             ? QUrl(plan.deploymentSync.url).toDisplayString(QUrl::RemoveUserInfo)
-             : plan.deploymentSync.url},
-        {u"committer"_s, plan.deploymentSync.autoCommitNodeId}};
+    return {{u"databaseServers"_s, databaseServerValues(profile, plan)},
+            {u"needsDatabases"_s, work.needsDatabases},
+            {u"databaseClient"_s, databaseServerDisplayName(plan, plan.connection())},
+            {u"usesMySql"_s, isMySql(*plan.connection().type) &&
+                                 unsupportedJdbcScheme(plan, plan.connection()).isEmpty()},
+            {u"needsHadoop"_s, work.needsHBase || work.needsHdfsFolder},
+            {u"needsHBase"_s, work.needsHBase},
+            {u"zooKeeperQuorum"_s, store.zookeeperQuorum.join(u", "_s)},
+            {u"zooKeeperPort"_s, store.zookeeperPort},
+            {u"hdfsUrl"_s, work.needsHdfsFolder ? hdfsFileSystemUrl(store) : QString()},
+            {u"needsSubversion"_s, work.needsSubversion},
+            {u"subversionUrl"_s,
+             plan.deploymentSync.url.contains(u'@')
+                 ? QUrl(plan.deploymentSync.url).toDisplayString(QUrl::RemoveUserInfo)
+                 : plan.deploymentSync.url},
+            {u"committer"_s, plan.deploymentSync.autoCommitNodeId}};
 }
 
-QVariantList handedOverNodes(const ClusterPlan &plan, const QStringList &ids)
+/// Returns the rows of "Who gets what, in this order".
+QVariantList handoverValues(const ClusterPlan &plan, const RemainingWork &work, Delivery delivery)
 {
     QVariantList rows;
-    for (const QString &id : ids) {
-        const NodePlan &node = *plan.node(id);
-        const QStringList roles = roleNames(node.roles);
-        rows.append(QVariantMap{{u"id"_s, id},
-                                {u"role"_s, roles.size() == 1 ? roles.first() : QString()},
-                                {u"folder"_s, node.folderOnThisComputer()}});
+    for (const HandoverStep &step : handoverSteps(plan, work, delivery)) {
+        QVariantList files;
+        for (const QString &name : step.clusterFiles)
+            files.append(QVariantMap{{u"file"_s, name}, {u"role"_s, QString()}});
+        for (const QString &id : step.nodes) {
+            const NodePlan &node = *plan.node(id);
+            const QStringList roles = roleNames(node.roles);
+            files.append(
+                QVariantMap{{u"file"_s, delivery == Delivery::Folder ? node.folderOnThisComputer()
+                                                                     : id + u".zip"_s},
+                            {u"role"_s, roles.size() == 1 ? roles.first() : QString()}});
+        }
+        rows.append(QVariantMap{{u"isDone"_s, step.isDone()},
+                                {u"section"_s, step.section},
+                                {u"recipient"_s, step.recipient},
+                                {u"task"_s, step.task},
+                                {u"files"_s, files}});
     }
     return rows;
 }
 
-/// Returns the groups of `newNodes` in the order of their first start.
-QVariantList startGroupValues(const ClusterPlan &plan, const QSet<QString> &newNodes,
-                              bool isNewCluster)
+QVariantList startGroupValues(const ClusterPlan &plan, const RemainingWork &work)
 {
     QVariantList groups;
-    for (QStringList ids : firstStartOrder(plan)) {
-        ids.removeIf([&newNodes](const QString &id) { return !newNodes.contains(id); });
-        if (ids.isEmpty())
-            continue;
-        const bool isFirst = groups.isEmpty() && isNewCluster;
+    for (const QStringList &ids : work.startGroups) {
+        const bool isFirst = groups.isEmpty() && work.isNewCluster;
         groups.append(
-            QVariantMap{{u"members"_s, handedOverNodes(plan, ids)},
-                        {u"names"_s, joinNamesUpTo(ids, 4)},
+            QVariantMap{{u"names"_s, joinNamesUpTo(ids, 4)},
                         {u"leader"_s, ids.first()},
                         {u"isSingle"_s, ids.size() == 1},
                         {u"isFirst"_s, isFirst},
@@ -208,31 +205,19 @@ QVariantList startGroupValues(const ClusterPlan &plan, const QSet<QString> &newN
 
 /// Returns the steps of the nodes' administrators, and those that must come before them.
 QVariantMap stepValues(const ProductProfile &profile, const ClusterPlan &plan,
-                       const RunbookDetails &details)
+                       const RemainingWork &work)
 {
-    QSet<QString> newNodes;
-    QStringList existingNodes;
     QStringList movingNodes;
     for (const NodePlan &node : plan.nodes) {
-        const bool moves = plannedFolderMove(node).has_value();
-        if (moves)
+        if (plannedFolderMove(node))
             movingNodes.append(node.id);
-        // A bundle without a snapshot is made from the product pack, for a first installation.
-        if (moves ||
-            (details.delivery == Delivery::Folder ? node.wasImported() : !node.snapshot.isEmpty()))
-            existingNodes.append(node.id);
-        else
-            newNodes.insert(node.id);
     }
-    const bool isNewCluster = existingNodes.isEmpty();
-    QVariantMap values =
-        serviceStepValues(profile, plan, details.readiness, !newNodes.isEmpty(), isNewCluster);
+    QVariantMap values = serviceStepValues(profile, plan, work);
     values.insert({{u"hasSteps"_s, true},
-                   {u"hasNewNodes"_s, !newNodes.isEmpty()},
-                   {u"isNewCluster"_s, isNewCluster},
-                   {u"startGroups"_s, startGroupValues(plan, newNodes, isNewCluster)},
-                   {u"hasExistingNodes"_s, !isNewCluster},
-                   {u"existingNodes"_s, handedOverNodes(plan, existingNodes)},
+                   {u"hasNewNodes"_s, !work.startGroups.isEmpty()},
+                   {u"isNewCluster"_s, work.isNewCluster},
+                   {u"startGroups"_s, startGroupValues(plan, work)},
+                   {u"hasExistingNodes"_s, !work.isNewCluster},
                    {u"movingNodes"_s, movingNodes.join(u", "_s)}});
     return values;
 }
@@ -315,7 +300,12 @@ QByteArray runbook(const ProductProfile *profile, const ClusterPlan &originalPla
         {u"deployments"_s, deployments}};
     if (profile != nullptr) {
         values.insert(settingValues(*profile, plan));
-        values.insert(stepValues(*profile, plan, details));
+        const RemainingWork work = remainingWork(*profile, plan, details.readiness,
+                                                 existingNodesOfPlan(plan, details.delivery));
+        values.insert(stepValues(*profile, plan, work));
+        values.insert(
+            u"handover"_s,
+            handoverValues(plan, work, isForFolders ? Delivery::Folder : details.delivery));
     }
     return renderDocument(kRunbookFileName, values);
 }
