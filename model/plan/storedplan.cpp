@@ -113,6 +113,35 @@ QList<DisplayedValue> comparableValues(const ClusterPlan &plan, const ClusterPla
     return values;
 }
 
+template <typename Entry>
+qsizetype indexOfEntry(const QList<Entry> &entries, QString Entry::*nameMember, const QString &name)
+{
+    const auto entry = std::ranges::find(entries, name, nameMember);
+    return entry == entries.end() ? -1 : entry - entries.begin();
+}
+
+/// Adds the entry `name` of `stored` to `entries` if they lack it, or removes it if `stored` does.
+template <typename Entry>
+void matchPresenceOfEntry(QList<Entry> &entries, const QList<Entry> &stored,
+                          QString Entry::*nameMember, const QString &name)
+{
+    const qsizetype index = indexOfEntry(entries, nameMember, name);
+    const qsizetype storedIndex = indexOfEntry(stored, nameMember, name);
+    if (index < 0 && storedIndex >= 0)
+        entries.insert(std::min(storedIndex, entries.size()), stored[storedIndex]);
+    else if (index >= 0 && storedIndex < 0)
+        entries.removeAt(index);
+}
+
+/// Converts the key of a SettingChange to a key of `plan`, in which a node has its index.
+QString planKeyOfChange(const ClusterPlan &plan, const QString &key)
+{
+    QStringList parts = key.split(u'/');
+    if (parts.first() == "nodes"_L1)
+        parts[1] = QString::number(indexOfEntry(plan.nodes, &NodePlan::id, parts[1]));
+    return parts.join(u'/');
+}
+
 } // namespace
 
 ClusterPlan planToStore(ClusterPlan plan)
@@ -194,6 +223,25 @@ QList<SettingChange> changedSettings(const ClusterPlan &before, const ClusterPla
     }
     changes.removeIf([](const SettingChange &change) { return change.before == change.after; });
     return changes;
+}
+
+ClusterPlan withSettingsOf(ClusterPlan plan, const ClusterPlan &stored, const QStringList &keys)
+{
+    for (const QString &key : keys) {
+        const QString name = key.section(u'/', 1, 1);
+        if (key.startsWith("nodes/"_L1))
+            matchPresenceOfEntry(plan.nodes, stored.nodes, &NodePlan::id, name);
+        else if (key.startsWith("hosts/"_L1))
+            matchPresenceOfEntry(plan.hosts, stored.hosts, &HostEntry::name, name);
+        else if (key.startsWith("connections/"_L1))
+            matchPresenceOfEntry(plan.connections, stored.connections, &DatabaseConnection::name,
+                                 name);
+        if (const std::optional<PlanValue> value = valueAt(stored, planKeyOfChange(stored, key)))
+            setValueAt(plan, planKeyOfChange(plan, key), value->value);
+    }
+    if (plan.connections.isEmpty()) // A plan must have a connection.
+        plan.connections = stored.connections;
+    return plan;
 }
 
 } // namespace das

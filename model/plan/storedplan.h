@@ -49,4 +49,8 @@ struct SettingChange {
 /// removes do not count, and neither does the way in which an administrator signs in.
 QList<SettingChange> changedSettings(const ClusterPlan &before, const ClusterPlan &after);
 
+/// Returns `plan` with the values that `stored` has for `keys`, which are keys of SettingChange.
+/// Nodes, connections and host names are added or removed as necessary. All other values stay.
+ClusterPlan withSettingsOf(ClusterPlan plan, const ClusterPlan &stored, const QStringList &keys);
+
 } // namespace das

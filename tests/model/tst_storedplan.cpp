@@ -61,6 +61,27 @@ class TestStoredPlan : public QObject {
     Q_OBJECT
 
 private slots:
+    void settings_are_taken_over_one_by_one()
+    {
+        ClusterPlan stored = planWithNodes({u"added"_s, u"n1"_s});
+        stored.nodes[1].heapSize = u"640m"_s;
+        stored.connection().host = u"db2"_s;
+        stored.hosts = {{u"hadoop1"_s, u"192.0.2.31"_s}};
+        ClusterPlan own = planWithNodes({u"n1"_s, u"removed"_s});
+        own.source = u"pack.zip"_s;
+        own.cluster.domain = u"own.domain"_s;
+        QStringList keys;
+        for (const SettingChange &change : changedSettings(stored, own))
+            keys.append(change.key);
+        QVERIFY(keys.removeOne(u"cluster/domain"_s));
+
+        const ClusterPlan merged = withSettingsOf(own, stored, keys);
+        const QList<SettingChange> remaining = changedSettings(stored, merged);
+        QCOMPARE(remaining.size(), 1);
+        QCOMPARE(remaining.first().after, u"own.domain"_s);
+        QCOMPARE(merged.source, own.source);
+    }
+
     void stored_plan_has_no_unknown_key_and_no_local_path()
     {
         const QJsonObject unknown{{u"private"_s, true}};
