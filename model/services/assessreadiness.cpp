@@ -47,8 +47,9 @@ QStringList unpreparedDatabases(const ClusterPlan &plan, const ProbeReport &repo
 {
     QStringList names;
     for (const PlannedDatabase &database : plannedDatabases(plan)) {
-        const bool needsTables = database.tables == TableCreationMethod::ServerScript ||
-                                 database.tables == TableCreationMethod::MetricsScript;
+        const bool needsTables = !hasOnlySampleNodes(plan) && // No server will ever start.
+                                 (database.tables == TableCreationMethod::ServerScript ||
+                                  database.tables == TableCreationMethod::MetricsScript);
         if (report.facts[u"missing"_s].toArray().contains(database.name) ||
             (needsTables && report.facts[u"tableCounts"_s][database.name].toInt(-1) == 0))
             names.append(database.name);
