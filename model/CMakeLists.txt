@@ -1,5 +1,6 @@
 set(sources
     support/fileio.cpp
+    support/frontend.cpp
     support/languages.cpp
     support/oneline.cpp
     support/posixfile.cpp

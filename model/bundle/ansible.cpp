@@ -10,6 +10,7 @@
 #include "plan/databases.h"
 #include "plan/sshvalues.h"
 #include "support/fileio.h"
+#include "support/frontend.h"
 #include "support/text.h"
 
 #include <QDirIterator>
@@ -197,15 +198,22 @@ private:
 Result<> checkSshDeploymentSupport(const ClusterPlan &plan)
 {
     if (isStandalone(plan)) // Its address would lead to this computer.
-        return fail(Text::tr("%1 is a standalone server without an address; create a bundle, or "
-                             "run `das-setup deploy --local` on its host")
-                        .arg(plan.nodes.first().id));
+        return fail(
+            remedyText(Text::tr("%1 is a standalone server without an address; create a bundle, or "
+                                "run `das-setup deploy --local` on its host"),
+                       Text::tr("%1 is a standalone server without an address; create a bundle, or "
+                                "deploy into its folder on its host"))
+                .arg(plan.nodes.first().id));
     if (!plan.cluster.usesSecureVault)
         return {};
     return fail(
-        Text::tr("cluster/secureVault: a deployment over SSH does not support Secure Vault, "
-                 "which asks for the keystore password on each host. If the nodes have a "
-                 "vault, create bundles, or run `das-setup deploy --local` on each host.") +
+        remedyText(
+            Text::tr("cluster/secureVault: a deployment over SSH does not support Secure Vault, "
+                     "which asks for the keystore password on each host. If the nodes have a "
+                     "vault, create bundles, or run `das-setup deploy --local` on each host."),
+            Text::tr("A deployment over SSH does not support Secure Vault, which asks for the "
+                     "keystore password on each host. If the nodes have a vault, create bundles, "
+                     "or deploy into the folder on each host.")) +
         u' ' + secureVaultSetupAdvice());
 }
 

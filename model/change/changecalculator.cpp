@@ -8,6 +8,7 @@
 #include "pack/packinspection.h"
 #include "pack/vaultinspection.h"
 #include "plan/storedplan.h"
+#include "support/frontend.h"
 #include "support/text.h"
 
 #include <QFileInfo>
@@ -102,8 +103,12 @@ Result<ChangeSet> ChangeCalculator::changesFor(const Baseline &baseline)
     if (baseline.kind == BaselineKind::Snapshot && !m_input.replacesKey &&
         replacesOwnKey(*changes, m_profile))
         changes->refusalReason =
-            Text::tr("%1 has a key of its own, which the plan's keystore would replace. To confirm "
-                     "that, use --accept key-change")
+            remedyText(
+                Text::tr(
+                    "%1 has a key of its own, which the plan's keystore would replace. To confirm "
+                    "that, use --accept key-change"),
+                Text::tr("%1 has a key of its own, which the plan's keystore would replace. To "
+                         "confirm that, select the check box that replaces the key"))
                 .arg(baseline.node.id);
     if (!m_input.isPreview && !changes->passwords.missingNames.isEmpty())
         return fail(Text::tr("%1 is missing; use --secrets FILE")
@@ -364,10 +369,13 @@ Result<ChangeSet> ChangeCalculator::changesFromPeer(const NodePlan &node, const 
             unrecorded.sort();
             // A deployment asks a node for its secrets, but a saved snapshot cannot be completed.
             if (!copies->hasSecrets && peer.baseline.kind != BaselineKind::Node)
-                changes.refusalReason = Text::tr("%1 needs the passwords and keystores of %2; "
-                                                 "deploy over SSH, or create its "
-                                                 "snapshot with the option --with-secrets")
-                                            .arg(node.id, peerNode.id);
+                changes.refusalReason =
+                    remedyText(
+                        Text::tr("%1 needs the passwords and keystores of %2; "
+                                 "deploy over SSH, or create its "
+                                 "snapshot with the option --with-secrets"),
+                        Text::tr("%1 needs the passwords and keystores of %2; deploy over SSH"))
+                        .arg(node.id, peerNode.id);
             return addCopiedFiles(m_profile, m_input.plan, peerNode, *copies, original.current(),
                                   changes)
                 .map([&changes] { return changes; });

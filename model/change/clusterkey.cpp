@@ -3,6 +3,7 @@
 #include "pack/packfiles.h"
 #include "pack/vaultinspection.h"
 #include "support/fileio.h"
+#include "support/frontend.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -205,10 +206,14 @@ Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
     const bool isInstalled = isKeystoreInstalled(profile, pack, key.bytes);
     if (!isInstalled && !secrets.contains(kKeystorePasswordName))
         changes.refusalReason =
-            Text::tr("%1 is missing; use --secrets FILE").arg(kKeystorePasswordName);
+            remedyText(Text::tr("%1 is missing; use --secrets FILE").arg(kKeystorePasswordName),
+                       Text::tr("Enter the keystore password on the Security page"));
     else if (!isInstalled && !key.inspection.certificate)
-        changes.refusalReason = Text::tr("A keystore in the PKCS12 format cannot be read without "
-                                         "its password; convert it with `das-setup keys`");
+        changes.refusalReason =
+            remedyText(Text::tr("A keystore in the PKCS12 format cannot be read without "
+                                "its password; convert it with `das-setup keys`"),
+                       Text::tr("A keystore in the PKCS12 format cannot be read without its "
+                                "password; convert it on the Security page"));
     if (!key.inspection.certificate)
         return {};
     changes.certificatePem = key.inspection.certificate->toPem();

@@ -9,6 +9,7 @@
 #include "plan/databases.h"
 #include "profile/startline.h"
 #include "support/fileio.h"
+#include "support/frontend.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -171,11 +172,14 @@ Result<> checkDatabasePasswords(const TemplateVariables &templateVariables,
     const QString key = databasesLackingPassword(templateVariables, installedSettings).value(0);
     if (key.isEmpty())
         return {};
+    const QString user = templateVariables.texts.value(key + u".user"_s);
     return failAtPlanSetting(
         planKeyForPassword(databasePasswordName(key)),
-        {Text::tr("%1 is missing (the password of %2). Enter it on the Databases page, or "
-                  "use --secrets FILE")
-             .arg(databasePasswordName(key), templateVariables.texts.value(key + u".user"_s))});
+        {remedyText(
+            Text::tr("%1 is missing (the password of %2). Enter it on the Databases page, or "
+                     "use --secrets FILE")
+                .arg(databasePasswordName(key), user),
+            Text::tr("Enter the password of %1 on the Databases page").arg(user))});
 }
 
 /// Fails if two databases share one datasource on the node, but have different URLs, users or

@@ -3,6 +3,7 @@
 #include "change/clusterkey.h"
 #include "pack/keytool.h"
 #include "support/fileio.h"
+#include "support/frontend.h"
 #include "support/shellquote.h"
 #include "support/text.h"
 
@@ -176,12 +177,17 @@ Result<KeyPair> saveKeystoreOfNodes(const ClusterPlan &plan, const QString &plan
 QString certificateRenewalAdvice(const ServerCertificate &certificate)
 {
     if (certificate.isWso2Default)
-        return Text::tr("Run `das-setup keys` to create a key pair for this cluster");
+        return remedyText(Text::tr("Run `das-setup keys` to create a key pair for this cluster"),
+                          Text::tr("Give the cluster its own key pair on the Security page"));
     // Always advise renewing the certificate with the existing private key. With a new key, Secure
     // Vault could no longer decrypt its passwords (facts: vault, new key).
     return certificate.isSelfSigned()
-               ? Text::tr("Renew it with the same key: with the keystore in the plan, run "
-                          "`das-setup keys --renew` and deploy. Bundles need --accept key-change")
+               ? remedyText(
+                     Text::tr(
+                         "Renew it with the same key: with the keystore in the plan, run "
+                         "`das-setup keys --renew` and deploy. Bundles need --accept key-change"),
+                     Text::tr("With the keystore in the plan, click Renew certificate on the "
+                              "Security page"))
                : Text::tr("Request a new certificate with the same key, using keytool -certreq");
 }
 

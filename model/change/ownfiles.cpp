@@ -8,6 +8,7 @@
 #include "pack/partialhome.h"
 #include "plan/databases.h"
 #include "plan/storedplan.h"
+#include "support/frontend.h"
 #include "support/text.h"
 
 #include <QRegularExpression>
@@ -109,9 +110,12 @@ void addSnapshotFiles(ChangeSet &changes, const NodeFiles &files)
             placeholders -= saved;
         }
         if (!placeholders.isEmpty())
-            changes.refusalReason = Text::tr("%1: %2 needs passwords that its snapshot lacks; run "
-                                             "`das-setup deploy --local` on the node")
-                                        .arg(changes.nodeId, file.path);
+            changes.refusalReason =
+                remedyText(Text::tr("%1: %2 needs passwords that its snapshot lacks; run "
+                                    "`das-setup deploy --local` on the node"),
+                           Text::tr("%1: %2 needs passwords that its snapshot lacks; deploy into "
+                                    "its folder on its host"))
+                    .arg(changes.nodeId, file.path);
     }
 }
 

@@ -4,6 +4,7 @@
 #include "document/secretvalues.h"
 #include "node/nodefiles.h"
 #include "pack/vaultinspection.h"
+#include "support/frontend.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -66,8 +67,11 @@ QStringList secureVaultNotes(const ProductProfile &profile, const ClusterPlan &p
         return {};
     QStringList notes;
     if (!plan.cluster.usesSecureVault)
-        notes.append(Text::tr("It keeps its Secure Vault, which the plan does not mention. Import "
-                              "the cluster again, or set cluster/secureVault"));
+        notes.append(remedyText(
+            Text::tr("It keeps its Secure Vault, which the plan does not mention. Import "
+                     "the cluster again, or set cluster/secureVault"),
+            Text::tr("It keeps its Secure Vault, which the plan does not mention. Import the "
+                     "cluster again")));
     if (std::ranges::any_of(changes.files, [](const FileChange &file) {
             return file.path.endsWith("-datasources.xml"_L1);
         }))

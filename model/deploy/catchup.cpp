@@ -2,6 +2,7 @@
 
 #include "change/secretchoice.h"
 #include "plan/databases.h"
+#include "support/frontend.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -260,9 +261,13 @@ QString describeMissedKey(const DeploymentRun &run, const QString &node)
     return (run.agreement.missedDeployments.value(node).isUndo
                 ? Text::tr("%1 has missed the undo of a change of the key or the certificate. Run "
                            "the undo again first")
-                : Text::tr(
-                      "%1 has missed a change of the key or the certificate, and needs the "
-                      "keystore. Fetch it with `das-setup keys --from-nodes`, then deploy again"))
+                : remedyText(
+                      Text::tr(
+                          "%1 has missed a change of the key or the certificate, and needs the "
+                          "keystore. Fetch it with `das-setup keys --from-nodes`, then deploy "
+                          "again"),
+                      Text::tr("%1 has missed a change of the key or the certificate, and needs "
+                               "the keystore. Copy it to this computer, then deploy again")))
         .arg(node);
 }
 

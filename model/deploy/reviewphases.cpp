@@ -2,6 +2,7 @@
 
 #include "deploy/formernodes.h"
 #include "pack/missingdrivers.h"
+#include "support/frontend.h"
 #include "support/text.h"
 
 #include <QFileInfo>
@@ -87,9 +88,12 @@ void checkPrerequisites(DeploymentRun &run, const NodePlan &node,
         jarNames.append(file.path.section(u'/', -1));
     const QStringList missingDrivers = missingDriverNames(run.input.plan, jarNames);
     if (!missingDrivers.isEmpty())
-        run.fail(node.id,
-                 {Text::tr("Its JDBC driver is missing: %1").arg(missingDrivers.join(u", "_s)),
-                  Text::tr("Add the driver's jar to the plan, or download it with --fetch-jars")});
+        run.fail(
+            node.id,
+            {Text::tr("Its JDBC driver is missing: %1").arg(missingDrivers.join(u", "_s)),
+             remedyText(
+                 Text::tr("Add the driver's jar to the plan, or download it with --fetch-jars"),
+                 Text::tr("Download or choose its jar on the Review page"))});
 }
 
 QStringList jarNamesInPack(const DeploymentInput &input)

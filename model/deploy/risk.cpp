@@ -1,5 +1,6 @@
 #include "deploy/risk.h"
 
+#include "support/frontend.h"
 #include "support/text.h"
 
 namespace das {
@@ -8,12 +9,17 @@ RiskTexts riskTexts(Risk risk)
 {
     switch (risk) {
     case Risk::RegistryLoss:
-        return {u"registry-loss"_s,
+        return {
+            u"registry-loss"_s,
+            remedyText(
                 Text::tr("The plan sets registry/mount to \"replace\". A server that has run "
                          "without the shared registry then deletes its dashboards and settings, "
                          "and no undo restores them. Remove that key from the plan to keep them."),
-                Text::tr("Delete the dashboards and settings in the local registries?"),
-                Text::tr("Delete the dashboards and settings in the local registries")};
+                Text::tr("The plan replaces the local registries with the shared one. A server "
+                         "that has run without the shared registry then deletes its dashboards and "
+                         "settings, and no undo restores them.")),
+            Text::tr("Delete the dashboards and settings in the local registries?"),
+            Text::tr("Delete the dashboards and settings in the local registries")};
     case Risk::OtherCluster:
         return {
             u"other-cluster"_s,
@@ -31,12 +37,15 @@ RiskTexts riskTexts(Risk risk)
                 Text::tr("Turn the folder into another node?"),
                 Text::tr("Turn folders into other nodes")};
     case Risk::KeyChange:
-        return {u"key-change"_s,
+        return {
+            u"key-change"_s,
+            remedyText(
                 Text::tr("The nodes would lose their key, and get another one. Publishers that "
                          "trust only the current certificate could no longer connect. To save the "
                          "current key first, run `das-setup keys --from-nodes`."),
-                Text::tr("Replace the key of the nodes?"),
-                Text::tr("Replace the key of the nodes")};
+                Text::tr("The nodes would lose their key, and get another one. Publishers that "
+                         "trust only the current certificate could no longer connect.")),
+            Text::tr("Replace the key of the nodes?"), Text::tr("Replace the key of the nodes")};
     case Risk::DataLeftBehind:
         return {u"data-left-behind"_s,
                 Text::tr("A server that has run gets other databases, and no longer shows what the "
@@ -45,12 +54,15 @@ RiskTexts riskTexts(Risk risk)
                 Text::tr("Leave the data in the old databases?"),
                 Text::tr("Leave the data in the old databases")};
     case Risk::RemoveCluster:
-        return {
-            u"remove-cluster"_s,
-            Text::tr("This undoes the first deployment. The servers that it has added stop, and "
-                     "lose the passwords and the key that DAS Setup wrote. To save the key "
-                     "first, run `das-setup keys --from-nodes`."),
-            Text::tr("Remove the cluster?"), Text::tr("Remove the cluster")};
+        return {u"remove-cluster"_s,
+                remedyText(
+                    Text::tr(
+                        "This undoes the first deployment. The servers that it has added stop, and "
+                        "lose the passwords and the key that DAS Setup wrote. To save the key "
+                        "first, run `das-setup keys --from-nodes`."),
+                    Text::tr("This undoes the first deployment. The servers that it has added "
+                             "stop, and lose the passwords and the key that DAS Setup wrote.")),
+                Text::tr("Remove the cluster?"), Text::tr("Remove the cluster")};
     case Risk::RootServer:
         break;
     }

@@ -1,5 +1,6 @@
 #include "deploy/schedulebuilder.h"
 #include "profile/startline.h"
+#include "support/frontend.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -112,10 +113,15 @@ Result<Schedule> scheduleRestart(const ClusterPlan &plan, const ClusterState &st
         }
         if (const QString partner = stoppedPartnerOf(*plan.node(node), plan, builder);
             !partner.isEmpty())
-            return fail(Text::tr("%1 was not restarted, because %2 has to take over in the "
-                                 "meantime and is not known to be running. Start that node first, "
-                                 "or use `das-setup stop` and `das-setup start`")
-                            .arg(node, partner));
+            return fail(
+                remedyText(
+                    Text::tr("%1 was not restarted, because %2 has to take over in the "
+                             "meantime and is not known to be running. Start that node first, "
+                             "or use `das-setup stop` and `das-setup start`"),
+                    Text::tr("%1 was not restarted, because %2 has to take over in the meantime "
+                             "and is not known to be running. Start that node first, or stop and "
+                             "start all servers"))
+                    .arg(node, partner));
         builder.restart(node, Text::tr("restarts"), {.keepsFiles = true});
     }
     Schedule result = builder.takeSchedule(isResumed);

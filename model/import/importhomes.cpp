@@ -6,6 +6,7 @@
 #include "plan/storedplan.h"
 #include "profile/profilecatalog.h"
 #include "rules/validate.h"
+#include "support/frontend.h"
 #include "support/text.h"
 
 #include <QDir>
@@ -142,8 +143,10 @@ Result<std::unique_ptr<PackSource>> openHome(const QString &path, const QString 
     if (pack || !QFileInfo(path).isDir())
         return pack;
     if (product.isEmpty())
-        pack.error().message += u". "_s + Text::tr("To import only some configuration files, name "
-                                                   "the product: das-setup import --product ID");
+        pack.error().message +=
+            u". "_s + remedyText(Text::tr("To import only some configuration files, name "
+                                          "the product: das-setup import --product ID"),
+                                 Text::tr("Choose the whole installation folder"));
     else if (const ProductProfile *profile = profileById(product))
         if (std::unique_ptr<PackSource> part = PartialHome::open(path, *profile))
             return part;

@@ -1,6 +1,7 @@
 #include "pack/vaultinspection.h"
 
 #include "document/propertiesedit.h"
+#include "support/frontend.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -37,8 +38,11 @@ bool hasSecureVault(const ProductProfile &profile, PackFiles &files)
 
 QString secureVaultSetupAdvice()
 {
-    return Text::tr("DAS Setup does not turn Secure Vault on. Deploy without cluster/secureVault, "
-                    "run WSO2's ciphertool.sh on each node, and then import the cluster");
+    return remedyText(
+        Text::tr("DAS Setup does not turn Secure Vault on. Deploy without cluster/secureVault, "
+                 "run WSO2's ciphertool.sh on each node, and then import the cluster"),
+        Text::tr("DAS Setup does not turn Secure Vault on. Deploy without it, run WSO2's "
+                 "ciphertool.sh on each node, and then import the cluster"));
 }
 
 } // namespace das

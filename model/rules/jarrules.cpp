@@ -2,6 +2,7 @@
 #include "profile/templatevariables.h"
 #include "rules/rules.h"
 #include "rules/ruletools.h"
+#include "support/frontend.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -104,8 +105,9 @@ Fix missingDriverFix(const RuleInput &input, const DatabaseConnection &connectio
     const JarInfo *jar = findDriverOnThisComputer(input, *connection.type);
     if (jar == nullptr) {
         const JarDownloadInfo &source = connection.type->recommendedDriver;
-        return manualFix(Text::tr("Download %1 (%2) with --fetch-jars")
-                             .arg(source.name, source.mavenCoordinates));
+        return manualFix(remedyText(Text::tr("Download %1 (%2) with --fetch-jars")
+                                        .arg(source.name, source.mavenCoordinates),
+                                    Text::tr("Download %1").arg(source.name)));
     }
     return {Text::tr("Use %1").arg(jar->path),
             [name = connection.name, path = jar->path,
@@ -132,7 +134,8 @@ Fix missingSvnClientFix(const RuleInput &input)
         const auto matchingJar =
             std::ranges::find(jarsOnThisComputer, QString(missingJar.name), &JarInfo::name);
         if (matchingJar == jarsOnThisComputer.end())
-            return manualFix(Text::tr("Download them with --fetch-jars"));
+            return manualFix(
+                remedyText(Text::tr("Download them with --fetch-jars"), Text::tr("Download them")));
         jars.append(matchingJar->path);
     }
     return {Text::tr("Use the SVN client libraries in %1").arg(jars.first().section(u'/', 0, -2)),

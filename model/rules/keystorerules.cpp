@@ -2,6 +2,7 @@
 #include "pack/keytool.h"
 #include "rules/rules.h"
 #include "rules/ruletools.h"
+#include "support/frontend.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -20,8 +21,10 @@ using KeystoreProblemFinder =
 QString keyPairCreationAdvice()
 {
     if (const Result<QString> keytool = findKeytool(); !keytool)
-        return Text::tr("%1. Then run `das-setup keys`").arg(keytool.error().message);
-    return Text::tr("Run `das-setup keys` to create a key pair for this cluster");
+        return remedyText(Text::tr("%1. Then run `das-setup keys`").arg(keytool.error().message),
+                          keytool.error().message);
+    return remedyText(Text::tr("Run `das-setup keys` to create a key pair for this cluster"),
+                      Text::tr("Give the cluster its own key pair on the Security page"));
 }
 
 QString defaultPrivateKeyWarning()
@@ -59,7 +62,10 @@ KeystoreProblems findKeystoreFormatProblems(const RuleInput & /*input*/,
         {Text::tr("The keystore is in the PKCS12 format, which older versions of Java reject"),
          Text::tr("Java 8u192 reports \"Invalid keystore format\" for the files of current "
                   "tools. DAS Setup also cannot read the certificate of a running node."),
-         Text::tr("With this keystore in the plan, run `das-setup keys` to convert it to JKS")}};
+         remedyText(
+             Text::tr("With this keystore in the plan, run `das-setup keys` to convert it to JKS"),
+             Text::tr(
+                 "With the keystore in the plan, click Convert to JKS on the Security page"))}};
 }
 
 KeystoreProblems findCertificateExpiryProblems(const RuleInput & /*input*/,

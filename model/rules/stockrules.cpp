@@ -1,6 +1,7 @@
 #include "profile/poolsettings.h"
 #include "rules/rules.h"
 #include "rules/ruletools.h"
+#include "support/frontend.h"
 #include "support/text.h"
 
 #include <QLocale>
@@ -35,7 +36,8 @@ void addIssueForAffectedNodes(const RuleInput &input, Issues &issues, Predicate 
 
 Fix makeCustomAdminPasswordFix()
 {
-    return {Text::tr("Set security/ownAdminLogin, so that a password is generated"),
+    return {remedyText(Text::tr("Set security/ownAdminLogin, so that a password is generated"),
+                       Text::tr("Generate a password")),
             [](ClusterPlan &plan) { plan.security.hasCustomAdminPassword = true; }};
 }
 

@@ -1,5 +1,6 @@
 #include "transport/sshrefusal.h"
 
+#include "support/frontend.h"
 #include "support/oneline.h"
 #include "support/text.h"
 
@@ -46,7 +47,8 @@ QList<KnownSshError> knownSudoErrors(const QString &user)
         {u"missing sudo password|sudo: a password is required|"
          "sudo(-rs)?: interactive authentication is required"_s,
          {NeedsSudoPassword, Text::tr("The host requires a password for sudo"),
-          Text::tr("Enter the password, or supply it as the secret ssh.password")}},
+          remedyText(Text::tr("Enter the password, or supply it as the secret ssh.password"),
+                     Text::tr("Enter the password"))}},
     };
 }
 

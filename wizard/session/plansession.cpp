@@ -4,7 +4,6 @@
 #include "change/keypair.h"
 #include "change/planpaths.h"
 #include "pack/keystoreinspection.h"
-#include "pack/keytool.h"
 #include "pack/snapshot.h"
 #include "plan/databases.h"
 #include "plan/planjson.h"
@@ -86,11 +85,14 @@ qsizetype indexOfNodeOwningFile(const ClusterPlan &plan, const QString &file)
     return node == plan.nodes.end() ? -1 : node - plan.nodes.begin();
 }
 
-/// Returns true for a missing keystore or jar that the Review page creates or downloads by itself.
+/// Returns true for a missing keystore, which the Review page creates, and for a missing jar that
+/// is not on this computer. MissingJars reports such a jar, and offers its download.
 bool isResolvedByDeployment(const Issue &issue)
 {
-    return issue.id == "keystore.pending"_L1 ||
-           (issue.severity != Severity::Error && issue.fix.label.contains("--fetch-jars"_L1));
+    static const QStringList jarIds{u"mysql.driver-jar.missing"_s, u"pack.driver"_s,
+                                    u"pack.svn-client"_s, u"sync.client-jars.missing"_s,
+                                    u"sync.client-jars.incomplete"_s};
+    return issue.id == "keystore.pending"_L1 || (jarIds.contains(issue.id) && !issue.fix.apply);
 }
 
 /// Returns true for a hint that follows from a choice alone, and that the page of that choice
@@ -100,26 +102,6 @@ bool isExplainedBesideItsField(const Issue &issue)
     static const QStringList ids{u"pattern.minimum-ha.split-brain"_s, u"pack.purging"_s,
                                  u"purging.all-tables"_s};
     return ids.contains(issue.id);
-}
-
-/// Adapts the advice for correcting an issue to the graphical wizard. Advice to run a command, such
-/// as "das-setup keys --renew", is replaced with advice on which button to click.
-Fix adaptFixAdviceToGui(const Fix &fix)
-{
-    if (fix.label.contains("security/ownAdminLogin"_L1))
-        return {PlanSession::tr("Generate a password"), fix.apply};
-    if (fix.label.contains("das-setup keys --renew"_L1))
-        return {PlanSession::tr("With the keystore in the plan, click Renew certificate on the "
-                                "Security page")};
-    if (fix.label.contains("das-setup keys"_L1) && fix.label.contains("JKS"_L1))
-        return {PlanSession::tr("With the keystore in the plan, click Convert to JKS on the "
-                                "Security page")};
-    if (!fix.label.contains("das-setup keys"_L1))
-        return fix;
-    if (const Result<QString> keytool = findKeytool(); !keytool)
-        return {keytool.error().message};
-    return {PlanSession::tr("Give the cluster its own key pair"),
-            [](ClusterPlan &plan) { plan.security.keystore = kNewKeystorePathPlaceholder; }};
 }
 
 } // namespace
@@ -195,7 +177,7 @@ const QList<Issue> &PlanSession::issues() const
         m_issues.removeIf(isResolvedByDeployment);
         m_issues.removeIf(isExplainedBesideItsField);
         for (Issue &issue : m_issues)
-            issue.fix = adaptFixAdviceToGui(fixInWindow(issue));
+            issue.fix = fixInWindow(issue);
         std::ranges::stable_sort(m_issues, std::ranges::greater{}, &Issue::severity);
         const auto missing =
             std::stable_partition(m_issues.begin(), m_issues.end(), [this](const Issue &issue) {

@@ -1,6 +1,8 @@
 #include "session/windowremedy.h"
 
 #include "cluster/logs/verdictchecks.h"
+#include "pack/keytool.h"
+#include "plan/clusterplan.h"
 #include "support/text.h"
 
 #include <array>
@@ -53,10 +55,10 @@ constexpr std::array kWindowRemedies{
     WindowRemedy{"cluster.port",
                  QT_TRANSLATE_NOOP(
                      "das", "Free the node's cluster port, deploy again, and restart the node")},
-    WindowRemedy{
-        "member.missing cluster.split",
-        QT_TRANSLATE_NOOP("das", "Open the cluster port in both directions, and deploy again. If "
-                                 "the parts do not merge, restart the smaller one")},
+    WindowRemedy{"member.missing cluster.split",
+                 QT_TRANSLATE_NOOP("das",
+                                   "Open the cluster port in both directions, and deploy again. If "
+                                   "the parts do not merge, restart the smaller one")},
     WindowRemedy{"start.aborted", QT_TRANSLATE_NOOP("das", "Restart the server")},
     WindowRemedy{
         "log.missing log.empty",
@@ -86,6 +88,9 @@ Fix fixInWindow(const Issue &issue)
         }
         return texts;
     }();
+    if ((issue.id == "pack.key"_L1 || issue.id == "pack.key-password"_L1) && findKeytool())
+        return {Text::tr("Give the cluster its own key pair"),
+                [](ClusterPlan &plan) { plan.security.keystore = kNewKeystorePathPlaceholder; }};
     // Many checks of the logs share this advice, whatever their IDs are.
     const char *text = issue.fix.label == configurationMismatchAdvice() ? kCompareWithPlan
                                                                         : textById.value(issue.id);

@@ -10,6 +10,7 @@
 #include "session/startplan.h"
 #include "start/productpage.h"
 #include "start/startpage.h"
+#include "support/frontend.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/helppanel.h"
@@ -48,6 +49,7 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
       m_pendingBar(new PendingBar)
 {
     installAccessibilityWorkarounds();
+    useRemediesOfWindow();
     // Creating GeneratedPasswords loads the saved passwords, which any page may need.
     GeneratedPasswords::of(session);
     setWindowFlags(Qt::Window);
