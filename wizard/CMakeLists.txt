@@ -117,6 +117,7 @@ add_library(das_wizard STATIC
     widgets/celldelegate.cpp
     widgets/checklist.cpp
     widgets/chevronbutton.cpp
+    widgets/chiprow.cpp
     widgets/choicecard.cpp
     widgets/controls.cpp
     widgets/elidedlabel.cpp
@@ -137,6 +138,7 @@ add_library(das_wizard STATIC
     widgets/popover.cpp
     widgets/textviewer.cpp
     widgets/rememberpasswordcheckbox.cpp
+    widgets/rowbox.cpp
     widgets/screenreader.cpp
     widgets/secondarylabel.cpp
     widgets/sidepanel.cpp

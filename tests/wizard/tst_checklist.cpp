@@ -61,6 +61,17 @@ private slots:
         QCOMPARE(list.accessibleDescription(), u"HDFS responds."_s);
     }
 
+    void row_that_is_removed_at_once_opens_no_window()
+    {
+        CheckList list(u"list"_s, u"Results"_s);
+        list.show();
+        list.setRows({passedRow(u"HBase"_s)});
+        list.setRows({});
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::MetaCall);
+        for (const QWidget *window : QApplication::topLevelWidgets())
+            QCOMPARE(window->isVisible(), window == &list);
+    }
+
     void panel_keeps_its_size_however_many_results_arrive()
     {
         QWidget page;

@@ -20,21 +20,13 @@ namespace {
 
 using State = CheckRow::State;
 
-void fillBox(QWidget &widget, const QColor &colour)
-{
-    QPainter painter(&widget);
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(colour);
-    const int radius = Grid(&widget).boxRadius();
-    painter.drawRoundedRect(widget.rect(), radius, radius);
-}
-
 /// Removes `widget` from the window at once, and deletes it after the event that it may be
 /// handling.
 void discard(QWidget &widget)
 {
     widget.setParent(nullptr);
+    // A layout shows a new widget with a queued call, which would now open it as a window.
+    widget.hide();
     widget.deleteLater();
 }
 
@@ -129,8 +121,10 @@ public:
     /// Hides the row's field and returns it to the list, unless another row has taken it.
     void releaseField()
     {
-        if (m_row.field != nullptr && m_row.field->parentWidget() == this)
-            m_row.field->setParent(parentWidget());
+        if (m_row.field == nullptr || m_row.field->parentWidget() != this)
+            return;
+        m_row.field->setParent(parentWidget());
+        m_row.field->hide();
     }
 
     /// Returns the focusable widgets of the row, in their visual order.

@@ -84,11 +84,16 @@ QToolButton *newToolButton(const QString &iconName, const QString &text, const Q
     return button;
 }
 
+void showFeedback(const QString &text, QAbstractButton &button)
+{
+    QToolTip::showText(button.mapToGlobal(button.rect().center()), text, &button);
+    announce(button, text);
+}
+
 void copyToClipboardWithFeedback(const QString &text, QAbstractButton &button)
 {
     QGuiApplication::clipboard()->setText(text);
-    QToolTip::showText(button.mapToGlobal(button.rect().center()), Text::tr("Copied"), &button);
-    announce(button, Text::tr("Copied"));
+    showFeedback(Text::tr("Copied"), button);
 }
 
 QTabBar *newTabBar(const QString &objectName, const QString &accessibleName,
@@ -148,6 +153,16 @@ void paintCard(QPainter &painter, const QWidget &widget, const QRect &rect,
     const qreal radius = Grid(&widget).boxRadius();
     const qreal inset = borderPen.widthF() / 2;
     painter.drawRoundedRect(QRectF(rect).adjusted(inset, inset, -inset, -inset), radius, radius);
+}
+
+void fillBox(QWidget &widget, const QColor &colour)
+{
+    QPainter painter(&widget);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(colour);
+    const int radius = Grid(&widget).boxRadius();
+    painter.drawRoundedRect(widget.rect(), radius, radius);
 }
 
 QList<QWidget *> tabStopsIn(const QWidget &container)

@@ -34,6 +34,8 @@ void setFixButtonText(QAbstractButton &button, const QString &label);
 /// Creates a flat icon button that uses `text` as its tool tip and accessible name.
 QToolButton *newToolButton(const QString &iconName, const QString &text, const QString &objectName);
 
+/// Confirms an action with the tool tip `text` at its `button`. Screen readers announce the text.
+void showFeedback(const QString &text, QAbstractButton &button);
 /// Puts `text` on the clipboard, and confirms this with a tool tip at `button`.
 void copyToClipboardWithFeedback(const QString &text, QAbstractButton &button);
 
@@ -65,6 +67,9 @@ void makeScrollAreaFrameless(QScrollArea &area);
 /// pixels wide in the accent colour if `isHighlighted` is true.
 void paintCard(QPainter &painter, const QWidget &widget, const QRect &rect,
                const QColor &fillColour, bool isHighlighted = false);
+
+/// Fills `widget` with a rounded box without a border. Call it from the widget's paintEvent().
+void fillBox(QWidget &widget, const QColor &colour);
 
 /// Returns the descendants of `container` that accept Tab focus, in tab order. Hidden and disabled
 /// widgets are included.
