@@ -46,13 +46,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n tables</source>
-        <translation>
-            <numerusform>%n table</numerusform>
-            <numerusform>%n tables</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n errors</source>
         <translation>
             <numerusform>%n error</numerusform>
@@ -64,13 +57,6 @@
         <translation>
             <numerusform>%n warning</numerusform>
             <numerusform>%n warnings</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Create %n databases...</source>
-        <translation>
-            <numerusform>Create %n database...</numerusform>
-            <numerusform>Create %n databases...</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -269,6 +255,34 @@
             <numerusform>%n NameNodes</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1: %n servers have the same issue</source>
+        <translation>
+            <numerusform>%1: %n server has the same issue</numerusform>
+            <numerusform>%1: %n servers have the same issue</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Exists, with %n tables</source>
+        <translation>
+            <numerusform>Exists, with %n table</numerusform>
+            <numerusform>Exists, with %n tables</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The deployment prepares %n databases</source>
+        <translation>
+            <numerusform>The deployment prepares %n database</numerusform>
+            <numerusform>The deployment prepares %n databases</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases are not ready</source>
+        <translation>
+            <numerusform>%n database is not ready</numerusform>
+            <numerusform>%n databases are not ready</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::BundlesTarget</name>
@@ -280,34 +294,34 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n bundles and the cluster folder will be created</source>
+        <source>Create %n bundles for %1?</source>
         <translation>
-            <numerusform>%n bundle and the cluster folder will be created</numerusform>
-            <numerusform>%n bundles and the cluster folder will be created</numerusform>
+            <numerusform>Create %n bundle for %1?</numerusform>
+            <numerusform>Create %n bundles for %1?</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n bundles created</source>
+        <source>%n bundles of %1 will be replaced</source>
         <translation>
-            <numerusform>%n bundle created</numerusform>
-            <numerusform>%n bundles created</numerusform>
+            <numerusform>%n bundle of %1 will be replaced</numerusform>
+            <numerusform>%n bundles of %1 will be replaced</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n bundles are ready to hand over</source>
+        <translation>
+            <numerusform>%n bundle is ready to hand over</numerusform>
+            <numerusform>%n bundles are ready to hand over</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>das::ChangeSummary</name>
     <message numerus="yes">
-        <source>%n nodes were not compared, because the product pack is missing.</source>
+        <source>Events older than %n days will be deleted every night. An undo does not bring them back.</source>
         <translation>
-            <numerusform>%n node was not compared, because the product pack is missing.</numerusform>
-            <numerusform>%n nodes were not compared, because the product pack is missing.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Deploy asks for %n passwords.</source>
-        <translation>
-            <numerusform>Deploy asks for %n password.</numerusform>
-            <numerusform>Deploy asks for %n passwords.</numerusform>
+            <numerusform>Events older than %n day will be deleted every night. An undo does not bring them back.</numerusform>
+            <numerusform>Events older than %n days will be deleted every night. An undo does not bring them back.</numerusform>
         </translation>
     </message>
 </context>
@@ -349,6 +363,16 @@
     </message>
 </context>
 <context>
+    <name>das::ConnectionPanel</name>
+    <message numerus="yes">
+        <source>%1 (and %n more)</source>
+        <translation>
+            <numerusform>%1 (and %n more)</numerusform>
+            <numerusform>%1 (and %n more)</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::DatabasesPage</name>
     <message numerus="yes">
         <source>Create %n databases on %1?</source>
@@ -385,23 +409,16 @@
             <numerusform>%n databases created.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n databases</source>
+        <translation>
+            <numerusform>%n database</numerusform>
+            <numerusform>%n databases</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPage</name>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan</source>
-        <translation>
-            <numerusform>Fix %n error in the plan</numerusform>
-            <numerusform>Fix %n errors in the plan</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan to deploy it</source>
-        <translation>
-            <numerusform>Fix %n error in the plan to deploy it</numerusform>
-            <numerusform>Fix %n errors in the plan to deploy it</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%n files will change</source>
         <translation>
@@ -410,10 +427,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Deploy %n changes?</source>
+        <source>Deploy %n changes to %1?</source>
         <translation>
-            <numerusform>Deploy %n change?</numerusform>
-            <numerusform>Deploy %n changes?</numerusform>
+            <numerusform>Deploy %n change to %1?</numerusform>
+            <numerusform>Deploy %n changes to %1?</numerusform>
         </translation>
     </message>
 </context>
@@ -485,16 +502,6 @@
     </message>
 </context>
 <context>
-    <name>das::JarDownloadBox</name>
-    <message numerus="yes">
-        <source>Download %n missing jars first</source>
-        <translation>
-            <numerusform>Download %n missing jar first</numerusform>
-            <numerusform>Download %n missing jars first</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>das::LiveCluster</name>
     <message numerus="yes">
         <source>&amp;Stop %n nodes</source>
@@ -521,13 +528,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n nodes will be changed</source>
-        <translation>
-            <numerusform>%n node will be changed</numerusform>
-            <numerusform>%n nodes will be changed</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
         <translation>
             <numerusform>&amp;Deploy to %n node</numerusform>
@@ -535,24 +535,34 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The product pack is unpacked into %n folders first.</source>
-        <translation>
-            <numerusform>The product pack is unpacked into %n folder first.</numerusform>
-            <numerusform>The product pack is unpacked into %n folders first.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have no folder and are skipped.</source>
-        <translation>
-            <numerusform>%n node has no folder and is skipped.</numerusform>
-            <numerusform>%n nodes have no folder and are skipped.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Writing the files of %n nodes</source>
         <translation>
             <numerusform>Writing the files of %n node</numerusform>
             <numerusform>Writing the files of %n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have no folder and are skipped</source>
+        <translation>
+            <numerusform>%n node has no folder and is skipped</numerusform>
+            <numerusform>%n nodes have no folder and are skipped</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The product pack is unpacked into %n folders first</source>
+        <translation>
+            <numerusform>The product pack is unpacked into %n folder first</numerusform>
+            <numerusform>The product pack is unpacked into %n folders first</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>das::MissingJars</name>
+    <message numerus="yes">
+        <source>%n jars are missing</source>
+        <translation>
+            <numerusform>%n jar is missing</numerusform>
+            <numerusform>%n jars are missing</numerusform>
         </translation>
     </message>
 </context>
@@ -597,38 +607,17 @@
 <context>
     <name>das::NodeCheck</name>
     <message numerus="yes">
-        <source>%n unknown host keys</source>
+        <source>All %n hosts</source>
         <translation>
-            <numerusform>%n unknown host key</numerusform>
-            <numerusform>%n unknown host keys</numerusform>
+            <numerusform>%n host</numerusform>
+            <numerusform>All %n hosts</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Cannot sign in to %n nodes</source>
+        <source>%n hosts are ready</source>
         <translation>
-            <numerusform>Cannot sign in to %n node</numerusform>
-            <numerusform>Cannot sign in to %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes would start with a Java that does not fit</source>
-        <translation>
-            <numerusform>%n node would start with a Java that does not fit</numerusform>
-            <numerusform>%n nodes would start with a Java that does not fit</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues</source>
-        <translation>
-            <numerusform>%n node has issues</numerusform>
-            <numerusform>%n nodes have issues</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes are ready</source>
-        <translation>
-            <numerusform>%n node is ready</numerusform>
-            <numerusform>%n nodes are ready</numerusform>
+            <numerusform>%n host is ready</numerusform>
+            <numerusform>%n hosts are ready</numerusform>
         </translation>
     </message>
 </context>
@@ -646,6 +635,20 @@
         <translation>
             <numerusform>of %n analyzer</numerusform>
             <numerusform>of %n analyzers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts are not ready</source>
+        <translation>
+            <numerusform>%n host is not ready</numerusform>
+            <numerusform>%n hosts are not ready</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts have warnings</source>
+        <translation>
+            <numerusform>%n host has warnings</numerusform>
+            <numerusform>%n hosts have warnings</numerusform>
         </translation>
     </message>
 </context>
@@ -682,31 +685,21 @@
             <numerusform>%n changes are not deployed yet.</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>das::PlanDrawing</name>
     <message numerus="yes">
-        <source>%n connections</source>
+        <source>The nodes differ from this plan in %n settings.</source>
         <translation>
-            <numerusform>%n connection</numerusform>
-            <numerusform>%n connections</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n services</source>
-        <translation>
-            <numerusform>%n service</numerusform>
-            <numerusform>%n services</numerusform>
+            <numerusform>The nodes differ from this plan in %n setting.</numerusform>
+            <numerusform>The nodes differ from this plan in %n settings.</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>das::ProductPage</name>
     <message numerus="yes">
-        <source>This plan was imported from %n installation folders: %1.</source>
+        <source>This cluster was imported from %n installation folders: %1.</source>
         <translation>
-            <numerusform>This plan was imported from %n installation folder: %1.</numerusform>
-            <numerusform>This plan was imported from %n installation folders: %1.</numerusform>
+            <numerusform>This cluster was imported from %n installation folder: %1.</numerusform>
+            <numerusform>This cluster was imported from %n installation folders: %1.</numerusform>
         </translation>
     </message>
 </context>
@@ -735,6 +728,23 @@
     </message>
 </context>
 <context>
+    <name>das::ReadinessPanel</name>
+    <message numerus="yes">
+        <source>%n nodes were not compared, because the product pack is missing</source>
+        <translation>
+            <numerusform>%n node was not compared, because the product pack is missing</numerusform>
+            <numerusform>%n nodes were not compared, because the product pack is missing</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more rows follow when those above are resolved</source>
+        <translation>
+            <numerusform>%n more row follows when those above are resolved</numerusform>
+            <numerusform>%n more rows follow when those above are resolved</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::ReviewDialog</name>
     <message numerus="yes">
         <source>%n servers are running</source>
@@ -745,12 +755,12 @@
     </message>
 </context>
 <context>
-    <name>das::SetupWizard</name>
+    <name>das::ReviewView</name>
     <message numerus="yes">
-        <source>%n nodes</source>
+        <source>&amp;Show the %n changed files</source>
         <translation>
-            <numerusform>%n node</numerusform>
-            <numerusform>%n nodes</numerusform>
+            <numerusform>&amp;Show %n changed file</numerusform>
+            <numerusform>&amp;Show the %n changed files</numerusform>
         </translation>
     </message>
 </context>
@@ -768,6 +778,20 @@
         <translation>
             <numerusform>About %n minute left.</numerusform>
             <numerusform>About %n minutes left.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %1 to %n nodes?</source>
+        <translation>
+            <numerusform>Deploy %1 to %n node?</numerusform>
+            <numerusform>Deploy %1 to %n nodes?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have the settings of the plan</source>
+        <translation>
+            <numerusform>%n node has the settings of the plan</numerusform>
+            <numerusform>%n nodes have the settings of the plan</numerusform>
         </translation>
     </message>
 </context>

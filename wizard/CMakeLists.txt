@@ -18,7 +18,6 @@ add_library(das_wizard STATIC
     deploy/deploymodel.cpp
     deploy/deploypage.cpp
     deploy/deploypanel.cpp
-    deploy/deploypasswords.cpp
     deploy/deployrisks.cpp
     deploy/deploytarget.cpp
     deploy/deploytargets.cpp
@@ -26,12 +25,14 @@ add_library(das_wizard STATIC
     deploy/historypage.cpp
     deploy/localdeploytarget.cpp
     deploy/interruptionmarker.cpp
+    deploy/readinesspanel.cpp
+    deploy/resultview.cpp
+    deploy/servicerows.cpp
     deploy/sshdeploytarget.cpp
     deploymentsync/deploymentsyncpage.cpp
     diagram/accessiblediagram.cpp
     diagram/diagramexport.cpp
     diagram/diagrampainter.cpp
-    diagram/diagramtoolbar.cpp
     diagram/diagramview.cpp
     diagram/plandrawing.cpp
     diagram/selectionpanel.cpp
@@ -61,7 +62,7 @@ add_library(das_wizard STATIC
     page/dialogs.cpp
     page/planpage.cpp
     product/folderscanner.cpp
-    product/jardownloadbox.cpp
+    product/missingjars.cpp
     product/packchoice.cpp
     product/packinspection.cpp
     product/packview.cpp
@@ -145,7 +146,6 @@ add_library(das_wizard STATIC
     widgets/statedelegate.cpp
     widgets/stateicon.cpp
     widgets/steplist.cpp
-    widgets/toolrow.cpp
     widgets/whybutton.cpp
     widgets/wrappingcheckbox.cpp
     widgets/wrappingrow.cpp

@@ -74,7 +74,7 @@ void printDiffs(Review review, const ClusterPlan &plan, const QString &deployCom
     if (context.wantsJson())
         return;
     context.printMessage(Text::tr("files to change: %1").arg(review.changedFileCount()));
-    if (review.changedFileCount() > 0 && !review.revertsSettings && !review.hasRefusedNodes())
+    if (review.changedFileCount() > 0 && review.revertedKeys.isEmpty() && !review.hasRefusedNodes())
         context.suggestNextCommand(deployCommand, context.planFile());
 }
 

@@ -272,7 +272,7 @@ void printResult(const DeploymentResult &result, const RunRequest &request,
     if (result.status != DeploymentResult::Status::Failed)
         printCauses(result.diagnosis, context);
     context.print(result.outcome.headline);
-    for (const QString &sentence : result.outcome.details)
+    for (const QString &sentence : result.outcome.details + result.outcome.handover)
         context.print(sentence);
     if (!result.outcome.isComplete())
         context.exitCode = ExitIssuesFound;

@@ -84,7 +84,7 @@ Outcome outcomeInFolders(const DeploymentResult &result)
                            &ReadinessRow::state) > 0)
         outcome.severity = Outcome::Severity::Warning;
     if (!handover.runbookPath.isEmpty())
-        outcome.details.append(
+        outcome.handover.append(
             Text::tr("Continue with START-HERE.txt in each changed folder. The runbook is %1")
                 .arg(handover.runbookPath));
     QStringList groups;
@@ -97,7 +97,7 @@ Outcome outcomeInFolders(const DeploymentResult &result)
             : Text::tr("To start a node with its roles, run this in its folder on its host: %1")
                   .arg(u"sh das-setup/node.sh start"_s));
     if (!groups.isEmpty())
-        outcome.details.append(
+        outcome.handover.append(
             Text::tr("Start the nodes in this order: %1").arg(groups.join(u"; "_s)));
     return outcome;
 }

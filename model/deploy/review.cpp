@@ -291,15 +291,20 @@ SettingEffects effectsOfRestoring(const QList<FileChange> &files, const ProductP
     return compareSettings(profile, current, withChanges(current, files));
 }
 
-/// Returns true if one of `settings` is the reverse of what a deployment in `history` has changed.
-bool revertsHistory(const QList<SettingChange> &settings, const QList<PastDeployment> &history)
+/// Returns the keys of the `settings` that reverse what a deployment in `history` has changed.
+QStringList keysThatRevertHistory(const QList<SettingChange> &settings,
+                                  const QList<PastDeployment> &history)
 {
-    return std::ranges::any_of(history, [&settings](const PastDeployment &deployment) {
-        return std::ranges::any_of(deployment.settings, [&settings](const SettingChange &past) {
+    QStringList keys;
+    for (const PastDeployment &deployment : history) {
+        for (const SettingChange &past : deployment.settings) {
             const auto change = std::ranges::find(settings, past.key, &SettingChange::key);
-            return change != settings.end() && change->after == past.before;
-        });
-    });
+            if (change != settings.end() && change->after == past.before)
+                keys.append(past.key);
+        }
+    }
+    keys.removeDuplicates();
+    return keys;
 }
 
 /// Returns the plan that was in effect on `node` with its backup `backupName`, before the
@@ -421,7 +426,7 @@ void addComparison(Review &review, const DeploymentInput &input, const ClusterSt
             addSettings(review, *stored, input.plan);
         }
     }
-    review.revertsSettings = revertsHistory(review.settings, history);
+    review.revertedKeys = keysThatRevertHistory(review.settings, history);
     review.notes.removeDuplicates();
     noteWhatIsPurged(review, *input.profile);
 }

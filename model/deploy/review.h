@@ -55,9 +55,9 @@ struct Review {
     /// The deployment that is in effect. For an undo, this is the one that is undone.
     std::optional<PastDeployment> lastDeployment = {};
     QList<SettingChange> settings = {};
-    /// True if a setting returns to a value that a later deployment has replaced. The plan may then
-    /// be older than the cluster.
-    bool revertsSettings = false;
+    /// The keys of the `settings` that return to a value which a later deployment has replaced. If
+    /// there are any, the plan may be older than the cluster.
+    QStringList revertedKeys = {};
     /// The names of the passwords that change on nodes which have them already.
     QStringList changedPasswordNames = {};
     SecretChoice passwords = {};

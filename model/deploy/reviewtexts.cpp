@@ -148,7 +148,7 @@ QString questionOfDeployment(const Review &review)
         return questions.join(u' ');
     if (review.stopsServers)
         return Text::tr("Deploy these changes, and restart the servers one after another?");
-    const bool replacesOtherWork = review.revertsSettings ||
+    const bool replacesOtherWork = !review.revertedKeys.isEmpty() ||
                                    !review.changedPasswordNames.isEmpty() ||
                                    std::ranges::any_of(review.filesByNode, changesEditedFile);
     return replacesOtherWork ? Text::tr("Deploy these changes?") : QString();
@@ -212,7 +212,7 @@ QStringList Review::summary() const
         lines.prepend(kind == DeploymentKind::Undo
                           ? Text::tr("An undo was interrupted. This run only finishes it.")
                           : Text::tr("A restart was interrupted. This run only finishes it."));
-    if (revertsSettings)
+    if (!revertedKeys.isEmpty())
         lines.append(Text::tr("This plan lacks a change that a deployment has made. If that is not "
                               "intended, get the current plan, or import it from the nodes."));
     for (const SettingChange &setting : settings)

@@ -28,7 +28,7 @@ class FirstHour : public QObject {
     test::KeyboardUser m_keyboardUser;
 
     test::WizardDriver &driver() { return m_keyboardUser.simulatedUser().driver(); }
-    QString headline() { return driver().find<QLabel>(u"writeHeadline"_s)->text(); }
+    QString headline() { return driver().headline(); }
 
 private slots:
     void cleanup() { driver().saveScreenshot(u"firsthour"_s); }
@@ -68,14 +68,16 @@ private:
     void fresh_hosts_are_ready_once_their_keys_are_trusted()
     {
         m_keyboardUser.simulatedUser().click(u"rolloutTargetRadio"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"node1, node2: Host key is unknown"_s,
-                                  test::kBackgroundWorkTimeoutMs);
-        m_keyboardUser.simulatedUser().click(u"writeRemedyButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"node1, node2: Java is not suitable"_s,
-                                  test::kBackgroundWorkTimeoutMs);
-        m_keyboardUser.simulatedUser().click(u"writeRemedyButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"2 hosts are ready"_s,
-                                  test::kBackgroundWorkTimeoutMs);
+        driver().click(u"downloadJarsButton"_s);
+        QTRY_VERIFY2_WITH_TIMEOUT(driver().detail().contains(u"No jar is missing"_s),
+                                  qPrintable(driver().detail()), kDeploymentTimeoutMs);
+        driver().waitForDetail(u"Host key is unknown"_s);
+        driver().click(u"trustHostKeysButton"_s);
+        QTRY_VERIFY2_WITH_TIMEOUT(
+            driver().wizard().currentPage()->findChild<QWidget *>(u"useJdkButton"_s) != nullptr,
+            qPrintable(driver().detail()), test::kBackgroundWorkTimeoutMs);
+        driver().click(u"useJdkButton"_s);
+        driver().waitForDetail(u"2 hosts are ready"_s);
     }
 
     void both_nodes_are_deployed_and_join_the_cluster()
@@ -83,7 +85,7 @@ private:
         // The user has named no owner, so the new folders in /opt belong to root.
         driver().click(u"acceptRiskCheck-root"_s);
         QVERIFY2(driver().isNextEnabled(), qPrintable(driver().reason()));
-        driver().next(); // This downloads the JDBC driver first.
+        driver().next();
         QTRY_VERIFY2_WITH_TIMEOUT(driver().wizard().isNavigationBlocked(),
                                   qPrintable(driver().reason()), kDeploymentTimeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(!driver().wizard().isNavigationBlocked(), kDeploymentTimeoutMs);

@@ -108,8 +108,7 @@ private slots:
             QVERIFY2(state != StepState::Warning && state != StepState::Error, qPrintable(step));
         }
         QVERIFY(!driver.find(u"rolloutTargetRadio"_s)->isEnabled());
-        QVERIFY(driver.find(u"openFolderButton"_s)->isVisible());
-        QVERIFY(!driver.find(u"nextButton"_s)->isVisible());
+        QCOMPARE(driver.wizard().currentPage()->nextButtonText(), u"&Open folder"_s);
 
         const int databasePort = user.plan().connection().port;
         user.click(u"sandboxBannerButton"_s);

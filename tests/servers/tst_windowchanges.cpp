@@ -69,7 +69,7 @@ class TestWindowChanges : public QObject {
         m_driver->click(u"reviewAndDeployButton"_s);
         QVERIFY(!m_driver->isNextEnabled());
         QTRY_VERIFY_WITH_TIMEOUT(m_driver->isNextEnabled(), kTimeoutMs);
-        const QString summary = test::reviewSummaryIn(*m_driver->wizard().currentPage());
+        const QString summary = m_driver->detail();
         QVERIFY2(summary.contains(size), qPrintable(summary));
     }
 
@@ -118,6 +118,7 @@ private slots:
         DAS_RUN_STEP(changed_value_reaches_the_node_in_two_clicks());
         DAS_RUN_STEP(deployment_by_a_colleague_during_the_review_is_asked_about());
         DAS_RUN_STEP(stop_of_all_servers_needs_a_check_box_and_no_question());
+        DAS_RUN_STEP(plan_that_is_behind_takes_over_the_change_of_a_colleague());
     }
 
 private:
@@ -184,6 +185,25 @@ private:
                                      QApplication::activeModalWidget(),
                                  kTimeoutMs);
         QVERIFY(hasNodeHeapSize("700m"));
+    }
+
+    void plan_that_is_behind_takes_over_the_change_of_a_colleague()
+    {
+        const QString planFile = m_cluster.path(u"behind.dasplan"_s);
+        QVERIFY_OK(m_driver->session().save(planFile));
+        m_cluster.plan.cluster.domain = m_driver->session().plan().cluster.domain;
+        m_cluster.plan.nodes[1].heapSize = u"900m"_s;
+        deployAsColleague();
+        QVERIFY_OK(m_driver->session().open(planFile));
+        QVERIFY(m_driver->wizard().goToStep(u"cluster"_s));
+        QTRY_COMPARE_WITH_TIMEOUT(pendingText(), u"The nodes differ from this plan in 1 setting."_s,
+                                  kTimeoutMs);
+        m_driver->click(u"reviewAndDeployButton"_s);
+        m_driver->waitForDetail(u"This plan lacks a deployed change"_s);
+        m_driver->saveScreenshot(u"pending-behind"_s);
+        m_driver->click(u"takeOverChangeButton"_s);
+        QCOMPARE(m_driver->session().plan().nodes[1].heapSize, u"900m"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(m_driver->headline(), u"No pending changes"_s, kTimeoutMs);
     }
 
     void deployment_by_a_colleague_during_the_review_is_asked_about()

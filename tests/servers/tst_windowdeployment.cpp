@@ -73,7 +73,7 @@ class TestWindowDeployment : public QObject {
 
     QString path(const QString &name) const { return m_folder.filePath(name); }
     test::WizardDriver &driver() { return m_keyboardUser->simulatedUser().driver(); }
-    QString headline() { return driver().find<QLabel>(u"writeHeadline"_s)->text(); }
+    QString headline() { return driver().headline(); }
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {})
     {
         m_keyboardUser->simulatedUser().press(key, modifiers);
@@ -152,7 +152,7 @@ class TestWindowDeployment : public QObject {
     {
         QTRY_VERIFY_WITH_TIMEOUT(!driver().wizard().isNavigationBlocked(), kDeploymentTimeoutMs);
         QVERIFY2(headline().startsWith(startOfHeadline),
-                 qPrintable(headline() + u' ' + driver().find<QLabel>(u"writeDetail"_s)->text()));
+                 qPrintable(headline() + u' ' + driver().detail()));
     }
 
     /// Deploys what the Review page has observed, and verifies that exactly those files change.
@@ -297,10 +297,10 @@ private:
     void host_keys_are_trusted_and_nodes_are_checked()
     {
         QTest::keyClick(driver().find(u"rolloutTargetRadio"_s), Qt::Key_Space);
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"All 7 hosts: Host key is unknown"_s,
-                                  kDeploymentTimeoutMs);
-        QTest::keyClick(driver().find(u"writeRemedyButton"_s), Qt::Key_Space);
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 hosts are ready"_s, kDeploymentTimeoutMs);
+        driver().waitForDetail(u"All 7 hosts: Host key is unknown"_s);
+        QTest::keyClick(driver().find(u"trustHostKeysButton"_s), Qt::Key_Space);
+        waitForComparisonWithNodes();
+        QVERIFY2(driver().detail().contains(u"7 hosts are ready"_s), qPrintable(driver().detail()));
         QCOMPARE(snapshotFilesOnAllHosts(), m_initialSnapshot);
     }
 
@@ -369,8 +369,8 @@ private:
         QVERIFY(driver().wizard().goToStep(u"review"_s));
         QTRY_VERIFY_WITH_TIMEOUT(driver().session().packs().keystore, kDeploymentTimeoutMs);
         waitForComparisonWithNodes();
-        const QString summary = test::reviewSummaryIn(*driver().wizard().page(u"review"_s));
-        QVERIFY2(summary.startsWith(u"Last deployment"_s) && summary.contains(u"640m"_s),
+        const QString summary = driver().detail();
+        QVERIFY2(summary.contains(u"Compared with the nodes"_s) && summary.contains(u"640m"_s),
                  qPrintable(summary));
         driver().saveScreenshot(u"review-observed"_s);
         m_snapshotBeforeColleague = snapshotFilesOnAllHosts();

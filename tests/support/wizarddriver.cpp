@@ -1,10 +1,13 @@
 #include "support/wizarddriver.h"
 
 #include "connections/connectiontests.h"
+#include "look/desktoplook.h"
 #include "page/planpage.h"
+#include "support/simulateduser.h"
 
 #include <QAbstractSpinBox>
 #include <QDir>
+#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSettings>
@@ -21,6 +24,13 @@ void FakeDialogs::openFile(const QString &title, const QString & /*filter*/,
     shownDialogTexts.append(title);
     if (!path.isEmpty())
         answer(path);
+}
+
+void FakeDialogs::openFiles(const QString &title, const QString &filter,
+                            const QString &fileCategory,
+                            const std::function<void(const QStringList &)> &answer)
+{
+    openFile(title, filter, fileCategory, [&answer](const QString &file) { answer({file}); });
 }
 
 void FakeDialogs::saveFile(const QString &title, const QString & /*filter*/,
@@ -76,6 +86,8 @@ void FakeDialogs::showHelp(const QString &title, const QString &text,
 
 TemporarySettings::TemporarySettings()
 {
+    if (qEnvironmentVariableIsSet("DAS_SETUP_PALETTE")) // Screenshots then have the real look.
+        applyStyleAndPalette();
     // Redirect HOME, so that the wizard does not find jars in the user's real Downloads folder.
     qputenv("HOME", m_folder.path().toLocal8Bit());
     qputenv("XDG_DATA_HOME", m_folder.filePath(u"data"_s).toLocal8Bit());
@@ -85,7 +97,6 @@ TemporarySettings::TemporarySettings()
     // Preselect node bundles as the deployment method. Otherwise, the wizard would preselect SSH on
     // computers that have ssh installed.
     QSettings().setValue(u"write/target"_s, u"bundles"_s);
-    QSettings().setValue(u"write/downloadsJars"_s, false); // Tests have no network.
 }
 
 WizardDriver::WizardDriver(const ClusterPlan &plan, const QList<PageEntry> &pages)
@@ -103,6 +114,9 @@ WizardDriver::WizardDriver(const ClusterPlan &plan, const QList<PageEntry> &page
 
 void WizardDriver::fill(const QString &name, const QString &text)
 {
+    // The Review page creates a password field when its comparison has found that one is needed.
+    std::ignore = QTest::qWaitFor([&] { return findWidget(name) != nullptr; },
+                                  kBackgroundWorkTimeoutMs); // find() reports the failure.
     auto *field = find<QWidget>(name);
     if (field == nullptr)
         return;
@@ -152,6 +166,37 @@ QString WizardDriver::reason()
 {
     const auto *button = find<QToolButton>(u"nextReason"_s);
     return button != nullptr ? button->text() : QString();
+}
+
+QString WizardDriver::headline()
+{
+    return find<QLabel>(step() == "history"_L1 ? u"writeHeadline"_s : u"pageTitle"_s)->text();
+}
+
+QString WizardDriver::detail()
+{
+    if (step() == "history"_L1)
+        return find<QLabel>(u"writeDetail"_s)->text();
+    static const QStringList labelNames{u"pageSubtitle"_s, u"restartText"_s, u"lossText"_s,
+                                        u"resultKeep"_s};
+    QStringList texts;
+    for (const QWidget *widget : m_wizard.currentPage()->findChildren<QWidget *>()) {
+        if (!widget->isVisible())
+            continue;
+        if (widget->inherits("das::CheckList") || widget->inherits("das::RowBox"))
+            texts.append(widget->accessibleDescription());
+        else if (labelNames.contains(widget->objectName()))
+            texts.append(widget->property("text").toString());
+        else if (widget->objectName() == "reviewSummary"_L1)
+            texts.append(widget->property("plainText").toString());
+    }
+    return texts.join(u'\n');
+}
+
+void WizardDriver::waitForDetail(const QString &text)
+{
+    QTRY_VERIFY2_WITH_TIMEOUT(detail().contains(text), qPrintable(text + u" | "_s + detail()),
+                              kBackgroundWorkTimeoutMs);
 }
 
 void WizardDriver::saveScreenshot(const QString &name)

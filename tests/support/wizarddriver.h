@@ -22,6 +22,8 @@ public:
 
     void openFile(const QString &title, const QString &filter, const QString &fileCategory,
                   const PathCallback &answer) override;
+    void openFiles(const QString &title, const QString &filter, const QString &fileCategory,
+                   const std::function<void(const QStringList &)> &answer) override;
     void saveFile(const QString &title, const QString &filter, const QString &fileCategory,
                   const QString &proposedFileName, const PathCallback &answer) override;
     void chooseFolder(const QString &title, const QString &fileCategory,
@@ -87,6 +89,12 @@ public:
     QString step() const { return m_wizard.currentStepId(); }
     /// Returns the text next to the Next button that explains why it is disabled; may be empty.
     QString reason();
+    /// Returns the title of the current page. For History, this is the headline of its message.
+    QString headline();
+    /// Returns the sentences below the headline, with the rows of all visible lists and boxes.
+    QString detail();
+    /// Waits until detail() contains `text`. The test fails if that does not happen.
+    void waitForDetail(const QString &text);
     /// Saves a screenshot of the window as screenshots/NAME.png in the working folder.
     void saveScreenshot(const QString &name);
 

@@ -204,17 +204,8 @@ private slots:
     {
         SampleWizardFixture fixture;
         fixture.openFileChangesView();
-        const auto *notes = fixture.driver.find<QLabel>(u"reviewNotes"_s);
-        QVERIFY(notes->text().contains(u"Deploy asks for 2 passwords"_s));
-        // Add to the session's passwords instead of replacing them, because they already include
-        // the generated administrator password.
-        auto secrets = fixture.driver.session().secrets();
-        secrets.insert({{kDatabasePasswordName, u"a"_s}, {kSvnPasswordName, u"b"_s}});
-        fixture.driver.session().setSecrets(secrets);
-        QTRY_COMPARE_WITH_TIMEOUT(
-            notes->text(),
-            u"Compared with the original files of the product pack. The nodes were not asked."_s,
-            test::kBackgroundWorkTimeoutMs);
+        QVERIFY(fixture.driver.find(u"changesDiff"_s)->isVisible());
+        QVERIFY(fixture.driver.reason().startsWith(u"Enter the MySQL"_s));
     }
 
     void missing_pack_is_reported_with_a_button_to_the_start_page()
@@ -227,8 +218,7 @@ private slots:
                                   test::kBackgroundWorkTimeoutMs);
         QVERIFY(fixture.changes().error().text().contains(u"/no/such.zip"_s));
         fixture.driver.saveScreenshot(u"changes-no-pack"_s);
-        QCOMPARE(fixture.driver.find<QPushButton>(u"goToCauseButton"_s)->text(),
-                 u"Go to Product"_s);
+        QCOMPARE(fixture.driver.find<QPushButton>(u"goToStepButton"_s)->text(), u"Go to Product"_s);
     }
 
     void changes_page_can_be_captured_in_screenshots()

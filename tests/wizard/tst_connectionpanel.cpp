@@ -125,8 +125,14 @@ struct ConnectionPanelFixture {
     }
     void runConnectionTest()
     {
+        // The side list learns of the results only with the signal that follows the last one.
+        ConnectionTests &tests = ConnectionTests::of(driver.session());
+        bool hasReportedEnd = false;
+        const QObject context;
         driver.click(kTestButtonName);
-        QTRY_VERIFY(ConnectionTests::of(driver.session()).counts().runningCount == 0);
+        QObject::connect(&tests, &ConnectionTests::changed, &context,
+                         [&] { hasReportedEnd = tests.counts().runningCount == 0; });
+        QTRY_VERIFY(hasReportedEnd);
         QTRY_COMPARE(buttonText(), u"Test again"_s);
     }
     QString sidePanelStepSummary(const QString &id)
@@ -450,7 +456,8 @@ private slots:
         QCOMPARE(fixture.driver.reason(), u"Fix 1 error to continue"_s);
         QCOMPARE(fixture.list()->rows().size(), 2);
         QVERIFY(fixture.list()->rows().first().title.endsWith("not a valid IPv4 address"_L1));
-        QCOMPARE(fixture.sidePanelStepSummary(u"event-store"_s), u"2 errors"_s);
+        // The side list counts what the footer counts, until nothing blocks any more.
+        QCOMPARE(fixture.sidePanelStepSummary(u"event-store"_s), u"1 error"_s);
         fixture.driver.saveScreenshot(u"event-store-blocked"_s);
         fixture.driver.click(u"goToFieldButton"_s);
         QCOMPARE(fixture.driver.find<QTableView>(u"hostsTable"_s)->currentIndex().row(), 1);

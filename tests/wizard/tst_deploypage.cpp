@@ -1,5 +1,4 @@
 #include "connections/connectiontests.h"
-#include "deploy/deploymodel.h"
 #include "deploy/deploypage.h"
 #include "support/clirun.h"
 #include "support/resultmacros.h"
@@ -7,17 +6,12 @@
 #include "support/simulateduser.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
-#include "widgets/statedelegate.h"
 
-#include <QAbstractItemModelTester>
 #include <QApplication>
 #include <QCheckBox>
 #include <QDesktopServices>
 #include <QDirIterator>
-#include <QLabel>
 #include <QLineEdit>
-#include <QTableView>
-#include <QTextBrowser>
 
 using namespace Qt::StringLiterals;
 
@@ -53,7 +47,7 @@ public:
         QVERIFY(driver.wizard().goToStep(u"review"_s));
     }
     QString path(const QString &name) const { return m_folder.filePath(name); }
-    QString headline() { return driver.find<QLabel>(u"writeHeadline"_s)->text(); }
+    QString headline() { return driver.headline(); }
     DeployPage *page() { return qobject_cast<DeployPage *>(driver.wizard().page(u"review"_s)); }
     void enterPasswords()
     {
@@ -64,19 +58,6 @@ public:
     QTemporaryDir m_folder;
     QString plan;
     WizardDriver driver;
-};
-
-class PaintCounter : public QObject {
-public:
-    int paintCount = 0;
-
-protected:
-    bool eventFilter(QObject * /*watched*/, QEvent *event) override
-    {
-        if (event->type() == QEvent::Paint)
-            ++paintCount;
-        return false;
-    }
 };
 
 } // namespace
@@ -93,17 +74,14 @@ private slots:
     void bundles_equal_those_from_the_command_line()
     {
         SampleWizardFixture fixture;
-        const QAbstractItemModelTester tester(
-            fixture.driver.find<QTableView>(u"bundlesTable"_s)->model());
         fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"wizard"_s));
         fixture.enterPasswords();
         QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         fixture.driver.saveScreenshot(u"write-ready"_s);
         QVERIFY(!fixture.page()->validatePage());
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles created"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles are ready to hand over"_s,
                                   test::kBackgroundWorkTimeoutMs);
         fixture.driver.saveScreenshot(u"write-done"_s);
-        QVERIFY(fixture.page()->validatePage());
 
         QFile secrets(fixture.path(u"secrets.json"_s));
         QVERIFY(secrets.open(QIODevice::WriteOnly));
@@ -128,7 +106,7 @@ private slots:
         fixture.driver.find<QCheckBox>(u"wholePacksCheck"_s)->click();
         QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         fixture.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles created"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles are ready to hand over"_s,
                                   test::kBackgroundWorkTimeoutMs);
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "mysql-pass");
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-pass");
@@ -204,7 +182,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         fixture.page()->validatePage();
         QCOMPARE(fixture.driver.dialogs().confirmationQuestions.size(), 1);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles created"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles are ready to hand over"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QVERIFY(QFileInfo::exists(fixture.path(u"receiver1.zip~"_s)));
     }
@@ -219,17 +197,17 @@ private slots:
         });
         fixture.enterPasswords();
         fixture.page()->testConnections();
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.driver.isNextEnabled() &&
-                                     fixture.driver.reason().startsWith(u"1 error"_s),
-                                 test::kBackgroundWorkTimeoutMs);
+        fixture.driver.waitForDetail(u"Error: HDFS: No response"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.driver.isNextEnabled(), test::kBackgroundWorkTimeoutMs);
+        QVERIFY(fixture.page()->status().summary.startsWith(u"1 error"_s));
     }
 
     void missing_passwords_are_requested()
     {
         SampleWizardFixture fixture;
         fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"out"_s));
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.driver.find(u"writeDatabasePasswordEdit"_s)->isVisible(),
-                                 test::kBackgroundWorkTimeoutMs);
+        fixture.driver.waitForDetail(u"Enter the Subversion password"_s);
+        QVERIFY(fixture.driver.find(u"writeDatabasePasswordEdit"_s)->isVisible());
         QVERIFY(!fixture.driver.isNextEnabled());
         QVERIFY(fixture.driver.reason().contains(u"Enter the MySQL"_s));
         QVERIFY(!fixture.page()->validatePage());
@@ -250,30 +228,67 @@ private slots:
         fixture.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"The bundles were not created"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QVERIFY(fixture.driver.find<QLabel>(u"writeDetail"_s)->text().contains(u"file/out"_s));
+        QVERIFY(fixture.driver.detail().contains(u"file/out"_s));
         fixture.driver.saveScreenshot(u"write-failed"_s);
+        fixture.driver.click(u"returnToReviewButton"_s);
         fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"out"_s));
         QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         fixture.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles created"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles are ready to hand over"_s,
                                   test::kBackgroundWorkTimeoutMs);
     }
 
-    void spinner_animates_while_a_bundle_is_packed()
+    void result_lists_who_gets_which_files_and_no_longer_the_ways()
     {
-        // Use a separate model and table. The Review page resets its own rows whenever its state
-        // changes, which would discard the rows that this test sets.
-        DeployModel model(u"Bundle"_s, {});
-        model.setRows({{u"receiver1.zip"_s}, {u"receiver2.zip"_s}, {u"dashboard.zip"_s}});
-        QTableView table;
-        table.setModel(&model);
-        table.setItemDelegateForColumn(DeployModel::StateColumn, new StateDelegate(&table));
-        table.show();
-        model.setRowInProgress(1);
-        QVERIFY(QTest::qWaitForWindowExposed(&table));
-        PaintCounter paintCounter;
-        table.viewport()->installEventFilter(&paintCounter);
-        QTRY_VERIFY_WITH_TIMEOUT(paintCounter.paintCount >= 3, test::kBackgroundWorkTimeoutMs);
+        SampleWizardFixture fixture;
+        QVERIFY(!fixture.driver.find(u"replaceKeyCheck"_s)->isVisible());
+        fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"out"_s));
+        fixture.enterPasswords();
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
+        fixture.driver.next();
+        fixture.driver.waitForDetail(u"The zips contain passwords"_s);
+        QVERIFY(!fixture.driver.find(u"bundlesTargetRadio"_s)->isVisible());
+        QVERIFY(!fixture.driver.find(u"writeFolderEdit"_s)->isVisible());
+        QVERIFY(fixture.driver.find<CheckList>(u"resultProblems"_s)
+                    ->accessibleDescription()
+                    .contains(u"jars are missing"_s));
+        QStringList zips;
+        for (const BoxRow &row : fixture.driver.find<RowBox>(u"resultSteps"_s)->rows()) {
+            for (const Chip &chip : row.chips) {
+                QVERIFY2(QFileInfo::exists(chip.path), qPrintable(chip.path));
+                if (chip.text.endsWith(".zip"_L1))
+                    zips.append(chip.text.chopped(4));
+            }
+        }
+        QCOMPARE(zips.join(u' '),
+                 u"receiver1 receiver2 analyzer1 analyzer2 indexer1 indexer2 dashboard"_s);
+
+        fixture.driver.click(u"returnToReviewButton"_s);
+        QVERIFY(fixture.driver.find(u"replaceKeyCheck"_s)->isVisible());
+    }
+
+    void mistyped_password_is_tested_before_any_bundle_is_written()
+    {
+        SampleWizardFixture fixture;
+        ConnectionTests::of(fixture.driver.session()).setTaskFactory([](const ProbeInput &input) {
+            const bool isRight = input.secrets.value(kSvnPasswordName) == "svn-pass"_L1;
+            return QList{test::fakeConnectionTest(
+                u"svn"_s, u"svn"_s, u"deploymentSync/url"_s,
+                {{u"Sign-in"_s, isRight ? ProbeStatus::Passed : ProbeStatus::Failed,
+                  u"Access denied"_s}})};
+        });
+        fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"out"_s));
+        fixture.driver.fill(u"writeDatabasePasswordEdit"_s, u"mysql-pass"_s);
+        auto *field = fixture.driver.find<QLineEdit>(u"writeSvnPasswordEdit"_s);
+        field->setFocus();
+        QTest::keyClicks(field, u"mistyped"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
+        fixture.page()->validatePage(); // A shortcut does not take the focus from the field.
+        fixture.driver.waitForDetail(u"Error: Subversion: Access denied"_s);
+        QVERIFY(!QFileInfo::exists(fixture.path(u"out"_s)));
+        QVERIFY(field->isVisible());
+        fixture.driver.fill(u"writeSvnPasswordEdit"_s, u"svn-pass"_s);
+        fixture.driver.waitForDetail(u"Subversion accepts the password"_s);
     }
 
     void stopping_leaves_no_output_folder()
@@ -303,14 +318,14 @@ private slots:
         fixture.enterPasswords();
         QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         fixture.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles created"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles are ready to hand over"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QUrl openedUrl;
         fixture.page()->setFolderOpener([&openedUrl](const QUrl &url) { openedUrl = url; });
-        fixture.driver.click(u"openFolderButton"_s);
+        fixture.driver.next();
         QCOMPARE(openedUrl.toLocalFile(), fixture.path(u"out"_s));
         QDesktopServices::setUrlHandler(u"file"_s, this, "recordUrl");
-        fixture.driver.click(u"writeAlternativeButton"_s);
+        fixture.driver.click(u"openRunbookButton"_s);
         QDesktopServices::unsetUrlHandler(u"file"_s);
         QCOMPARE(m_urlInBrowser.toLocalFile(), fixture.path(u"out/cluster/runbook.html"_s));
         // The output folder is remembered separately for each plan.
@@ -332,19 +347,13 @@ private slots:
         fixture.enterPasswords();
         QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         fixture.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles created"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles are ready to hand over"_s,
                                   test::kBackgroundWorkTimeoutMs);
         fixture.driver.session().update(
             u"domain"_s, [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(),
-                                  u"7 bundles and the cluster folder will be created"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Create 7 bundles for sample?"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        auto *table = fixture.driver.find<QTableView>(u"bundlesTable"_s);
-        QVERIFY(table->model()
-                    ->index(0, DeployModel::StateColumn)
-                    .data()
-                    .toString()
-                    .startsWith(u"replaces the one from"_s));
+        QVERIFY(fixture.driver.detail().contains(u"will be replaced"_s));
     }
 };
 

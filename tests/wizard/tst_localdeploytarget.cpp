@@ -17,11 +17,9 @@
 #include <QApplication>
 #include <QCheckBox>
 #include <QDir>
-#include <QLabel>
 #include <QPushButton>
 #include <QSettings>
 #include <QTableView>
-#include <QTextEdit>
 
 using namespace Qt::StringLiterals;
 
@@ -88,8 +86,8 @@ public:
     QString home(const QString &node) const { return homesFolder() + u'/' + node; }
     QString planFile() const { return test::samplePlanPath(m_folder.path()); }
     DeployPage *page() { return qobject_cast<DeployPage *>(driver.wizard().page(u"review"_s)); }
-    QString headline() { return driver.find<QLabel>(u"writeHeadline"_s)->text(); }
-    QString detail() { return driver.find<QLabel>(u"writeDetail"_s)->text(); }
+    QString headline() { return driver.headline(); }
+    QString detail() { return driver.detail(); }
     QString nodeStateText(int row)
     {
         return driver.find<QTableView>(u"homesTable"_s)
@@ -134,12 +132,15 @@ private slots:
         const QAbstractItemModelTester tester(
             fixture.driver.find<QTableView>(u"homesTable"_s)->model());
         fixture.enterPasswords();
-        QCOMPARE(fixture.headline(), u"3 nodes will be changed"_s);
+        QCOMPARE(fixture.page()->nextButtonText(), u"&Deploy to 3 nodes"_s);
         fixture.driver.saveScreenshot(u"write-homes-ready"_s);
         QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
         fixture.deployAndWait();
         fixture.driver.saveScreenshot(u"write-homes-done"_s);
-        QVERIFY(fixture.page()->validatePage());
+        QCOMPARE(fixture.page()->nextButtonText(), u"&Open folder"_s);
+        QVERIFY2(fixture.detail().contains(u"Administrator of receiver1. Starts alone"_s) &&
+                     fixture.detail().contains(u"sh das-setup/node.sh start"_s),
+                 qPrintable(fixture.detail()));
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "mysql-pass");
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-pass");
         const test::CliRun run = test::runCliCommand({u"diff"_s, fixture.planFile()});
@@ -164,7 +165,7 @@ private slots:
         fixture.driver.saveScreenshot(u"homes-used-pack"_s);
 
         QVERIFY(QFile::remove(pack + u"/wso2carbon.pid"_s));
-        fixture.driver.click(u"writeRemedyButton"_s);
+        fixture.driver.click(u"testAllButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.nodeStateText(0), u"will be unpacked"_s,
                                   test::kBackgroundWorkTimeoutMs);
         fixture.enterPasswords();
@@ -188,10 +189,15 @@ private slots:
         const test::FolderSnapshot afterFirstDeployment = test::snapshotTree(fixture.homesFolder());
         fixture.driver.session().update(
             u"domain"_s, [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"3 nodes will be changed"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.page()->nextButtonText(), u"&Deploy to 3 nodes"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
+        QCOMPARE(fixture.headline(), u"Deploy 1 change to cluster?"_s);
+        fixture.driver.saveScreenshot(u"homes-change"_s);
         fixture.deployAndWait();
+        QVERIFY2(fixture.detail().contains(u"Change and restart one node at a time"_s) &&
+                     !fixture.detail().contains(u"Firewall"_s),
+                 qPrintable(fixture.detail()));
         {
             const test::StandInServer server(fixture.home(u"receiver1"_s));
             fixture.clickUndo();
@@ -215,6 +221,30 @@ private slots:
         QVERIFY(!fixture.driver.find(u"undoDeploymentButton"_s)->isEnabled());
     }
 
+    void plan_that_is_behind_takes_over_the_change_and_keeps_its_own()
+    {
+        LocalDeploymentFixture fixture;
+        PlanSession &session = fixture.driver.session();
+        fixture.enterPasswords();
+        fixture.deployAndWait();
+        session.update({}, [](ClusterPlan &plan) { plan.nodes[1].heapSize = u"640m"_s; });
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
+        fixture.driver.next();
+        fixture.driver.waitForDetail(u"A backup is kept"_s);
+
+        session.update({}, [&fixture](ClusterPlan &plan) {
+            plan.nodes[1].heapSize = fixture.plan.nodes[1].heapSize;
+            plan.cluster.domain = u"own.domain"_s;
+        });
+        fixture.driver.waitForDetail(u"This plan lacks a deployed change"_s);
+        fixture.driver.saveScreenshot(u"review-behind"_s);
+        fixture.driver.click(u"takeOverChangeButton"_s);
+        QCOMPARE(session.plan().nodes[1].heapSize, u"640m"_s);
+        QCOMPARE(session.plan().cluster.domain, u"own.domain"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Deploy 1 change to cluster?"_s,
+                                  test::kBackgroundWorkTimeoutMs);
+    }
+
     void node_moves_to_a_new_folder_and_back()
     {
         LocalDeploymentFixture fixture;
@@ -235,10 +265,7 @@ private slots:
                 newInstallationFolder;
         });
         QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.driver.find<QTextEdit>(u"reviewSummary"_s)
-                                     ->toPlainText()
-                                     .contains(u"indexer1: moves from "_s),
-                                 test::kBackgroundWorkTimeoutMs);
+        fixture.driver.waitForDetail(u"indexer1: moves from "_s);
         fixture.driver.saveScreenshot(u"review-move"_s);
         QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
         QTRY_VERIFY_WITH_TIMEOUT(fixture.detail().contains(u"A node that moves"_s) &&
@@ -345,7 +372,7 @@ private slots:
             u"1 server is running"_s));
         QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
         fixture.driver.dialogs().shouldAcceptQuestions = true;
-        fixture.driver.click(u"writeRemedyButton"_s);
+        fixture.driver.click(u"returnToReviewButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         QVERIFY(!fixture.page()->validatePage());
         leaveDataBehind();
@@ -369,9 +396,8 @@ private slots:
         QVERIFY2(fixture.detail().contains(u"have changed since"_s), qPrintable(fixture.detail()));
         QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
         fixture.driver.saveScreenshot(u"write-homes-failed"_s);
-        fixture.driver.click(u"writeRemedyButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"3 nodes will be changed"_s,
-                                  test::kBackgroundWorkTimeoutMs);
+        fixture.driver.click(u"returnToReviewButton"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         fixture.deployAndWait();
         QVERIFY(readFile(carbonXmlPath).value().endsWith("<!-- by hand -->\n"));
     }
@@ -383,7 +409,7 @@ private slots:
         fixture.driver.session().update(u"home"_s,
                                         [](ClusterPlan &plan) { plan.nodes[0].home.clear(); });
         fixture.enterPasswords();
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"1 node will be changed"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.page()->nextButtonText(), u"&Deploy to 1 node"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QCOMPARE(fixture.nodeStateText(0), u"no folder chosen"_s);
         QCOMPARE(fixture.nodeStateText(2), u"no folder chosen"_s);
@@ -395,8 +421,7 @@ private slots:
         LocalDeploymentFixture fixture;
         QVERIFY_OK(writeFile(fixture.home(u"indexer1"_s) + u"/bin/version.txt"_s,
                              "WSO2 Data Analytics Server v3.1.0", kPublicFileMode));
-        fixture.driver.fill(u"writeDatabasePasswordEdit"_s, u"mysql-pass"_s);
-        fixture.driver.fill(u"writeSvnPasswordEdit"_s, u"svn-pass"_s);
+        fixture.driver.click(u"testAllButton"_s);
         QTRY_VERIFY2_WITH_TIMEOUT(fixture.nodeStateText(1).contains(u"3.1.0"_s),
                                   qPrintable(fixture.nodeStateText(1)),
                                   test::kBackgroundWorkTimeoutMs);

@@ -1,8 +1,8 @@
 #include "bundle/samplepackzip.h"
+#include "pack/jardownloads.h"
 #include "pack/packsource.h"
 #include "page/planpage.h"
 #include "plan/sampleplan.h"
-#include "product/jardownloadbox.h"
 #include "product/packinspection.h"
 #include "profile/profilecatalog.h"
 #include "session/startplan.h"
@@ -304,7 +304,8 @@ void TestPackChoice::jars_that_the_deployment_downloads_are_no_issue()
     test::WizardDriver driver(planForProduct(u"wso2das-3.0.0"_s));
     driver.fill(u"sourceEdit"_s, unpackSamplePack(driver.files(), {}));
     QTRY_VERIFY(driver.session().packs().source);
-    QVERIFY(!missingJarNames(driver.session()).isEmpty());
+    QVERIFY(
+        !jarFileNames(missingJars(driver.session().plan(), driver.session().packs())).isEmpty());
     QCOMPARE(
         driver.session()
             .issuesForSettings({u"connections/main/driverJar"_s, u"deploymentSync/clientJars"_s})

@@ -20,7 +20,6 @@
 #include <QLabel>
 #include <QProcess>
 #include <QRadioButton>
-#include <QTextEdit>
 
 using namespace Qt::StringLiterals;
 
@@ -83,7 +82,7 @@ public:
     void startDeployment()
     {
         QTRY_VERIFY2_WITH_TIMEOUT(driver.isNextEnabled(),
-                                  qPrintable(driver.reason() + labelText(u"writeDetail"_s)),
+                                  qPrintable(driver.reason() + driver.detail()),
                                   kBackgroundWorkTimeoutMs);
         driver.next();
         QTRY_VERIFY_WITH_TIMEOUT(!driver.wizard().isNavigationBlocked(), kBackgroundWorkTimeoutMs);
@@ -152,7 +151,7 @@ public:
     void setDatabaseSignInResult(ProbeStatus status)
     {
         ConnectionTests::of(driver.session()).setTaskFactory([status](const ProbeInput &) {
-            return QList{test::fakeConnectionTest(kDatabaseProbeName, u"db"_s,
+            return QList{test::fakeConnectionTest(kDatabaseProbeName, u"192.0.2.53:3306"_s,
                                                   u"connections/main/host"_s,
                                                   {{u"Sign-in"_s, status, u"Access denied"_s}})};
         });
@@ -160,7 +159,7 @@ public:
 
     void installBundles()
     {
-        QCOMPARE(labelText(u"writeHeadline"_s), u"3 bundles created"_s);
+        QCOMPARE(driver.headline(), u"3 bundles are ready to hand over"_s);
         for (const NodePlan &node : std::as_const(plan.nodes))
             runShell(u"rm -rf bundle; unzip -q bundles/%1.zip -d bundle; "
                      "sh bundle/das-setup/node.sh install --no-host-check \"$PWD/homes/%1\""_s.arg(
@@ -209,16 +208,15 @@ private slots:
         window.deployAndVerifyReviewedFiles(way);
         const qsizetype firstDeploymentFileCount = window.reviewedFiles.size();
         window.collectReviewedFiles();
-        QCOMPARE(window.labelText(u"reviewHeadline"_s), u"No pending changes"_s);
+        QVERIFY(!window.changes().review().hasChanges());
         window.driver.saveScreenshot(u"review-nothing"_s);
 
         // Forget the passwords, as after a restart of the program.
         window.driver.session().setSecrets({});
         window.changeDatabaseHost();
         window.collectReviewedFiles();
-        QCOMPARE(
-            window.driver.find<QTextEdit>(u"reviewSummary"_s)->toPlainText().section(u'\n', -1),
-            u"Database host: %1 → db2"_s.arg(window.plan.connection().host));
+        QCOMPARE(window.driver.find(u"reviewChanges"_s)->accessibleDescription(),
+                 u"Database host: %1 → db2."_s.arg(window.plan.connection().host));
         window.driver.saveScreenshot(u"review-second"_s);
         // The nodes' password is not given to another server unasked. That of Subversion stays.
         QCOMPARE(window.changes().review().passwords.missingNames,
@@ -278,9 +276,8 @@ private slots:
         QTRY_VERIFY(window.labelText(u"newPasswordState"_s).contains(u"Access denied"_s));
         window.collectReviewedFiles();
         QVERIFY(window.reviewedFiles.isEmpty());
-        QVERIFY(window.driver.find<QTextEdit>(u"reviewSummary"_s)
-                    ->toPlainText()
-                    .contains(u"another database password"_s));
+        QVERIFY(window.driver.detail().contains(u"The nodes keep another MySQL"_s));
+        QCOMPARE(window.driver.wizard().findChild<QWidget *>(u"deployPasswordButton"_s), nullptr);
         window.driver.saveScreenshot(u"review-password-refused"_s);
 
         window.setDatabaseSignInResult(ProbeStatus::Passed);
@@ -290,6 +287,22 @@ private slots:
         const QByteArray contents = window.productFiles().values().join();
         QVERIFY(contents.contains("db-new") && !contents.contains("db-works"));
         QVERIFY(contents.contains("svn-works"));
+    }
+
+    void accepted_password_that_the_nodes_lack_is_a_warning_with_a_button()
+    {
+        LocalClusterFixture window;
+        window.deployAndVerifyReviewedFiles(u"homes"_s);
+        window.setDatabaseSignInResult(ProbeStatus::Passed);
+        window.driver.session().setSecret(kDatabasePasswordName, u"db-corrected"_s);
+        window.collectReviewedFiles();
+        window.driver.waitForDetail(u"Warning: The nodes keep another MySQL"_s);
+        QCOMPARE(window.driver.wizard().currentPage()->status().state, StepState::Warning);
+        window.driver.saveScreenshot(u"review-other-password"_s);
+        window.driver.click(u"deployPasswordButton"_s);
+        window.deployAndVerifyReviewedFiles(u"homes"_s);
+        const QByteArray contents = window.productFiles().values().join();
+        QVERIFY(contents.contains("db-corrected") && !contents.contains("db-works"));
     }
 
     void bundles_replace_the_administrator_password_only_on_request()
@@ -308,6 +321,7 @@ private slots:
         window.installBundles();
         QVERIFY(hasPassword("admin-first") && !hasPassword("admin-second"));
 
+        window.driver.click(u"returnToReviewButton"_s);
         window.driver.click(u"replaceAdminPasswordCheck"_s);
         window.driver.saveScreenshot(u"bundles-replace-password"_s);
         window.startDeployment();
@@ -337,15 +351,14 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(hasKeystoreFile(session.plan()), kBackgroundWorkTimeoutMs);
         QVERIFY(window.driver.wizard().goToStep(u"review"_s));
         window.driver.click(u"homesTargetRadio"_s);
-        QTRY_VERIFY2_WITH_TIMEOUT(window.driver.isNextEnabled(),
-                                  qPrintable(window.labelText(u"writeDetail"_s)),
+        QTRY_VERIFY2_WITH_TIMEOUT(window.driver.isNextEnabled(), qPrintable(window.driver.detail()),
                                   kBackgroundWorkTimeoutMs);
         window.driver.next();
         auto *dialog = test::waitForDialog<ReviewDialog>();
-        QVERIFY2(dialog != nullptr, qPrintable(window.labelText(u"writeDetail"_s)));
+        QVERIFY2(dialog != nullptr, qPrintable(window.driver.detail()));
         QVERIFY(dialog->findChild<QWidget *>(u"reviewRiskCheck-key-change"_s) != nullptr);
         dialog->reject();
-        QTRY_COMPARE_WITH_TIMEOUT(window.labelText(u"writeHeadline"_s), u"Nothing was changed"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(window.driver.headline(), u"Nothing was changed"_s,
                                   kBackgroundWorkTimeoutMs);
         QVERIFY(window.productFiles() == filesWithOwnKey);
     }
@@ -407,7 +420,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(window.driver.isNextEnabled(), kBackgroundWorkTimeoutMs);
         window.driver.saveScreenshot(u"folders-chosen"_s);
         window.startDeployment();
-        QCOMPARE(window.labelText(u"writeHeadline"_s), u"3 nodes configured"_s);
+        QCOMPARE(window.driver.headline(), u"3 nodes configured"_s);
         window.driver.saveScreenshot(u"folders-done"_s);
         for (const QString &folder : {u"homes/receiver1"_s, u"homes/indexer1"_s, u"empty"_s})
             QVERIFY(readFile(window.path(folder) + kAxis2File)

@@ -410,7 +410,7 @@ private slots:
         const auto fileDialog = [&driver] { return driver.wizard().findChild<QFileDialog *>(); };
         dialogs.saveFile(u"x"_s, u"*.zip"_s, u"packs"_s, u"a.zip"_s, [](const QString &) {});
         QCOMPARE(fileDialog()->directory().path(), QDir::homePath());
-        emit fileDialog()->fileSelected(folder + u"/a.zip"_s);
+        emit fileDialog()->filesSelected({folder + u"/a.zip"_s});
         delete fileDialog();
         dialogs.openFile(u"x"_s, u"*.jar"_s, u"jars"_s, [](const QString &) {});
         QCOMPARE(fileDialog()->directory().path(), folder);

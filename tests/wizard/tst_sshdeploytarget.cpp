@@ -62,11 +62,7 @@ public:
                                   test::kBackgroundWorkTimeoutMs);
         nodes.prepareForDeployment(deploymentInputFromSession(driver.session()));
     }
-    void waitUntilNodesAreReady()
-    {
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 hosts are ready"_s,
-                                  test::kBackgroundWorkTimeoutMs);
-    }
+    void waitUntilNodesAreReady() { driver.waitForDetail(u"7 hosts are ready"_s); }
     bool hasRun(const QString &address, const QString &command) const
     {
         return nodes.lastArguments(address, command).contains(command);
@@ -85,8 +81,8 @@ public:
     }
     const ClusterPlan &plan() const { return driver.session().plan(); }
     DeployPage *page() { return qobject_cast<DeployPage *>(driver.wizard().page(u"review"_s)); }
-    QString headline() { return driver.find<QLabel>(u"writeHeadline"_s)->text(); }
-    QString detail() { return driver.find<QLabel>(u"writeDetail"_s)->text(); }
+    QString headline() { return driver.headline(); }
+    QString detail() { return driver.detail(); }
     QString cardLabel(const QString &node)
     {
         return driver.find<DiagramView>(u"sshDeployView"_s)->card(u"node:"_s + node).label;
@@ -98,8 +94,9 @@ public:
     }
     void checkAgain()
     {
-        driver.click(u"writeRemedyButton"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(headline() != u"Checking the hosts"_s,
+        const bool showsResult = driver.find(u"returnToReviewButton"_s)->isVisible();
+        driver.click(showsResult ? u"returnToReviewButton"_s : u"testAllButton"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(!detail().contains(u"Checking the hosts"_s),
                                  test::kBackgroundWorkTimeoutMs);
     }
 
@@ -117,16 +114,12 @@ private slots:
     void hosts_are_contacted_only_while_ssh_is_the_chosen_way()
     {
         WizardWithFakeNodes window(false);
-        const auto *notes = window.driver.find<QLabel>(u"reviewNotes"_s);
-        const auto waitForNote = [notes](const QString &text) {
-            QTRY_VERIFY_WITH_TIMEOUT(notes->isVisible() && notes->text().contains(text),
-                                     test::kBackgroundWorkTimeoutMs);
-        };
-        waitForNote(u"The nodes were not asked"_s);
+        window.driver.waitForDetail(u"The hosts were not checked"_s);
         QVERIFY(!window.nodes.wasContactedSinceLastCall());
         window.chooseSsh();
         QVERIFY(!window.page()->isComplete());
-        waitForNote(u"Compared with the nodes at"_s);
+        window.waitUntilNodesAreReady();
+        QVERIFY(window.detail().contains(u"/etc/hosts"_s));
         QVERIFY(window.nodes.wasContactedSinceLastCall());
         QVERIFY(window.driver.find(u"topologyView"_s)->isVisible());
         QVERIFY(test::duplicateMnemonics(window.driver.wizard()).isEmpty());
@@ -134,7 +127,7 @@ private slots:
         window.driver.click(u"bundlesTargetRadio"_s);
         window.driver.session().update(
             {}, [](ClusterPlan &plan) { plan.nodes[0].ip = u"192.0.2.99"_s; });
-        waitForNote(u"The nodes were not asked"_s);
+        window.driver.waitForDetail(u"The hosts were not checked"_s);
         QVERIFY(!window.nodes.wasContactedSinceLastCall());
     }
 
@@ -144,7 +137,7 @@ private slots:
         fixture.enterPasswords();
         fixture.driver.session().setSecret(kSvnPasswordName, std::nullopt);
         QVERIFY(fixture.page()->isComplete());
-        QVERIFY(!fixture.driver.find(u"writeSvnPasswordEdit"_s)->isVisible());
+        QVERIFY(!fixture.detail().contains(u"Enter the Subversion password"_s));
         fixture.page()->validatePage();
         QCOMPARE(test::answerPasswordQuestion({}), u"Enter the Subversion password"_s);
         fixture.waitForEndOfRun(u"Failed on this computer"_s);
@@ -196,7 +189,7 @@ private slots:
         fixture.deployAndExpectHeadline(kDeployedHeadline);
         QCOMPARE(fixture.driver.dialogs().shownDialogTexts, QStringList());
         QVERIFY(fixture.cardLabel(u"receiver1"_s).contains(u"Running"_s));
-        QVERIFY(fixture.detail().contains(u"Next, send a test event"_s));
+        QVERIFY(fixture.detail().contains(u"Send a test event"_s));
         fixture.driver.saveScreenshot(u"ssh-done"_s);
         fixture.driver.next();
         QCOMPARE(fixture.driver.step(), u"cluster"_s);
@@ -209,7 +202,8 @@ private slots:
             fixture.nodes.setCheckOutput(fixture.nodeAddress(node), "warning=ps is missing\n");
         fixture.chooseSsh();
         fixture.waitUntilNodesAreReady();
-        QCOMPARE(fixture.detail(), u"receiver1, receiver2: Needs attention\nps is missing."_s);
+        QCOMPARE(fixture.detail().count(u"ps is missing"_s), 1);
+        QVERIFY(fixture.detail().contains(u"receiver1, receiver2: Needs attention"_s));
     }
 
     void root_as_the_servers_user_must_be_accepted()
@@ -235,7 +229,7 @@ private slots:
         test::answerReview(false);
         fixture.waitForEndOfRun(u"Nothing was changed"_s);
 
-        fixture.driver.click(u"writeRemedyButton"_s);
+        fixture.checkAgain();
         QTRY_COMPARE_WITH_TIMEOUT(fixture.page()->reasonNotReady(),
                                   u"Select \"Run servers as root\" to continue"_s,
                                   test::kBackgroundWorkTimeoutMs);
@@ -281,15 +275,13 @@ private slots:
         fixture.enterPasswords();
         fixture.nodes.setUnknownHostKey(fixture.nodeAddress(u"receiver1"_s), "SHA256:first");
         fixture.nodes.setUnknownHostKey(fixture.nodeAddress(u"receiver2"_s), "SHA256:second");
-        fixture.driver.click(u"writeRemedyButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(),
-                                  u"receiver1, receiver2: Host key is unknown"_s,
-                                  test::kBackgroundWorkTimeoutMs);
+        fixture.checkAgain();
+        fixture.driver.waitForDetail(u"receiver1, receiver2: Host key is unknown"_s);
         QVERIFY(
             fixture.detail().contains(fixture.nodeAddress(u"receiver2"_s) + u": SHA256:second"_s));
         QVERIFY(!fixture.page()->isComplete());
         fixture.driver.saveScreenshot(u"ssh-new-hosts"_s);
-        fixture.driver.click(u"writeRemedyButton"_s);
+        fixture.driver.click(u"trustHostKeysButton"_s);
         fixture.waitUntilNodesAreReady();
         QVERIFY(fixture.page()->isComplete());
     }
@@ -302,15 +294,13 @@ private slots:
                                   "root@10.0.0.5: Permission denied (publickey).");
         fixture.nodes.setSshError(fixture.nodeAddress(u"indexer2"_s),
                                   "ssh: connect to host 10.0.0.6 port 22: Connection refused");
-        fixture.driver.click(u"writeRemedyButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"indexer1, indexer2: Cannot sign in"_s,
-                                  test::kBackgroundWorkTimeoutMs);
+        fixture.checkAgain();
+        fixture.driver.waitForDetail(u"indexer1, indexer2: Cannot sign in"_s);
         QVERIFY(!fixture.page()->isComplete());
         QVERIFY(fixture.detail().contains(u"ssh-add"_s));
         fixture.driver.saveScreenshot(u"ssh-not-reached"_s);
-        fixture.driver.click(u"writeAlternativeButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"5 hosts are ready"_s,
-                                  test::kBackgroundWorkTimeoutMs);
+        fixture.driver.click(u"skipButton"_s);
+        fixture.driver.waitForDetail(u"5 hosts are ready"_s);
         QCOMPARE(fixture.page()->nextButtonText(), u"&Deploy to 5 nodes"_s);
     }
 
@@ -321,7 +311,7 @@ private slots:
             fixture.nodes.setSshError(node.ip, "admin@host: Permission denied (publickey).");
         fixture.driver.session().update({}, [](ClusterPlan &plan) { plan.ssh.user = u"admin"_s; });
         fixture.chooseSsh();
-        fixture.waitForHeadline(u"All 7 hosts: Cannot sign in"_s);
+        fixture.driver.waitForDetail(u"All 7 hosts: Cannot sign in"_s);
         QCOMPARE(fixture.detail().count(u"Access denied for admin"_s), 1);
         QVERIFY2(fixture.detail().contains("ssh-copy-id"_L1), qPrintable(fixture.detail()));
         fixture.driver.saveScreenshot(u"ssh-denied"_s);
@@ -351,13 +341,12 @@ private slots:
                                         "failed=port 7077 is taken");
         fixture.nodes.setCommandFailure(fixture.nodeAddress(u"analyzer2"_s), u"check"_s,
                                         "failed=no Java");
-        fixture.driver.click(u"writeRemedyButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"analyzer1, analyzer2: Not ready"_s,
-                                  test::kBackgroundWorkTimeoutMs);
+        fixture.checkAgain();
+        fixture.driver.waitForDetail(u"analyzer1, analyzer2: Not ready"_s);
         fixture.driver.saveScreenshot(u"ssh-not-ready"_s);
         QVERIFY(!fixture.page()->isComplete());
-        fixture.driver.click(u"writeAlternativeButton"_s);
-        fixture.waitForHeadline(u"The host check is skipped"_s);
+        fixture.driver.click(u"skipButton"_s);
+        fixture.driver.waitForDetail(u"The host check is skipped"_s);
         fixture.page()->validatePage();
         // Without the host checks, the services are not asked either.
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(),
@@ -535,18 +524,20 @@ private slots:
                                         "error=no line");
         // Once the page has shown the restarts, no question follows.
         fixture.checkAgain();
-        QVERIFY(test::reviewSummaryIn(*fixture.page()).contains(u"1. dashboard  restarts"_s));
+        QVERIFY(
+            fixture.driver.find(u"restartOrder"_s)->accessibleName().startsWith(u"dashboard, "_s));
+        QVERIFY2(fixture.detail().contains(u": restarts, because its files have changed"_s),
+                 qPrintable(fixture.detail()));
         auto *firewall = fixture.driver.find<QCheckBox>(u"sshDeployEventPortsCheck"_s);
         QVERIFY(firewall->isVisible() && !firewall->isChecked());
         firewall->click();
         QVERIFY(fixture.plan().cluster.closesEventPorts);
-        const auto *explanation = fixture.driver.find<QLabel>(u"riskExplanation"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(explanation->text().contains(u"A temporary firewall rule"_s),
-                                 test::kBackgroundWorkTimeoutMs);
+        fixture.driver.waitForDetail(u"A temporary firewall rule"_s);
         fixture.driver.saveScreenshot(u"ssh-restarts"_s);
         fixture.page()->validatePage();
         fixture.waitForEndOfRun(u"Failed on indexer2"_s);
-        QVERIFY2(fixture.detail().startsWith(u"indexer2: no line"_s), qPrintable(fixture.detail()));
+        QVERIFY2(fixture.detail().contains(u"Error: indexer2: no line"_s),
+                 qPrintable(fixture.detail()));
         QCOMPARE(fixture.page()->nextButtonText(), u"&Resume from indexer2"_s);
         fixture.driver.saveScreenshot(u"ssh-changefailed"_s);
     }

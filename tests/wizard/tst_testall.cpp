@@ -12,8 +12,8 @@
 
 #include <QApplication>
 #include <QLabel>
+#include <QPushButton>
 #include <QTest>
-#include <QToolButton>
 
 using namespace Qt::StringLiterals;
 
@@ -105,10 +105,10 @@ struct ReviewPageFixture {
 
     ConnectionTests &tests() { return ConnectionTests::of(driver.session()); }
     QString labelText(const QString &name) { return driver.find<ElidedLabel>(name)->text(); }
-    QString statusText() { return driver.find<QLabel>(u"topologyExportLabel"_s)->text(); }
+    QString statusText() { return driver.find<QLabel>(u"readinessStatus"_s)->text(); }
     QString buttonText()
     {
-        return driver.find<QToolButton>(u"testAllButton"_s)->text().remove(u'&');
+        return driver.find<QPushButton>(u"testAllButton"_s)->text().remove(u'&');
     }
     void runAllTests()
     {
@@ -155,7 +155,7 @@ private slots:
                                            refusingServer.port()),
              connectionTestThatReadsSocket(u"hosts"_s, u"nodes/0/ip"_s, respondingServer.port())});
         fixture.driver.click(u"testAllButton"_s);
-        QTRY_COMPARE(fixture.statusText(), u"Testing 5 of 8. You can keep working."_s);
+        QTRY_COMPARE(fixture.statusText(), u"Testing 5 of 8"_s);
         QCOMPARE(fixture.tests().counts().runningCount, 3);
         QVERIFY(fixture.cardLabel(kDatabaseCardId).contains("Test passed"_L1));
         QVERIFY(fixture.cardLabel(kSubversionCardId).contains("No response"_L1));
@@ -173,7 +173,7 @@ private slots:
 
         fixture.driver.click(u"testAllButton"_s);
         QCOMPARE(fixture.tests().counts().runningCount, 0);
-        QCOMPARE(fixture.buttonText(), u"Test all"_s);
+        QCOMPARE(fixture.buttonText(), u"Test again"_s);
     }
 
     void details_panel_shows_the_failed_test_of_the_selected_card()
@@ -190,7 +190,7 @@ private slots:
     {
         ReviewPageFixture fixture(sampleConnectionTests());
         QCOMPARE(fixture.buttonText(), u"Test all"_s);
-        QCOMPARE(fixture.statusText(), u"7 connections to 4 services"_s);
+        QVERIFY(fixture.driver.detail().contains(u"HBase was not tested"_s));
         QVERIFY(fixture.cardLabel(kDatabaseCardId).contains("Not tested"_L1));
         fixture.runAllTests();
         QCOMPARE(fixture.cardLabel(kDatabaseCardId), u"MySQL 5.7.44, Error, 11 databases"_s);
@@ -202,6 +202,10 @@ private slots:
         QTRY_COMPARE(errorAndWarningCountText(countIssues(fixture.driver.session().allIssues())),
                      u"4 errors, 1 warning"_s);
         QVERIFY(fixture.cardIssueText(kSubversionCardId).contains("refuses"_L1));
+        for (const ProbeReport &report : fixture.tests().reports())
+            QVERIFY2((report.status != Failed && report.status != Warned) ||
+                         fixture.driver.detail().contains(report.summary),
+                     qPrintable(report.summary));
         fixture.driver.saveScreenshot(u"topology-tested"_s);
     }
 
@@ -237,7 +241,7 @@ private slots:
             u"host"_s, [](ClusterPlan &plan) { plan.connection().host = u"db2"_s; });
         QVERIFY(fixture.cardLabel(kDatabaseCardId).contains("Not tested"_L1));
         QVERIFY(fixture.cardLabel(kSubversionCardId).contains("No response"_L1));
-        QVERIFY(fixture.statusText().startsWith("Changed since the test at"_L1));
+        QVERIFY(!fixture.driver.detail().contains(u"The server allows 151"_s));
     }
 
     void server_without_a_password_is_reported()
@@ -246,34 +250,19 @@ private slots:
         fixture.driver.session().setSecrets({{kSvnPasswordName, u"s3cret"_s}});
         fixture.driver.click(u"testAllButton"_s);
         QTRY_VERIFY(fixture.statusText().startsWith("Tested at"_L1));
-        QVERIFY(fixture.statusText().endsWith("without the password: MySQL."_L1));
+        QVERIFY(fixture.driver.find(u"writeDatabasePasswordEdit"_s)->isVisible());
         QVERIFY(fixture.cardLabel(kDatabaseCardId).contains("Not tested"_L1));
         QVERIFY(fixture.cardLabel(kHdfsCardId).contains("Warning"_L1));
-    }
-
-    void password_is_requested_if_nothing_else_can_be_tested()
-    {
-        ReviewPageFixture fixture({sampleConnectionTests().first()});
-        fixture.driver.session().setSecrets({});
-        fixture.driver.click(u"testAllButton"_s);
-        QCOMPARE(fixture.driver.step(), u"databases"_s);
-        QCOMPARE(QApplication::focusWidget(), fixture.driver.find(u"mysqlPasswordEdit"_s));
     }
 
     void test_button_works_by_keyboard()
     {
         ReviewPageFixture fixture(sampleConnectionTests());
-        auto *button = fixture.driver.find<QToolButton>(u"testAllButton"_s);
+        auto *button = fixture.driver.find<QPushButton>(u"testAllButton"_s);
         QVERIFY(fixture.driver.wizard().page(u"review"_s)->tabStops().contains(button));
         button->setFocus();
         QTest::keyClick(button, Qt::Key_Space);
         QTRY_VERIFY(fixture.statusText().startsWith("Tested at"_L1));
-    }
-
-    void button_is_disabled_without_servers_to_test()
-    {
-        ReviewPageFixture fixture({});
-        QVERIFY(!fixture.driver.find(u"testAllButton"_s)->isEnabled());
     }
 
     void entering_the_page_runs_only_the_tests_that_have_not_passed()

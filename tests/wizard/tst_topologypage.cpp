@@ -15,7 +15,7 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTest>
-#include <QToolButton>
+#include <QToolTip>
 
 using namespace Qt::StringLiterals;
 
@@ -299,8 +299,7 @@ private slots:
         const QString path = fixture.driver.files().path(u"drawing."_s + suffix);
         fixture.driver.dialogs().path = path;
         fixture.exportAs(suffix);
-        QTRY_COMPARE(fixture.driver.find<QLabel>(u"topologyExportLabel"_s)->text(),
-                     u"Exported as drawing."_s + suffix);
+        QTRY_COMPARE(QToolTip::text(), u"Exported as drawing."_s + suffix);
         QFile file(path);
         QVERIFY(file.open(QIODevice::ReadOnly));
         QVERIFY(file.readAll().startsWith(start));
@@ -317,7 +316,6 @@ private slots:
         QTRY_COMPARE(fixture.driver.dialogs().shownDialogTexts.size(), 2);
         QVERIFY2(fixture.driver.dialogs().shownDialogTexts.last().contains("drawing.svg"_L1),
                  qPrintable(fixture.driver.dialogs().shownDialogTexts.last()));
-        QVERIFY(fixture.driver.find<QLabel>(u"topologyExportLabel"_s)->text().isEmpty());
         QVERIFY(fixture.driver.find(u"topologyExportButton"_s)->isEnabled());
     }
 };

@@ -87,8 +87,8 @@ private slots:
                                   test::kBackgroundWorkTimeoutMs);
         driver.next();
         const QString bundlesFolder = driver.find<QLineEdit>(u"writeFolderEdit"_s)->text();
-        QTRY_COMPARE_WITH_TIMEOUT(driver.find<QLabel>(u"writeHeadline"_s)->text(),
-                                  u"7 bundles created"_s, test::kBackgroundWorkTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(driver.headline(), u"7 bundles are ready to hand over"_s,
+                                  test::kBackgroundWorkTimeoutMs);
         QCOMPARE(QDir(bundlesFolder).entryList({u"*.zip"_s}).size(), 7);
         QVERIFY2(keyboardUser.enteredValueCount() <= kMaxValuesUserMustType,
                  qPrintable(QString::number(keyboardUser.enteredValueCount())));

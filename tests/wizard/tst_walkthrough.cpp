@@ -151,7 +151,7 @@ void TestWalkthrough::going_back_and_forward_keeps_every_input()
     const Secrets secrets = session.secrets();
     const int undoStepCount = session.undoStack().count();
     const QStringList ids = m_user->driver().wizard().stepIds();
-    for (qsizetype i = ids.indexOf(u"cluster"_s); i > 0; --i) {
+    for (qsizetype i = ids.indexOf(u"review"_s); i > 0; --i) {
         QCOMPARE(m_user->driver().step(), ids[i]);
         m_user->press(Qt::Key_Left, Qt::AltModifier);
         QCOMPARE(m_user->plan(), m_samplePlan);
@@ -297,9 +297,8 @@ void TestWalkthrough::createBundles()
     QTRY_VERIFY2_WITH_TIMEOUT(m_user->driver().isNextEnabled(),
                               qPrintable(m_user->driver().reason()), kBackgroundWorkTimeoutMs);
     m_user->click(u"nextButton"_s); // The button now reads "Create 7 bundles".
-    QTRY_COMPARE_WITH_TIMEOUT(m_user->driver().find<QLabel>(u"writeHeadline"_s)->text(),
-                              u"7 bundles created"_s, kBackgroundWorkTimeoutMs);
-    advanceToPage(u"cluster"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(m_user->driver().headline(), u"7 bundles are ready to hand over"_s,
+                              kBackgroundWorkTimeoutMs);
 }
 
 void TestWalkthrough::advanceToPage(const QString &step)

@@ -348,6 +348,7 @@ void TestWindowLeaks::hidden_password_cannot_be_copied()
 
 void TestWindowLeaks::deployment_leaks_no_password(const QString &target)
 {
+    goTo(u"security"_s); // This leaves the result of an earlier deployment.
     goTo(u"review"_s);
     m_user->click(target + u"TargetRadio"_s);
     const auto edits = m_user->driver().wizard().currentPage()->findChildren<QLineEdit *>();

@@ -91,6 +91,12 @@ void ConnectionPanel::startOrStopTests()
         startTests();
 }
 
+void ConnectionPanel::setOtherRows(const QList<CheckRow> &rows)
+{
+    m_otherRows = rows;
+    refresh();
+}
+
 void ConnectionPanel::refresh()
 {
     const ConnectionTestCounts testCounts = counts();
@@ -111,7 +117,7 @@ void ConnectionPanel::refresh()
     const QList<CheckRow> issues = issueRows();
     QList<CheckRow> rows = m_errorRow ? QList<CheckRow>{*m_errorRow} : QList<CheckRow>();
     // The errors of the plan precede those of the tests, because only they disable Next.
-    rows += issues + (m_isServiceUsed ? testRows() : QList<CheckRow>());
+    rows += issues + (m_isServiceUsed ? m_otherRows + testRows() : QList<CheckRow>());
     std::ranges::stable_sort(rows, {}, [](const CheckRow &row) {
         if (row.state == CheckRow::State::Error)
             return 0;

@@ -18,6 +18,8 @@ public:
 
     /// Lists the issues of the settings at or below `settingPathPrefixes`, such as "hosts".
     void setIssueSettings(const QStringList &settingPathPrefixes);
+    /// Lists `rows` too, which concern neither an issue nor a test.
+    void setOtherRows(const QList<CheckRow> &rows);
     /// Sets whether the plan uses the service. If it does not, the panel has no button, and is
     /// visible only while it lists an issue.
     void setServiceUsed(bool isUsed);
@@ -53,6 +55,7 @@ private:
     QStringList m_issueSettings;
     QPushButton *m_testButton;
     std::optional<CheckRow> m_errorRow;
+    QList<CheckRow> m_otherRows;
     /// The titles of the plan's issues that a screen reader has already announced.
     QStringList m_announcedIssues;
     bool m_isServiceUsed = true;

@@ -84,8 +84,6 @@ public:
     /// Returns the test results that are still valid for the current settings. For an unfinished
     /// test, the successful steps are left out, so that the test does not look as if it had passed.
     QList<ProbeReport> reports(const QStringList &probeNames = {}) const;
-    /// Returns reports(). The results of other settings or passwords are never included.
-    QList<ProbeReport> reportsWithOutdatedWarnings() const { return reports(); }
     /// Returns what reports() and the jars of `packs` say about the start of the nodes.
     Readiness readiness(const PackInspectionResults &packs) const;
     /// Returns the names of the passwords (see plan/secrets.h) that the user must still enter.

@@ -9,6 +9,7 @@
 #include "databases/serverrows.h"
 #include "databases/sqlview.h"
 #include "look/icons.h"
+#include "product/missingjars.h"
 #include "services/probe.h"
 #include "support/text.h"
 #include "widgets/controls.h"
@@ -119,7 +120,8 @@ StepStatus DatabasesPage::status() const
                       ? tr("%1, %n servers", nullptr, int(connections.size())).arg(titles.first())
                       : tr("%1 and %2")
                             .arg(titles.mid(0, titles.size() - 1).join(u", "_s), titles.last());
-    return statusWithPendingTests({.summary = summary}, m_connectionTestPanel->counts());
+    return m_missingJars->addTo(
+        statusWithPendingTests({.summary = summary}, m_connectionTestPanel->counts()));
 }
 
 bool DatabasesPage::focusField(const QString &settingPath)
@@ -185,6 +187,8 @@ void DatabasesPage::addMoreOptions()
 void DatabasesPage::addConnectionTestPanel()
 {
     m_connectionTestPanel = addConnectionPanel({kDatabaseProbeName});
+    m_missingJars = new MissingJars(*this, session(), MissingJars::Kind::Drivers);
+    m_missingJars->reportIn(*m_connectionTestPanel);
     // The panel lists the issues of the driver, so that they do not open "More options".
     const QString driverKey = connectionPlanKey("driverJar"_L1);
     m_connectionTestPanel->setIssueSettings({u"databases"_s, u"registry"_s, driverKey});

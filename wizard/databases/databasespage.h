@@ -17,6 +17,7 @@ class DatabaseCreation;
 class DatabaseModel;
 class ElidedLabel;
 class Form;
+class MissingJars;
 class PlanTable;
 class Popover;
 class SecondaryLabel;
@@ -71,6 +72,7 @@ private:
     Popover *m_sqlPopover = nullptr;
     SqlView *m_sqlView = nullptr;
     ConnectionPanel *m_connectionTestPanel = nullptr;
+    MissingJars *m_missingJars = nullptr;
     DatabaseCreation *m_databaseCreation;
 };
 

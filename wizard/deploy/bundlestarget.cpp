@@ -4,19 +4,18 @@
 #include "change/changecalculator.h"
 #include "connections/connectiontests.h"
 #include "review/plannedchanges.h"
+#include "session/deploymentstate.h"
 #include "session/sessioninput.h"
 #include "support/fileio.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
-#include "widgets/plantable.h"
 #include "widgets/wrappingcheckbox.h"
 
-#include <QBoxLayout>
 #include <QCheckBox>
 #include <QDateTime>
 #include <QDir>
-#include <QDirIterator>
 #include <QFileInfo>
+#include <QGridLayout>
 #include <QLineEdit>
 #include <QLocale>
 #include <QPushButton>
@@ -28,34 +27,9 @@ namespace das {
 
 namespace {
 
-qint64 totalFileSize(const QString &path)
-{
-    if (!QFileInfo(path).isDir())
-        return QFileInfo(path).size();
-    qint64 totalSize = 0;
-    QDirIterator files(path, QDir::Files, QDirIterator::Subdirectories);
-    while (files.hasNext()) {
-        files.next();
-        totalSize += files.fileInfo().size();
-    }
-    return totalSize;
-}
-
 QString sizeText(qint64 size)
 {
     return QLocale().formattedDataSize(size, size < 1'000'000 ? 0 : 1, QLocale::DataSizeSIFormat);
-}
-
-/// Returns the status text for a bundle file that is about to be created: "new", or "replaces the
-/// one from TIME" if the file already exists.
-QString newOrReplacedBundleText(const QFileInfo &info)
-{
-    if (!info.exists())
-        return BundlesTarget::tr("new");
-    const QDateTime time = info.lastModified();
-    const bool isToday = time.date() == QDate::currentDate();
-    return BundlesTarget::tr("replaces the one from %1")
-        .arg(isToday ? time.time().toString(u"HH:mm"_s) : time.date().toString(Qt::ISODate));
 }
 
 /// The QSettings key that stores, for each plan file, the folder in which its node bundles were
@@ -66,36 +40,22 @@ const QString kBundleFoldersSettingsKey = u"write/writeFolderEdit"_s;
 
 BundlesTarget::BundlesTarget(PlanPage &page, PlanSession &session)
     : DeployTarget(page, session,
-                   {u"bundles"_s, tr("Node bund&les"),
-                    tr("Creates one zip per node, for someone else to install.")}),
-      m_model(new DeployModel(
-          tr("Bundle"), {{.title = tr("Size"), .text = &DeployRow::sizeOrPath, .isNumber = true}},
-          this)),
-      m_fields(new QWidget),
-      m_table(newReadOnlyTable(m_model, u"bundlesTable"_s, tr("Bundles"), {30, 30, 14},
-                               DeployModel::StateColumn))
+                   {u"bundles"_s, tr("Node bund&les"), tr("One zip for each administrator.")}),
+      m_fields(new QWidget)
 {
     addFields();
-    m_table->setVisibleRowRange(1);
-}
-
-QWidget *BundlesTarget::resultView()
-{
-    return m_table;
-}
-
-/// The table is shown if it has to say that a bundle will be replaced.
-bool BundlesTarget::showsViewBeforeDeployment() const
-{
-    return std::ranges::any_of(outputFileNames(), [this](const QString &name) {
-        return QFileInfo::exists(folder() + u'/' + name);
-    });
 }
 
 void BundlesTarget::refresh()
 {
     prefillOutputFolder();
-    showPlannedBundles();
+    // Only a node that was deployed before has a password and a key that could be replaced.
+    const bool mayBeDeployed =
+        !existingBundles().isEmpty() || DeploymentState::of(session()).isKnownAsDeployed() ||
+        QSettings().value(kBundleFoldersSettingsKey).toMap().contains(session().filePath()) ||
+        std::ranges::any_of(plan().nodes, &NodePlan::wasImported);
+    for (QCheckBox *checkBox : {m_replaceAdminPasswordCheckBox, m_replaceKeyCheckBox})
+        checkBox->setVisible(mayBeDeployed || checkBox->isChecked());
     m_replaceAdminPasswordCheckBox->setChecked(
         session().newPasswordNames().contains(kAdminPasswordName));
     m_replaceAdminPasswordCheckBox->setEnabled(plan().security.hasCustomAdminPassword);
@@ -120,28 +80,33 @@ QString BundlesTarget::reasonNotReady() const
     return QDir::isAbsolutePath(folder()) ? QString() : tr("Enter the full path of the folder");
 }
 
-DeployMessage BundlesTarget::readyMessage() const
+QString BundlesTarget::question() const
 {
+    return tr("Create %n bundles for %1?", nullptr, count()).arg(session().name());
+}
+
+QList<CheckRow> BundlesTarget::checkRows()
+{
+    QList<CheckRow> rows = rowsForUncontactedHosts(tr("Each bundle checks its own host."));
     if (isProductPackMissing())
-        return {u"hint"_s, tr("Choose a product pack"),
-                tr("Bundles are created from the original files."), tr("Show")};
-    if (changes().state() == PlannedChanges::State::NotPossible)
-        return {u"error"_s, tr("The bundles cannot be created yet"), changes().error().text(),
-                tr("Show")};
-    return {{},
-            tr("%n bundles and the cluster folder will be created", nullptr, count()),
-            tr("Bundles contain passwords. Share them only over a secure channel.")};
+        rows.append({u"comparison"_s,
+                     CheckRow::State::Error,
+                     tr("Choose a product pack"),
+                     tr("Bundles are created from the original files."),
+                     {{tr("Go to %1").arg(stepTitle(u"start"_s)), u"goToStepButton"_s,
+                       [this] { emit page().stepRequested(u"start"_s); }}}});
+    else if (changes().state() == PlannedChanges::State::NotPossible)
+        rows.append(rowForImpossibleComparison(tr("The bundles cannot be created yet")));
+    if (const QFileInfoList existing = existingBundles(); !existing.isEmpty())
+        rows.append({u"replacedBundles"_s, CheckRow::State::Hint,
+                     tr("%n bundles of %1 will be replaced", nullptr, int(existing.size()))
+                         .arg(existing.first().lastModified().toString(u"yyyy-MM-dd HH:mm"_s))});
+    return rows;
 }
 
-void BundlesTarget::handleFixButtonClick()
+PackInspectionResults BundlesTarget::packs() const
 {
-    emit page().stepRequested(isProductPackMissing() ? u"start"_s
-                                                     : changes().stepIdForFixingError());
-}
-
-void BundlesTarget::handleSecondaryButtonClick()
-{
-    page().dialogs().openInBrowser(folder() + u"/cluster/"_s + kRunbookFileName);
+    return packsBehindBundles(plan(), session().packs());
 }
 
 QString BundlesTarget::nextButtonText() const
@@ -181,8 +146,7 @@ void BundlesTarget::start()
     DeploymentInput input = deploymentInputFromSession(session());
     input.replacesKey = m_replaceKeyCheckBox->isChecked();
     m_keepsKey = doBundlesKeepKey(input);
-    m_readiness =
-        ConnectionTests::of(session()).readiness(packsBehindBundles(plan(), session().packs()));
+    m_readiness = ConnectionTests::of(session()).readiness(packs());
     startWriting([input, path = folder(), readiness = m_readiness,
                   foreignExportPolicy = m_foreignFileOverwritePolicy,
                   kind = includesProductFiles ? BundleKind::WholePack : BundleKind::ChangedFiles](
@@ -192,9 +156,8 @@ void BundlesTarget::start()
     });
 }
 
-QString BundlesTarget::showProgress(int completedCount)
+QString BundlesTarget::progressHeadline(int completedCount) const
 {
-    m_model->setRowInProgress(completedCount);
     return tr("Creating bundle %1 of %2: %3")
         .arg(completedCount + 1)
         .arg(count())
@@ -224,12 +187,8 @@ void BundlesTarget::addFields()
         tr("Each bundle contains the complete server, for hosts without a product pack."));
     connect(m_includeProductCheckBox, &QCheckBox::toggled, this,
             &DeployTarget::deploymentResultOutdated);
-    auto *folderRow = newLayout<QHBoxLayout>();
-    folderRow->addWidget(withLabelAbove(tr("&Folder"), m_folder), 1);
-    folderRow->addWidget(chooseButton, 0, Qt::AlignBottom);
-    auto *column = newLayout<QVBoxLayout>(m_fields, 1.0 / 3);
-    column->addLayout(folderRow);
-    column->addWidget(m_includeProductCheckBox);
+    m_fields->setLayout(newFolderFieldRow(tr("&Folder for the bundles"), m_folder, chooseButton,
+                                          m_includeProductCheckBox));
     addReplacementCheckBoxes();
 }
 
@@ -249,8 +208,9 @@ void BundlesTarget::addReplacementCheckBoxes()
             &DeployTarget::deploymentResultOutdated);
     connect(&session(), &PlanSession::planReplaced, this,
             [this] { m_replaceKeyCheckBox->setChecked(false); });
-    m_fields->layout()->addWidget(m_replaceAdminPasswordCheckBox);
-    m_fields->layout()->addWidget(m_replaceKeyCheckBox);
+    auto *grid = static_cast<QGridLayout *>(m_fields->layout());
+    grid->addWidget(m_replaceAdminPasswordCheckBox, 2, 0, 1, 2);
+    grid->addWidget(m_replaceKeyCheckBox, 2, 2);
 }
 
 /// Prefills the output folder with the one that was last used for this plan's bundles, or else with
@@ -276,13 +236,14 @@ QStringList BundlesTarget::outputFileNames() const
     return names.isEmpty() ? names : names << u"cluster/"_s;
 }
 
-void BundlesTarget::showPlannedBundles()
+QFileInfoList BundlesTarget::existingBundles() const
 {
-    QList<DeployRow> rows;
-    for (const QString &name : outputFileNames())
-        rows.append(
-            {.name = name, .text = newOrReplacedBundleText(QFileInfo(folder() + u'/' + name))});
-    m_model->setRows(rows);
+    QFileInfoList bundles;
+    for (const NodePlan &node : plan().nodes) {
+        if (const QFileInfo bundle(folder() + u'/' + node.id + u".zip"_s); bundle.exists())
+            bundles.append(bundle);
+    }
+    return bundles;
 }
 
 bool BundlesTarget::isProductPackMissing() const
@@ -292,50 +253,39 @@ bool BundlesTarget::isProductPackMissing() const
 
 void BundlesTarget::finishWriting(const Result<QStringList> &paths)
 {
-    if (paths) {
-        DeployMessage message = showCreatedBundles();
-        if (std::ranges::any_of(
-                *paths, [](const QString &path) { return path.endsWith(kBackupCopySuffix); }))
-            message.detail +=
-                u' ' + tr("Replaced files are kept, with ~ at the end of their names.");
-        if (m_keepsKey)
-            message.detail +=
-                u' ' + tr("A node that was deployed before keeps its key and its old certificate.");
-        return emit finished(DeployPhase::Written, message);
-    }
-    showPlannedBundles();
+    if (paths)
+        return emit finished(DeployPhase::Written, resultForBundles(*paths));
     if (isStopRequested())
-        return emit finished(DeployPhase::Stopped, {u"hint"_s, tr("Stopped. Nothing was created"),
+        return emit finished(DeployPhase::Stopped, {tr("Stopped. Nothing was created"),
                                                     tr("The folder has not changed.")});
-    m_model->setStateOfAllRows(DeployState::Failed);
     emit finished(DeployPhase::Failed,
-                  {u"error"_s, tr("The bundles were not created"), paths.error().text()});
+                  {.headline = tr("The bundles were not created"),
+                   .problems = {{u"cause"_s, CheckRow::State::Error, paths.error().text()}},
+                   .hasFailed = true});
 }
 
-DeployMessage BundlesTarget::showCreatedBundles()
+DeployResult BundlesTarget::resultForBundles(const QStringList &paths) const
 {
-    QList<DeployRow> createdBundleRows = m_model->rows();
-    qint64 totalSize = 0;
-    for (DeployRow &row : createdBundleRows) {
-        const qint64 size = totalFileSize(folder() + u'/' + row.name);
-        row.state = DeployState::Done;
-        row.text.clear();
-        row.sizeOrPath = sizeText(size);
-        totalSize += size;
-    }
-    m_model->setRows(createdBundleRows);
-    DeployMessage message{
-        u"ok"_s,
-        tr("%n bundles created", nullptr, count()),
-        tr("The bundles (%1) contain passwords. Share them only over a secure channel.")
-                .arg(sizeText(totalSize)) +
-            u'\n' +
-            tr("Next, give each zip to the administrator of its node. The runbook lists the steps "
-               "in order."),
-        {},
-        tr("Open &runbook")};
-    addFailingRows(message, m_readiness);
-    return message;
+    QStringList sentences{
+        tr("They are in %1. The zips contain passwords, so send them over a secure channel.")
+            .arg(folder())};
+    if (std::ranges::any_of(paths,
+                            [](const QString &path) { return path.endsWith(kBackupCopySuffix); }))
+        sentences.append(tr("Replaced files are kept, with ~ at the end of their names."));
+    if (m_keepsKey && !m_replaceKeyCheckBox->isHidden())
+        sentences.append(
+            tr("A node that was deployed before keeps its key and its old certificate."));
+    DeployResult result{tr("%n bundles are ready to hand over", nullptr, count()),
+                        sentences.join(u' ')};
+    addHandover(result,
+                remainingWork(*session().profile(), plan(), m_readiness,
+                              existingNodesOfPlan(plan(), Delivery::Bundle)),
+                Delivery::Bundle, folder() + u"/cluster/"_s + kRunbookFileName,
+                [this](const NodePlan &node) {
+                    const QString name = node.id + u".zip"_s;
+                    return Chip{name, node.roles, folder() + u'/' + name};
+                });
+    return result;
 }
 
 } // namespace das

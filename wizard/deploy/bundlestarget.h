@@ -1,15 +1,15 @@
 #pragma once
 
 #include "bundle/stagedfolder.h"
-#include "deploy/deploymodel.h"
 #include "deploy/deploytarget.h"
+
+#include <QFileInfo>
 
 class QCheckBox;
 class QLineEdit;
 
 namespace das {
 
-class PlanTable;
 class WrappingCheckBox;
 
 /// The deployment method that creates a zip file (bundle) for each node, and a "cluster" folder
@@ -21,17 +21,15 @@ public:
     BundlesTarget(PlanPage &page, PlanSession &session);
 
     QWidget *fields() override { return m_fields; }
-    QWidget *resultView() override;
-    bool showsViewBeforeDeployment() const override;
     void refresh() override;
     QString reasonNotReady() const override;
-    DeployMessage readyMessage() const override;
-    void handleFixButtonClick() override;
-    void handleSecondaryButtonClick() override;
+    QString question() const override;
+    QList<CheckRow> checkRows() override;
+    PackInspectionResults packs() const override;
     QString nextButtonText() const override;
     void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
-    QString showProgress(int completedCount) override;
+    QString progressHeadline(int completedCount) const override;
     int count() const override { return int(plan().nodes.size()); }
     QString folder() const override;
 
@@ -40,24 +38,22 @@ private:
     void addReplacementCheckBoxes();
     void prefillOutputFolder();
     QStringList outputFileNames() const;
-    void showPlannedBundles();
+    QFileInfoList existingBundles() const;
     bool isProductPackMissing() const;
     void finishWriting(const Result<QStringList> &paths) override;
-    DeployMessage showCreatedBundles();
+    DeployResult resultForBundles(const QStringList &paths) const;
 
-    DeployModel *m_model;
     QWidget *m_fields;
     QLineEdit *m_folder = nullptr;
     WrappingCheckBox *m_includeProductCheckBox = nullptr;
     QCheckBox *m_replaceAdminPasswordCheckBox = nullptr;
     QCheckBox *m_replaceKeyCheckBox = nullptr;
-    /// The readiness that was written into the last bundles. The result names its failing rows.
+    /// The readiness that was written into the last bundles.
     Readiness m_readiness;
     bool m_keepsKey = false; ///< True if the last bundles leave deployed nodes their key.
     /// The output folder that was last filled in automatically. If the folder field has a different
     /// text, the user has changed it.
     QString m_prefilledOutputFolder;
-    PlanTable *m_table;
     /// Whether start() may replace files in the output folder that this plan did not create.
     /// confirm() sets this value.
     ForeignExportPolicy m_foreignFileOverwritePolicy = ForeignExportPolicy::Refuse;

@@ -1,17 +1,15 @@
 #include "deploy/deploypage.h"
 
 #include "bundle/ansible.h"
-#include "connections/connectionstatus.h"
+#include "connections/connectiontests.h"
 #include "deploy/bundlestarget.h"
 #include "deploy/deploypanel.h"
-#include "deploy/deploypasswords.h"
-#include "deploy/deployrisks.h"
 #include "deploy/deploytargets.h"
 #include "deploy/localdeploytarget.h"
+#include "deploy/readinesspanel.h"
+#include "deploy/resultview.h"
 #include "deploy/sshdeploytarget.h"
-#include "diagram/diagramview.h"
-#include "look/grid.h"
-#include "product/jardownloadbox.h"
+#include "pack/jardownloads.h"
 #include "review/changetexts.h"
 #include "review/interactiverun.h"
 #include "review/nodecheck.h"
@@ -22,15 +20,14 @@
 #include "session/generatedpasswords.h"
 #include "session/sandboxrun.h"
 #include "widgets/controls.h"
-#include "widgets/plantable.h"
+#include "widgets/passwordfield.h"
 
-#include <QAbstractButton>
 #include <QDesktopServices>
 #include <QFileInfo>
 #include <QHBoxLayout>
 #include <QHideEvent>
 #include <QPointer>
-#include <QResizeEvent>
+#include <QPushButton>
 #include <QShowEvent>
 #include <QStandardPaths>
 
@@ -38,21 +35,37 @@ using namespace std::chrono_literals;
 
 namespace das {
 
+namespace {
+
+/// Returns `status` with the numbers of errors and warnings among `problems`, if there are any.
+StepStatus statusWithProblems(const StepStatus &status, const QList<CheckRow> &problems)
+{
+    const IssueCounts counts{
+        .errors = std::ranges::count(problems, CheckRow::State::Error, &CheckRow::state),
+        .warnings = std::ranges::count(problems, CheckRow::State::Warning, &CheckRow::state)};
+    if (counts.errors + counts.warnings == 0)
+        return status;
+    return {.summary = errorAndWarningCountText(counts),
+            .state = counts.errors > 0 ? StepState::Error : StepState::Warning};
+}
+
+} // namespace
+
 DeployPage::DeployPage(PlanSession &session)
     : PlanPage(session, u"review"_s, {}),
       m_nodeCheck(&NodeCheck::of(session, *this)),
-      m_jarDownload(new JarDownloadBox(*this, session)),
-      m_sshMethod(new SshDeployTarget(*this, session, *m_nodeCheck, *m_jarDownload)),
+      m_sshMethod(new SshDeployTarget(*this, session, *m_nodeCheck)),
       m_localFoldersMethod(new LocalDeployTarget(*this, session)),
       m_bundlesMethod(new BundlesTarget(*this, session)),
       m_target(m_bundlesMethod),
-      m_columns(newLayout<QVBoxLayout>(nullptr, 2.0 / 3)),
-      m_choices(new QWidget),
-      m_deployMethodChooser(new DeployTargets(deployMethods())),
-      m_passwordFields(new DeployPasswords(session)),
-      m_panel(new DeployPanel),
       m_reviewView(new ReviewView(session, *this, *m_nodeCheck)),
-      m_risks(new DeployRisks),
+      m_readinessPanel(new ReadinessPanel(session, *this)),
+      m_reviewArea(new QWidget),
+      m_deployMethodChooser(new DeployTargets(deployMethods())),
+      m_choices(new QWidget),
+      m_progressPanel(new DeployPanel),
+      m_resultView(new ResultView(session)),
+      m_returnButton(newLinkButton(tr("Return to the revie&w"), u"returnToReviewButton"_s)),
       m_openFolder([](const QUrl &url) { QDesktopServices::openUrl(url); })
 {
     arrangeWidgets();
@@ -70,23 +83,28 @@ QList<DeployTarget *> DeployPage::deployMethods() const
 
 void DeployPage::arrangeWidgets()
 {
-    auto *choices = newLayout<QVBoxLayout>(m_choices);
-    auto *content = newLayout<QVBoxLayout>();
+    headerButtonLayout()->addWidget(m_reviewView->links(), 0, Qt::AlignTop);
+    headerButtonLayout()->addWidget(m_returnButton, 0, Qt::AlignTop);
+    m_reviewView->addTable(m_localFoldersMethod->table());
+    auto *columns = newLayout<QHBoxLayout>(m_reviewArea, 1);
+    columns->addWidget(m_reviewView, 1);
+    columns->addWidget(m_readinessPanel);
+    // The fields of each method get the same room, so that choosing one moves nothing.
+    auto *fieldsArea = new QWidget;
+    const Grid grid(this);
+    fieldsArea->setMinimumHeight(grid.lines(4.0 / 3) + grid.controlHeight());
+    auto *fields = newLayout<QVBoxLayout>(fieldsArea, 0);
+    for (DeployTarget *target : deployMethods())
+        fields->addWidget(target->fields());
+    auto *choices = newLayout<QVBoxLayout>(m_choices, 2.0 / 3);
     choices->addWidget(m_deployMethodChooser);
-    content->addWidget(m_panel);
-    for (DeployTarget *target : deployMethods()) {
-        choices->addWidget(target->fields());
-        content->addWidget(target->resultView(), target == m_sshMethod ? 1 : 0);
-    }
-    choices->addWidget(m_passwordFields);
-    choices->addWidget(m_jarDownload);
-    choices->addStretch(1);
-    m_reviewView->addBelowSummary(m_risks);
-    content->addWidget(m_reviewView, 1);
-    content->addStretch();
-    m_columns->addWidget(m_choices);
-    m_columns->addLayout(content, 1);
-    body()->addLayout(m_columns, 1);
+    choices->addWidget(fieldsArea);
+    body()->addWidget(m_reviewArea, 1);
+    body()->addWidget(m_choices);
+    body()->addWidget(m_progressPanel);
+    body()->addWidget(m_resultView);
+    body()->addWidget(m_sshMethod->progressView(), 1);
+    body()->addStretch();
 }
 
 void DeployPage::connectWidgets()
@@ -100,20 +118,19 @@ void DeployPage::connectWidgets()
         connect(target, &DeployTarget::progressChanged, this, &DeployPage::showProgress);
         connect(target, &DeployTarget::finished, this, &DeployPage::finish);
     }
-    connect(m_panel, &DeployPanel::stopRequested, this, [this] { m_target->stop(); });
-    connect(m_panel, &DeployPanel::openFolderRequested, this,
-            [this] { m_openFolder(QUrl::fromLocalFile(m_target->folder())); });
-    connect(m_panel, &DeployPanel::fixButtonClicked, this, &DeployPage::onFixButtonClicked);
-    connect(m_panel, &DeployPanel::secondaryButtonClicked, this,
-            [this] { m_target->handleSecondaryButtonClick(); });
-    connect(m_jarDownload, &JarDownloadBox::finished, this, [this](bool hasAllJars) {
-        m_deploysAfterDownload = m_deploysAfterDownload && hasAllJars;
-        refresh();
+    connect(m_progressPanel, &DeployPanel::stopRequested, this, &DeployPage::stopRun);
+    connect(m_returnButton, &QPushButton::clicked, this, [this] {
+        checkAgain();
+        focusInitialField();
     });
-    connect(this, &PlanPage::statusChanged, this, &DeployPage::continueAfterDownload,
-            Qt::QueuedConnection);
     connect(m_reviewView, &ReviewView::diffShownChanged, this, &DeployPage::refresh);
-    connect(m_risks, &DeployRisks::changed, this, &DeployPage::statusChanged);
+    connect(m_readinessPanel, &ReadinessPanel::changed, this, &DeployPage::refresh);
+    connect(m_readinessPanel, &ReadinessPanel::testRequested, this, &DeployPage::testConnections);
+    // The dry run also compares the passwords of the nodes with those of this computer.
+    connect(&session(), &PlanSession::passwordEntered, this, [this] {
+        if (isVisible() && m_target == m_sshMethod && m_phase == DeployPhase::Ready)
+            m_nodeCheck->invalidate();
+    });
 }
 
 void DeployPage::connectSession()
@@ -124,7 +141,7 @@ void DeployPage::connectSession()
         m_hasUserChosenDeployMethod = false;
         m_target =
             m_bundlesMethod; // No host is contacted before the new plan has chosen its method.
-        m_risks->showRisksOf({});
+        m_readinessPanel->reset();
     });
     // This connection is queued, because the session does not have the new plan yet.
     connect(&session(), &PlanSession::planReplaced, this, &DeployPage::beginReview,
@@ -140,23 +157,30 @@ StepStatus DeployPage::status() const
     if (m_phase == DeployPhase::Writing)
         return {.summary = tr("%1 of %2").arg(m_deployedItemCount).arg(m_target->count()),
                 .state = StepState::Running};
-    if (m_phase != DeployPhase::Ready && m_result.icon == "error"_L1)
+    if (m_phase != DeployPhase::Ready && m_result.hasFailed)
         return {.summary = tr("Failed"), .state = StepState::Error};
-    if (m_phase == DeployPhase::Written)
-        return {.summary = tr("Done")};
-    if (isVisible() && isComparing())
+    if (m_phase != DeployPhase::Written)
+        return statusOfReview();
+    return statusWithProblems({.summary = tr("Done at %1").arg(m_finishedAt.toString(u"HH:mm"_s))},
+                              m_result.problems);
+}
+
+StepStatus DeployPage::statusOfReview() const
+{
+    if (!isVisible())
+        return combineStatusWithIssues({.state = StepState::NotVisited}, true,
+                                       session().allIssues());
+    if (isComparing())
         return {.summary = tr("Comparing"), .state = StepState::Running};
-    const Review *review = hasComparison() ? m_reviewView->review() : nullptr;
-    if (review == nullptr)
-        return {.state = StepState::NotVisited};
-    if (review->changedFileCount() > 0)
-        return {.summary = tr("%n files will change", nullptr, review->changedFileCount()),
-                .state = StepState::NotVisited};
-    if (review->hasChanges())
-        return {.summary = tr("Pending changes"), .state = StepState::NotVisited};
-    if (review->filesByNode.size() < plan().nodes.size())
-        return {.state = StepState::NotVisited};
-    return {.summary = pendingChangesHeadline(*review)};
+    StepStatus status{.state = StepState::NotVisited};
+    const Review *review = comparison();
+    if (review != nullptr && review->changedFileCount() > 0)
+        status.summary = tr("%n files will change", nullptr, review->changedFileCount());
+    else if (review != nullptr && review->hasChanges())
+        status.summary = tr("Pending changes");
+    else if (review != nullptr && review->filesByNode.size() >= plan().nodes.size())
+        status = {.summary = pendingChangesHeadline(*review)};
+    return statusWithProblems(status, m_readinessPanel->problems());
 }
 
 QString DeployPage::reasonNotReady() const
@@ -165,47 +189,34 @@ QString DeployPage::reasonNotReady() const
         return tr("Deployment in progress");
     if (isDeployed())
         return {};
-    if (m_jarDownload->isDownloading())
-        return tr("Downloading the jars...");
-    if (errorCount() > 0)
-        return tr("Fix %n errors in the plan", nullptr, errorCount());
+    if (hasPlanErrors())
+        return tr("Fix this first: %1").arg(session().issues().first().message);
     if (const QString reason = ClusterKeys::of(session()).reasonNotReady(); !reason.isEmpty())
         return reason;
     if (const QString reason = m_target->reasonNotReady(); !reason.isEmpty())
         return reason;
     if (isComparing())
         return tr("Comparing the files...");
-    const QString missing = m_target->missingPasswords().value(0);
-    if (missing == kAdminPasswordName)
-        return tr("Enter or generate the administrator password");
-    if (missing == kKeystorePasswordName)
-        return tr("Enter the keystore password");
-    if (!missing.isEmpty())
-        return tr("Enter the %1 password").arg(serviceTitlesForPasswords(plan(), {missing}));
-    if (ConnectionTests::of(session()).counts().runningCount > 0)
-        return tr("Testing the connections...");
+    if (const QStringList missing = m_target->missingPasswords(); !missing.isEmpty())
+        return passwordRequestText(plan(), missing.first());
     return m_doubleClickGuard.isActive() ? tr("Check what the next deployment will change.")
-                                         : m_risks->reasonNotReady();
+                                         : m_readinessPanel->reasonNotReady();
 }
 
 QString DeployPage::helpText() const
 {
     return QStringList{
-        tr("The drawing shows the plan, and its arrows show the flow of events. Select a card with "
-           "the mouse or the arrow keys to see its issues. To change its values, press Enter or "
-           "double-click. Test all tests the connections to all services and changes nothing. "
-           "Export creates an SVG or PNG picture, or an HTML report."),
-        tr("Show changes lists every line that will change, with the reason. Press F8 for the next "
-           "change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their "
-           "passwords unless you choose Change password."),
-        tr("Over SSH, the page first checks the hosts and compares them with the plan, which "
-           "changes nothing. DAS Setup then configures all nodes or none, and starts them in "
-           "order. You can stop and resume at any time."),
-        tr("Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a "
-           "row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A "
-           "node bundle is a zip with the changed files, and a script that installs or restores "
-           "them. "
-           "The cluster folder contains the runbook and the SQL. "
+        tr("The drawing shows the plan, and its arrows show the flow of events. Select a card to "
+           "see its ports, and press Enter to change its values."),
+        tr("The list \"Will the nodes start?\" shows what was tested and what is still missing. "
+           "Testing changes nothing."),
+        tr("The changed files show every line that will change, with the reason. Press F8 for the "
+           "next change, Shift+F8 for the previous one, and Ctrl+F to search."),
+        tr("Over SSH, DAS Setup configures all nodes or none, and starts them in order. You can "
+           "stop and resume at any time."),
+        tr("Into DAS_HOME folders, DAS Setup writes directly on this computer, and keeps a backup. "
+           "Either all nodes change or none."),
+        tr("A node bundle is a zip with the changed files and the instructions for its node. "
            "Bundles contain passwords, so only you can read them.")}
         .join(u"\n\n"_s);
 }
@@ -217,44 +228,57 @@ bool DeployPage::goToNextItem(bool forward)
 
 void DeployPage::testConnections()
 {
-    if (m_phase == DeployPhase::Ready)
-        m_reviewView->testConnections();
+    if (m_phase != DeployPhase::Ready)
+        return;
+    m_reviewView->setDiffShown(false);
+    ConnectionTests::of(session()).start();
+    checkAgain();
 }
 
 void DeployPage::stopRun()
 {
-    m_deploysAfterDownload = false;
-    if (m_phase == DeployPhase::Writing)
-        m_target->stop();
-    refresh();
+    m_target->stop();
 }
 
 bool DeployPage::blocksNavigation() const
 {
-    return m_phase == DeployPhase::Writing || m_deploysAfterDownload;
+    return m_phase == DeployPhase::Writing;
 }
 
 QString DeployPage::nextButtonText() const
 {
     if (!isDeployed())
         return m_target->nextButtonText();
-    return hasOnlySampleNodes(plan()) ? QString() : tr("Show &cluster");
+    if (opensFolder())
+        return tr("&Open folder");
+    return DeploymentState::of(session()).isKnownAsDeployed() ? tr("Show &cluster") : QString();
+}
+
+std::optional<CheckAction> DeployPage::secondaryAction()
+{
+    if (m_phase == DeployPhase::Writing)
+        return std::nullopt;
+    if (m_phase != DeployPhase::Ready)
+        return m_result.secondaryAction;
+    if (!DeploymentState::of(session()).isKnownAsDeployed() || isDeployed())
+        return std::nullopt;
+    return CheckAction{tr("Cancel"), u"cancelReviewButton"_s,
+                       [this] { emit stepRequested(u"cluster"_s); }};
 }
 
 bool DeployPage::validatePage()
 {
+    if (opensFolder()) {
+        m_openFolder(QUrl::fromLocalFile(m_target->folder()));
+        return false;
+    }
     if (isDeployed())
         return true;
-    if (!reasonNotReady().isEmpty())
-        return false;
-    if (m_phase == DeployPhase::Ready && m_jarDownload->isDownloadDue()) {
-        // New jars restart running servers, which the user has not seen in the review yet.
-        m_deploysAfterDownload = !hasDeployedNodes(m_target->review());
-        m_jarDownload->download();
-        refresh();
-    } else {
+    // A shortcut leaves the focus where it is, but a password is tested when its field loses it.
+    if (qobject_cast<PasswordField *>(focusWidget()) != nullptr)
+        m_readinessPanel->list()->setFocus();
+    if (reasonNotReady().isEmpty())
         savePasswordsAndDeploy();
-    }
     return false;
 }
 
@@ -269,22 +293,7 @@ void DeployPage::hideEvent(QHideEvent *event)
 {
     PlanPage::hideEvent(event);
     if (!event->spontaneous())
-        m_sshMethod->reset(); // The nodes may change before the user returns.
-}
-
-void DeployPage::resizeEvent(QResizeEvent *event)
-{
-    constexpr qreal kMinWidthForColumnsLines = 44;
-    constexpr qreal kChoicesWidthLines = 14;
-    PlanPage::resizeEvent(event);
-    const Grid grid(this);
-    const bool isWide = width() >= grid.lines(kMinWidthForColumnsLines);
-    m_columns->setDirection(isWide ? QBoxLayout::RightToLeft : QBoxLayout::TopToBottom);
-    m_deployMethodChooser->setOrientation(isWide ? Qt::Vertical : Qt::Horizontal);
-    m_choices->setMinimumWidth(isWide ? std::max(grid.lines(kChoicesWidthLines),
-                                                 m_deployMethodChooser->minimumSizeHint().width())
-                                      : 0);
-    m_choices->setMaximumWidth(isWide ? m_choices->minimumWidth() : QWIDGETSIZE_MAX);
+        m_sshMethod->checkAgain(); // The nodes may change before the user returns.
 }
 
 void DeployPage::load(const ClusterPlan & /*plan*/)
@@ -321,8 +330,9 @@ void DeployPage::chooseDeployMethod(DeployTarget *target)
     m_hasUserChosenDeployMethod = true;
     m_target = target;
     if (target != m_sshMethod)
-        m_sshMethod->reset();
-    m_passwordFields->hideAll();
+        m_sshMethod->checkAgain();
+    m_readinessPanel->reset();
+    m_reviewView->reset();
     returnToReview();
 }
 
@@ -333,10 +343,10 @@ void DeployPage::beginReview()
     if (!m_hasUserChosenDeployMethod)
         m_target = defaultDeployMethod();
     m_doubleClickGuard.start();
-    m_passwordFields->hideAll();
+    m_readinessPanel->reset();
+    m_reviewView->reset();
     PlannedChanges::of(session()).invalidate(); // Files may have been edited since the last review.
     returnToReview();
-    m_reviewView->setDiffShown(false);
     ConnectionTests::of(session()).startMissing();
 }
 
@@ -349,29 +359,34 @@ void DeployPage::returnToReview()
     refresh();
 }
 
+void DeployPage::checkAgain()
+{
+    m_target->checkAgain();
+    returnToReview();
+}
+
 void DeployPage::refresh()
 {
     if (!isVisible())
         return emit statusChanged();
     const bool isReviewing = m_phase == DeployPhase::Ready;
+    const bool hasEnded = !isReviewing && m_phase != DeployPhase::Writing;
     if (isReviewing)
         refreshReview();
-    refreshHeader();
-    const bool showsDiff =
-        isReviewing && m_reviewView->isDiffShown(); // The diff needs all the room.
-    m_panel->setVisible(!showsDiff);
-    m_deployMethodChooser->setChosen(m_target);
-    for (DeployTarget *target : deployMethods()) {
-        target->fields()->setVisible(target == m_target);
-        target->resultView()->setVisible(target == m_target && !showsDiff &&
-                                         (!isReviewing || target->showsViewBeforeDeployment()));
-    }
-    m_choices->setVisible(m_phase != DeployPhase::Writing && !showsDiff);
-    m_reviewView->setVisible(isReviewing);
-    // The inputs are disabled while jars are downloaded, so that the confirmed plan cannot change.
-    for (QWidget *input : std::initializer_list<QWidget *>{
-             m_deployMethodChooser, m_target->fields(), m_passwordFields, m_panel, m_reviewView})
-        input->setEnabled(!m_deploysAfterDownload);
+    else if (hasEnded)
+        setHeader(m_result.headline, m_result.summary);
+    else
+        setHeader(tr("Deployment in progress"),
+                  withoutMnemonic(m_target->methodDescription().title));
+    const bool showsDiff = m_reviewView->isDiffShown(); // The diff needs all the room.
+    m_reviewView->links()->setVisible(isReviewing);
+    m_reviewArea->setVisible(isReviewing);
+    m_readinessPanel->setVisible(!showsDiff);
+    m_choices->setVisible(isReviewing && !showsDiff);
+    m_progressPanel->setVisible(m_phase == DeployPhase::Writing);
+    m_resultView->setVisible(hasEnded);
+    m_returnButton->setVisible(hasEnded);
+    m_sshMethod->progressView()->setVisible(!isReviewing && m_target == m_sshMethod);
     emit statusChanged();
 }
 
@@ -379,38 +394,43 @@ void DeployPage::refreshReview()
 {
     PlannedChanges::of(session()).request();
     m_deployMethodChooser->setOffered(m_sshMethod, !hasOnlySampleNodes(plan()));
+    m_deployMethodChooser->setChosen(m_target);
+    for (DeployTarget *target : deployMethods())
+        target->fields()->setVisible(target == m_target);
     m_target->refresh();
-    m_reviewView->refresh(hasComparison());
-    m_passwordFields->showMissingPasswordFields(m_target->missingPasswords());
-    // The comparison after a download must not clear what the user has accepted.
-    if (!m_deploysAfterDownload || hasComparison())
-        m_risks->showRisksOf(isDeployed() ? Review() : m_target->review());
-    if (errorCount() == 0)
-        return m_panel->showMessage(m_target->readyMessage());
-    m_panel->showMessage({u"error"_s,
-                          tr("Fix %n errors in the plan to deploy it", nullptr, errorCount()),
-                          session().issues().first().message, tr("Show")});
+    m_reviewView->refresh(hasComparison(), m_target == m_localFoldersMethod &&
+                                               m_localFoldersMethod->isTableRequested());
+    m_readinessPanel->refresh(*m_target, comparison(), !m_reviewView->describesChange());
+    setHeader(reviewTitle(), reviewSubtitle());
 }
 
-void DeployPage::refreshHeader()
+QString DeployPage::reviewTitle() const
 {
-    if (m_phase != DeployPhase::Ready)
-        return setHeader(m_phase == DeployPhase::Writing ? tr("Deployment in progress")
-                                                         : tr("Result"),
-                         withoutMnemonic(m_target->methodDescription().title));
-    const auto count = int(m_target->review().settings.size());
-    setHeader(count == 0 ? heading() : tr("Deploy %n changes?", nullptr, count),
-              tr("Check what the next deployment will change."));
+    const Review *review = comparison();
+    if (m_target == m_bundlesMethod)
+        return m_target->question();
+    if (m_reviewView->describesChange()) {
+        const auto count =
+            int(review != nullptr ? review->settings.size()
+                                  : DeploymentState::of(session()).pendingSettings().size());
+        return (count == 0 ? tr("Deploy the changes to %1?")
+                           : tr("Deploy %n changes to %1?", nullptr, count))
+            .arg(session().name());
+    }
+    const bool isUpToDate = review != nullptr && hasDeployedNodes(*review) &&
+                            !review->filesByNode.isEmpty() && !review->hasChanges();
+    return isUpToDate ? pendingChangesHeadline(*review) : m_target->question();
 }
 
-void DeployPage::continueAfterDownload()
+QString DeployPage::reviewSubtitle() const
 {
-    if (m_jarDownload->isDownloading() || isComparing() ||
-        !std::exchange(m_deploysAfterDownload, false))
-        return;
-    refresh();
-    if (reasonNotReady().isEmpty() && !hasDeployedNodes(m_target->review()))
-        savePasswordsAndDeploy();
+    const Review *review = comparison();
+    if (review == nullptr || !hasDeployedNodes(*review))
+        return tr("Nothing has been written yet.");
+    if (review->isFilesOnly)
+        return review->describeBaselines();
+    return tr("Compared with the nodes at %1. Nothing has been changed yet.")
+        .arg(review->observedAt.toLocalTime().toString(u"HH:mm"_s));
 }
 
 /// Saves the generated passwords, and then deploys. Saving first ensures that no node receives a
@@ -424,9 +444,11 @@ void DeployPage::savePasswordsAndDeploy()
             page->m_target != target || page->plan() != confirmedPlan)
             return;
         if (!saved)
-            return page->m_panel->showMessage(
-                {u"error"_s, tr("The generated passwords are not saved, so nothing was deployed"),
-                 saved.error().text()});
+            return page->finish(
+                DeployPhase::Failed,
+                {.headline = tr("The generated passwords are not saved, so nothing was deployed"),
+                 .problems = {{u"cause"_s, CheckRow::State::Error, saved.error().text()}},
+                 .hasFailed = true});
         target->confirm([page](bool isConfirmed) {
             if (isConfirmed && page->reasonNotReady().isEmpty())
                 page->start();
@@ -439,7 +461,9 @@ void DeployPage::start()
     m_phase = DeployPhase::Writing;
     m_reviewView->setDiffShown(false);
     refresh();
-    m_target->resultView()->setFocus(); // The main button is disabled now.
+    // The main button is disabled now. The focus must not move on to the Stop button, where a
+    // second key press would stop the deployment.
+    (m_target == m_sshMethod ? m_sshMethod->progressView() : m_progressPanel)->setFocus();
     m_target->start();
     showProgress(0);
 }
@@ -449,17 +473,23 @@ void DeployPage::showProgress(int completedCount)
     if (m_phase != DeployPhase::Writing)
         return;
     m_deployedItemCount = completedCount;
-    m_panel->showProgress(completedCount, m_target->count(), m_target->showProgress(completedCount),
-                          m_target->progressDetail());
-    m_panel->setStopToolTip(m_target->stopButtonToolTip());
+    m_progressPanel->showProgress(completedCount, m_target->count(),
+                                  m_target->progressHeadline(completedCount),
+                                  m_target->progressDetail());
+    m_progressPanel->setStopToolTip(m_target->stopButtonToolTip());
     emit statusChanged();
 }
 
-void DeployPage::finish(DeployPhase finalPhase, const DeployMessage &message)
+void DeployPage::finish(DeployPhase finalPhase, DeployResult result)
 {
-    m_phase = finalPhase;
-    m_result = message;
     const bool hasSucceeded = finalPhase == DeployPhase::Written;
+    // Over SSH, the deployment has seen the servers start, which the tests could only predict.
+    if (hasSucceeded && m_target != m_sshMethod)
+        result.problems = m_readinessPanel->unmetNeeds() + result.problems;
+    m_phase = finalPhase;
+    m_result = std::move(result);
+    m_finishedAt = QTime::currentTime();
+    const bool hadFocus = m_progressPanel->hasFocus() || m_sshMethod->progressView()->hasFocus();
     if (hasSucceeded && m_target != m_bundlesMethod) {
         // Importing the cluster may have reported issues in the nodes' configuration files. The
         // deployment has just replaced those files, so clear the issues.
@@ -471,18 +501,12 @@ void DeployPage::finish(DeployPhase finalPhase, const DeployMessage &message)
     // Compare again, because the folders or the snapshots may have changed.
     PlannedChanges::of(session()).invalidate();
     PlannedChanges::of(session()).request();
+    m_resultView->showResult(m_result);
     refresh();
-    m_panel->showMessage(message, hasSucceeded && !m_target->folder().isEmpty());
-    if (hasSucceeded && m_target->resultView()->hasFocus())
+    if (hadFocus && hasSucceeded)
         emit nextButtonFocusRequested();
-}
-
-void DeployPage::onFixButtonClicked()
-{
-    if (m_phase == DeployPhase::Ready && errorCount() > 0)
-        emit goToFieldRequested(session().issues().first().where);
-    else
-        m_target->handleFixButtonClick();
+    else if (hadFocus)
+        m_returnButton->setFocus();
 }
 
 bool DeployPage::isComparing() const
@@ -501,15 +525,25 @@ bool DeployPage::hasComparison() const
     return m_target->requiresOfflineReview() || m_nodeCheck->result().review;
 }
 
+const Review *DeployPage::comparison() const
+{
+    return hasComparison() ? m_reviewView->review() : nullptr;
+}
+
 bool DeployPage::isDeployed() const
 {
     return m_phase == DeployPhase::Written ||
-           (m_phase == DeployPhase::Ready && m_target->isAlreadyDeployed() && errorCount() == 0);
+           (m_phase == DeployPhase::Ready && m_target->isAlreadyDeployed() && !hasPlanErrors());
 }
 
-int DeployPage::errorCount() const
+bool DeployPage::opensFolder() const
 {
-    return int(countIssues(session().issues()).errors);
+    return isDeployed() && !m_target->folder().isEmpty();
+}
+
+bool DeployPage::hasPlanErrors() const
+{
+    return countIssues(session().issues()).errors > 0;
 }
 
 } // namespace das

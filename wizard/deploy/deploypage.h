@@ -3,26 +3,24 @@
 #include "deploy/deploytarget.h"
 #include "page/planpage.h"
 
+#include <QTime>
 #include <QTimer>
 #include <QUrl>
 
 #include <functional>
 
-class QResizeEvent;
+class QPushButton;
 class QShowEvent;
-
-class QBoxLayout;
 
 namespace das {
 
-class JarDownloadBox;
 class LocalDeployTarget;
 class NodeCheck;
 class ReviewView;
 class SshDeployTarget;
 class DeployPanel;
-class DeployPasswords;
-class DeployRisks;
+class ReadinessPanel;
+class ResultView;
 class DeployTargets;
 
 /// The page "Review and deploy". On entering, it runs the missing connection tests and compares the
@@ -44,8 +42,9 @@ public:
     bool blocksNavigation() const override;
     void stopRun() override;
     QString nextButtonText() const override;
-    /// Handles the main button. Returns true if nothing is left to deploy. Otherwise, starts the
-    /// deployment if it is ready, and returns false.
+    std::optional<CheckAction> secondaryAction() override;
+    /// Handles the main button. Returns true if the Cluster page comes next. Otherwise, opens the
+    /// folder with the result or starts the deployment if it is ready, and returns false.
     bool validatePage() override;
 
     /// Sets the function that opens a folder, so that tests do not start a real file manager.
@@ -54,7 +53,6 @@ public:
 protected:
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
-    void resizeEvent(QResizeEvent *event) override;
     void load(const ClusterPlan &plan) override;
 
 private:
@@ -68,43 +66,46 @@ private:
     void returnToReview();
     void refresh();
     void refreshReview();
-    void refreshHeader();
-    void continueAfterDownload();
+    QString reviewTitle() const;
+    QString reviewSubtitle() const;
+    void checkAgain();
     void savePasswordsAndDeploy();
     void start();
     void showProgress(int completedCount);
-    void finish(DeployPhase finalPhase, const DeployMessage &message);
-    void onFixButtonClicked();
+    void finish(DeployPhase finalPhase, DeployResult result);
+    StepStatus statusOfReview() const;
     /// Returns true if the comparison that the chosen method needs is under way or due.
     bool isComparing() const;
     /// Returns false if the chosen method lacks the comparison that it needs, and says so itself.
     bool hasComparison() const;
+    /// Returns the comparison that the chosen method needs, or nullptr if it is not at hand.
+    const Review *comparison() const;
     /// Returns true if nothing is left to deploy.
     bool isDeployed() const;
-    int errorCount() const;
+    /// Returns true if the main button opens the folder with the result.
+    bool opensFolder() const;
+    bool hasPlanErrors() const;
 
     NodeCheck *m_nodeCheck;
-    JarDownloadBox *m_jarDownload;
     SshDeployTarget *m_sshMethod;
     LocalDeployTarget *m_localFoldersMethod;
     DeployTarget *m_bundlesMethod;
     DeployTarget *m_target; ///< The chosen deployment method.
     bool m_hasUserChosenDeployMethod = false;
 
-    QBoxLayout *m_columns;
-    QWidget *m_choices;
-    DeployTargets *m_deployMethodChooser;
-    DeployPasswords *m_passwordFields;
-    DeployPanel *m_panel;
     ReviewView *m_reviewView;
-    DeployRisks *m_risks;
+    ReadinessPanel *m_readinessPanel;
+    QWidget *m_reviewArea;
+    DeployTargets *m_deployMethodChooser;
+    QWidget *m_choices;
+    DeployPanel *m_progressPanel;
+    ResultView *m_resultView;
+    QPushButton *m_returnButton;
 
     DeployPhase m_phase = DeployPhase::Ready;
-    DeployMessage m_result;
+    DeployResult m_result;
+    QTime m_finishedAt;
     int m_deployedItemCount = 0;
-    /// True from a click on the main button until the comparison with the downloaded jars has
-    /// ended.
-    bool m_deploysAfterDownload = false;
     QTimer m_doubleClickGuard; ///< Keeps the click that has opened the page from also deploying.
     FolderOpener m_openFolder;
 };

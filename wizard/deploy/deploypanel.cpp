@@ -1,6 +1,7 @@
 #include "deploy/deploypanel.h"
 
-#include "deploy/deploytarget.h"
+#include "deploy/outcome.h"
+#include "review/interactiverun.h"
 #include "support/literals.h"
 #include "widgets/controls.h"
 #include "widgets/screenreader.h"
@@ -22,7 +23,27 @@ QLabel *newHeadlineLabel(const QString &objectName)
     return label;
 }
 
+QString iconNameForOutcome(Outcome::Severity severity)
+{
+    switch (severity) {
+    case Outcome::Severity::Success:
+        return u"ok"_s;
+    case Outcome::Severity::Warning:
+        return u"warning"_s;
+    case Outcome::Severity::Incomplete:
+        return u"hint"_s;
+    case Outcome::Severity::Error:
+        break;
+    }
+    return u"error"_s;
+}
+
 } // namespace
+
+DeployMessage messageForOutcome(const Outcome &outcome)
+{
+    return {iconNameForOutcome(outcome.severity), outcome.headline, outcomeText(outcome)};
+}
 
 DeployPanel::DeployPanel(QWidget *parent) : Panel(parent)
 {
@@ -34,13 +55,10 @@ DeployPanel::DeployPanel(QWidget *parent) : Panel(parent)
     showMessage({});
 }
 
-void DeployPanel::showMessage(const DeployMessage &message, bool showsOpenFolderButton)
+void DeployPanel::showMessage(const DeployMessage &message)
 {
-    m_openFolderButton->setVisible(showsOpenFolderButton);
     m_fixButton->setText(message.fixButtonText);
     m_fixButton->setVisible(!message.fixButtonText.isEmpty());
-    m_secondaryButton->setText(message.secondaryButtonText);
-    m_secondaryButton->setVisible(!message.secondaryButtonText.isEmpty());
     m_icon->setIcon(message.icon);
     m_icon->setVisible(!message.icon.isEmpty());
     m_headline->setText(message.headline);
@@ -88,14 +106,9 @@ QWidget *DeployPanel::createMessagePage()
     column->addLayout(row);
     column->addWidget(m_detail);
 
-    m_openFolderButton = newButton(tr("&Open folder"), u"openFolderButton"_s);
     m_fixButton = newButton({}, u"writeRemedyButton"_s);
-    m_secondaryButton = newButton({}, u"writeAlternativeButton"_s);
-    for (QPushButton *button : {m_openFolderButton, m_secondaryButton, m_fixButton})
-        row->addWidget(button);
-    connect(m_openFolderButton, &QPushButton::clicked, this, &DeployPanel::openFolderRequested);
+    row->addWidget(m_fixButton);
     connect(m_fixButton, &QPushButton::clicked, this, &DeployPanel::fixButtonClicked);
-    connect(m_secondaryButton, &QPushButton::clicked, this, &DeployPanel::secondaryButtonClicked);
     return page;
 }
 

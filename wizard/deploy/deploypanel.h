@@ -11,25 +11,32 @@ class QPushButton;
 namespace das {
 
 class StateIcon;
-struct DeployMessage;
+struct Outcome;
 
-/// Shows what a deployment will do, its progress, or its result.
+struct DeployMessage {
+    QString icon; ///< The name of an icon, such as "error", or an empty string.
+    QString headline;
+    QString detail = {};
+    QString fixButtonText = {}; ///< The text of an optional button beside the headline.
+};
+
+/// Returns the message that shows `outcome`. It has no button.
+DeployMessage messageForOutcome(const Outcome &outcome);
+
+/// Shows the progress of a deployment or an undo, or a message.
 class DeployPanel : public Panel {
     Q_OBJECT
 
 public:
     explicit DeployPanel(QWidget *parent = nullptr);
 
-    /// Shows `message`, with an "Open folder" button if `showsOpenFolderButton` is true.
-    void showMessage(const DeployMessage &message, bool showsOpenFolderButton = false);
+    void showMessage(const DeployMessage &message);
     void showProgress(int done, int total, const QString &headline, const QString &detail);
     void setStopToolTip(const QString &text);
 
 signals:
     void stopRequested();
-    void openFolderRequested();
     void fixButtonClicked();
-    void secondaryButtonClicked();
 
 private:
     QWidget *createMessagePage();
@@ -40,10 +47,8 @@ private:
     StateIcon *m_icon = nullptr;
     QLabel *m_headline = nullptr;
     QLabel *m_detail = nullptr;
-    QPushButton *m_openFolderButton = nullptr;
     QPushButton *m_stopButton = nullptr;
     QPushButton *m_fixButton = nullptr;
-    QPushButton *m_secondaryButton = nullptr;
     QLabel *m_progressHeadline = nullptr;
     QLabel *m_progressDetail = nullptr;
     QProgressBar *m_progressBar = nullptr;

@@ -1,46 +1,44 @@
 #include "deploy/deploytarget.h"
 
 #include "deploy/outcome.h"
-#include "review/interactiverun.h"
+#include "pack/jardownloads.h"
+#include "review/hostcheckrows.h"
+#include "review/nodecheck.h"
 #include "review/plannedchanges.h"
+#include "widgets/controls.h"
 
+#include <QDir>
+#include <QFileInfo>
 #include <QGridLayout>
+#include <QLabel>
 #include <QtConcurrentRun>
 
 namespace das {
 
-namespace {
-
-QString iconNameForOutcome(Outcome::Severity severity)
+DeployResult resultForOutcome(const Outcome &outcome)
 {
-    switch (severity) {
-    case Outcome::Severity::Success:
-        return u"ok"_s;
-    case Outcome::Severity::Warning:
-        return u"warning"_s;
-    case Outcome::Severity::Incomplete:
-        return u"hint"_s;
-    case Outcome::Severity::Error:
-        break;
-    }
-    return u"error"_s;
+    DeployResult result{.headline = outcome.headline,
+                        .summary = outcome.details.join(u'\n'),
+                        .hasFailed = outcome.severity == Outcome::Severity::Error};
+    if (!outcome.cause.isEmpty())
+        result.problems = {{u"cause"_s, CheckRow::State::Error, outcome.cause}};
+    return result;
 }
 
-} // namespace
-
-DeployMessage messageForOutcome(const Outcome &outcome)
+QGridLayout *newFolderFieldRow(const QString &label, QWidget *field, QWidget *chooseButton,
+                               QWidget *option)
 {
-    return {iconNameForOutcome(outcome.severity), outcome.headline, outcomeText(outcome)};
-}
-
-void addFailingRows(DeployMessage &message, const Readiness &readiness)
-{
-    for (const ReadinessRow &row : readiness.rows) {
-        if (row.state() != ReadinessRow::State::Failing)
-            continue;
-        message.icon = u"warning"_s;
-        message.detail += u'\n' + DeployTarget::tr("%1: %2").arg(row.title(), row.description());
-    }
+    auto *labelWidget = new QLabel(label);
+    labelWidget->setBuddy(field);
+    auto *grid = newLayout<QGridLayout>();
+    grid->setVerticalSpacing(Grid(field).lines(1.0 / 5));
+    grid->addWidget(labelWidget, 0, 0, 1, 2);
+    grid->addWidget(field, 1, 0);
+    grid->addWidget(chooseButton, 1, 1);
+    grid->addWidget(option, 1, 2);
+    grid->setColumnStretch(0, 1);
+    grid->setColumnStretch(2, 1);
+    return grid;
 }
 
 DeployTarget::DeployTarget(PlanPage &page, PlanSession &session,
@@ -90,6 +88,51 @@ QStringList DeployTarget::missingPasswords() const
     return changes().state() == PlannedChanges::State::NotPossible
                ? missingRequiredPasswordNames(plan(), m_session.secrets())
                : changes().passwordsMissingForBundles();
+}
+
+void DeployTarget::checkAgain()
+{
+    changes().invalidate();
+}
+
+QList<CheckRow> DeployTarget::rowsForUncontactedHosts(const QString &advice) const
+{
+    if (hasOnlySampleNodes(plan()))
+        return {};
+    NodeCheck &check = NodeCheck::of(m_session, m_page);
+    if (check.checkedAt().isValid())
+        return hostCheckRows(check, m_page);
+    return {{u"hosts"_s, CheckRow::State::NotChecked, tr("The hosts were not checked"), advice}};
+}
+
+CheckRow DeployTarget::rowForImpossibleComparison(const QString &title) const
+{
+    const QString step = changes().stepIdForFixingError();
+    return {u"comparison"_s,
+            CheckRow::State::Error,
+            title,
+            changes().error().text(),
+            {{tr("Go to %1").arg(stepTitle(step)), u"goToStepButton"_s,
+              [this, step] { emit m_page.stepRequested(step); }}}};
+}
+
+void DeployTarget::addHandover(DeployResult &result, const RemainingWork &work, Delivery delivery,
+                               const QString &runbookPath,
+                               const std::function<Chip(const NodePlan &)> &chipOfNode) const
+{
+    const QDir clusterFolder = QFileInfo(runbookPath).dir();
+    for (const HandoverStep &step : handoverSteps(plan(), work, delivery)) {
+        BoxRow row{step.isDone() ? u"ok"_s : QString(), step.recipient, step.task};
+        for (const QString &name : step.clusterFiles)
+            row.chips.append({.text = name, .path = clusterFolder.filePath(name)});
+        for (const QString &id : step.nodes)
+            row.chips.append(chipOfNode(*plan().node(id)));
+        result.steps.append(row);
+    }
+    result.stepsHeading = tr("Who gets what, in this order");
+    result.isFirstDeployment = work.isNewCluster;
+    result.secondaryAction = {tr("Open &runbook"), u"openRunbookButton"_s,
+                              [this, runbookPath] { m_page.dialogs().openInBrowser(runbookPath); }};
 }
 
 QString DeployTarget::stopButtonToolTip() const

@@ -1,11 +1,13 @@
 #pragma once
 
-#include "bundle/readiness.h"
+#include "bundle/handover.h"
 #include "deploy/review.h"
 #include "deploy/risk.h"
 #include "page/planpage.h"
 #include "session/plansession.h"
 #include "support/progresscallbacks.h"
+#include "widgets/checklist.h"
+#include "widgets/rowbox.h"
 
 #include <QFutureWatcher>
 #include <QObject>
@@ -14,28 +16,32 @@
 #include <atomic>
 #include <memory>
 
+class QGridLayout;
+
 namespace das {
 
 class PlannedChanges;
 struct Outcome;
 
-/// A message in the panel of the Review page.
-struct DeployMessage {
-    QString icon; ///< The name of an icon, such as "error", or an empty string.
+/// What the Review page shows after a deployment has ended.
+struct DeployResult {
     QString headline;
-    QString detail = {};
-    /// The text of an optional button that resolves the problem in the message. Clicking it calls
-    /// DeployTarget::handleFixButtonClick().
-    QString fixButtonText = {};
-    /// The text of an optional second button, for example to skip nodes or to show a log. Clicking
-    /// it calls DeployTarget::handleSecondaryButtonClick().
-    QString secondaryButtonText = {};
+    QString summary = {};          ///< The sentences below the headline.
+    QList<CheckRow> problems = {}; ///< What has failed or is still missing.
+    bool hasFailed = false;
+    /// True if the nodes have got the password and the key that the user must now keep.
+    bool isFirstDeployment = false;
+    QString stepsHeading = {};
+    QList<BoxRow> steps = {};
+    std::optional<CheckAction> secondaryAction = {}; ///< The button beside the main button.
 };
 
-/// Returns the message that shows `outcome`. It has no buttons.
-DeployMessage messageForOutcome(const Outcome &outcome);
-/// Makes `message` a warning that names each known reason why the nodes will not start, if any.
-void addFailingRows(DeployMessage &message, const Readiness &readiness);
+/// Returns the result that shows `outcome`. It has no steps and no button.
+DeployResult resultForOutcome(const Outcome &outcome);
+
+/// Returns a layout with a labelled field for a folder, its button, and an `option` beside them.
+QGridLayout *newFolderFieldRow(const QString &label, QWidget *field, QWidget *chooseButton,
+                               QWidget *option);
 
 /// Describes the card with which the user chooses a deployment method.
 struct DeployMethodDescription {
@@ -49,8 +55,7 @@ struct DeployMethodDescription {
 enum class DeployPhase : quint8 { Ready, Writing, Written, Stopped, Failed };
 
 /// The base class of a deployment method, such as SSH or node bundles. Each method has its own
-/// fields and table. The Review page provides the shared parts: the cards, the password fields, the
-/// message panel and the Next button.
+/// fields, rows in "Will the nodes start?" and result. The Review page provides everything else.
 ///
 /// To add a method, derive from this class and add it in DeployPage::deployMethods().
 class DeployTarget : public QObject {
@@ -64,23 +69,23 @@ public:
 
     /// Returns the widget with this deployment method's input fields. The page owns it.
     virtual QWidget *fields() = 0;
-    /// Returns the table or drawing that shows the progress and the result. The page owns it.
-    virtual QWidget *resultView() = 0;
-    /// Returns true if the page should show resultView() before the deployment too.
-    virtual bool showsViewBeforeDeployment() const { return false; }
     /// Updates the fields and the table from the plan. Called while the page shows this target.
     virtual void refresh() {}
     /// Returns the reason why this deployment method cannot start, or an empty string if it can.
     /// Errors in the plan and missing passwords are not included; the Review page checks those.
     virtual QString reasonNotReady() const = 0;
-    /// Returns the message that the panel shows before the deployment.
-    virtual DeployMessage readyMessage() const = 0;
-    /// Handles a click on the message panel's button that resolves a problem, for example by
-    /// trusting new host keys. The button's text is DeployMessage::fixButtonText.
-    virtual void handleFixButtonClick() {}
-    /// Handles a click on the message panel's second button, which may skip unreachable nodes or
-    /// show a log. The button's text is DeployMessage::secondaryButtonText.
-    virtual void handleSecondaryButtonClick() {}
+    /// Returns the title of the page for a new cluster, such as "Create 7 bundles for Orders?".
+    virtual QString question() const = 0;
+    /// Returns what this method adds to the list "Will the nodes start?".
+    virtual QList<CheckRow> checkRows() = 0;
+    /// Discards what is known about the nodes or folders, so that refresh() reads them again.
+    virtual void checkAgain();
+    /// Returns the packs and folders whose jars the nodes will have.
+    virtual PackInspectionResults packs() const { return m_session.packs(); }
+    /// Returns false if the nodes have their jars, whatever packs() contains.
+    virtual bool mayNodesLackJars() const { return true; }
+    /// Returns true if the deployment creates the databases that are missing.
+    virtual bool createsDatabases() const { return false; }
     /// Returns the names of the passwords that the user must enter first.
     virtual QStringList missingPasswords() const;
     /// Returns the review whose risks the user must accept. The page does not deploy before that.
@@ -98,9 +103,8 @@ public:
     virtual void start() = 0;
     /// Stops the deployment before the next node.
     virtual void stop() { *m_isStopRequested = true; }
-    /// Marks the first `completedCount` nodes or bundles as done in the table, and returns the
-    /// headline to show above the progress bar.
-    virtual QString showProgress(int completedCount) = 0;
+    /// Returns the headline above the progress bar, after `completedCount` nodes or bundles.
+    virtual QString progressHeadline(int completedCount) const = 0;
     /// Returns the tool tip of the Stop button, which explains what stopping does.
     virtual QString stopButtonToolTip() const;
     /// Returns the text below the progress bar, such as an estimate of the remaining time.
@@ -111,13 +115,13 @@ public:
     virtual QString folder() const { return {}; }
 
 signals:
-    /// Emitted when the result of readyMessage() or reasonNotReady() changes.
+    /// Emitted when the result of checkRows() or reasonNotReady() changes.
     void changed();
     /// Emitted when the user's input has changed, so that the page should stop showing the result
     /// of the last deployment.
     void deploymentResultOutdated();
     void progressChanged(int completedCount);
-    void finished(das::DeployPhase end, const das::DeployMessage &message);
+    void finished(das::DeployPhase end, const das::DeployResult &result);
 
 protected:
     /// A function that writes files and returns their paths. It runs in a worker thread, so it must
@@ -131,6 +135,17 @@ protected:
     /// has been called.
     CancelCheck resetStopAndCreateCancelCheck();
     bool isStopRequested() const { return *m_isStopRequested; }
+
+    /// Returns the rows about the hosts, for a method that does not contact them. `advice` says who
+    /// checks them, and is shown unless the user has done so on the Nodes page.
+    QList<CheckRow> rowsForUncontactedHosts(const QString &advice) const;
+    /// Returns the row that says why the offline comparison is not possible.
+    CheckRow rowForImpossibleComparison(const QString &title) const;
+    /// Adds the steps of the hand-over to `result`, with the button that opens the runbook.
+    /// `chipOfNode` describes a node's zip or folder.
+    void addHandover(DeployResult &result, const RemainingWork &work, Delivery delivery,
+                     const QString &runbookPath,
+                     const std::function<Chip(const NodePlan &)> &chipOfNode) const;
 
     PlanSession &session() const { return m_session; }
     const ClusterPlan &plan() const { return m_session.plan(); }

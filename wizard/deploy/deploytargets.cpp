@@ -2,12 +2,9 @@
 
 #include "deploy/deploytarget.h"
 #include "widgets/choicecard.h"
-#include "widgets/controls.h"
 
-#include <QButtonGroup>
-#include <QRadioButton>
+#include <QLayout>
 #include <QSettings>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -28,12 +25,7 @@ DeployTargets::DeployTargets(const QList<DeployTarget *> &methods) : m_deployMet
         connect(m_methodCards.last(), &ChoiceCard::chosen, this,
                 [this, method] { choose(method); });
     }
-    auto *cards = newLayout<QVBoxLayout>(this, 1.0 / 3);
-    auto *group = new QButtonGroup(this);
-    for (ChoiceCard *card : std::as_const(m_methodCards)) {
-        group->addButton(card->button());
-        cards->addWidget(card, 1);
-    }
+    setLayout(ChoiceCard::createRow(m_methodCards));
 }
 
 DeployTarget *DeployTargets::lastUsedMethod() const
@@ -52,12 +44,6 @@ void DeployTargets::setChosen(DeployTarget *method)
 void DeployTargets::setOffered(DeployTarget *method, bool isOffered)
 {
     m_methodCards[m_deployMethods.indexOf(method)]->setEnabled(isOffered);
-}
-
-void DeployTargets::setOrientation(Qt::Orientation orientation)
-{
-    static_cast<QBoxLayout *>(layout())->setDirection(
-        orientation == Qt::Vertical ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
 }
 
 void DeployTargets::choose(DeployTarget *method)

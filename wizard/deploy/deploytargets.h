@@ -22,7 +22,6 @@ public:
     /// Chooses `method` as if the user had clicked its card.
     void choose(DeployTarget *method);
     void setOffered(DeployTarget *method, bool isOffered);
-    void setOrientation(Qt::Orientation orientation);
 
 signals:
     void chosen(das::DeployTarget *method);

@@ -2,7 +2,7 @@
 
 #include "deploy/deployment.h"
 #include "deploy/deploymentkind.h"
-#include "deploy/deploytarget.h"
+#include "deploy/deploypanel.h"
 #include "page/clustertasks.h"
 #include "page/planpage.h"
 
@@ -13,7 +13,6 @@ class QTabBar;
 namespace das {
 
 class ClusterRun;
-class DeployPanel;
 
 /// Lists the deployments that are in effect, as `das-setup undo --list` does, and undoes the last
 /// one. The page reads them from the nodes, or from the installation folders on this computer.

@@ -6,16 +6,19 @@
 #include "pack/packarchive.h"
 #include "pack/packsource.h"
 #include "review/plannedchanges.h"
+#include "session/homepath.h"
 #include "session/sessioninput.h"
+#include "support/oneline.h"
 #include "widgets/controls.h"
+#include "widgets/fieldhelp.h"
 #include "widgets/plantable.h"
-#include "widgets/secondarylabel.h"
 #include "widgets/wrappingcheckbox.h"
 
 #include <QCheckBox>
 #include <QDir>
 #include <QFileInfo>
-#include <QHBoxLayout>
+#include <QGridLayout>
+#include <QLineEdit>
 #include <QPushButton>
 
 #include <algorithm>
@@ -23,20 +26,6 @@
 namespace das {
 
 namespace {
-
-constexpr int kChooseFolderColumn = 4;
-
-QList<RowsModelColumn<DeployRow>> folderColumns()
-{
-    const auto fileCount = [](const DeployRow &row) {
-        return row.files > 0 ? QString::number(row.files) : QString();
-    };
-    return {{.title = LocalDeployTarget::tr("Files"), .text = fileCount},
-            {.title = LocalDeployTarget::tr("Folder on this computer"),
-             .text = &DeployRow::sizeOrPath,
-             .toolTip = &DeployRow::sizeOrPath},
-            {.title = {}}};
-}
 
 /// Assigns each node a subfolder of `parent` as its installation folder on this computer.
 ///
@@ -94,35 +83,34 @@ bool changesFilesAsShown(const Review &review, const Review &shown)
 } // namespace
 
 LocalDeployTarget::LocalDeployTarget(PlanPage &page, PlanSession &session)
-    : DeployTarget(page, session,
-                   {u"homes"_s, tr("&Into DAS_HOME folders"),
-                    tr("Changes installation folders on this computer.")}),
+    : DeployTarget(
+          page, session,
+          {u"homes"_s, tr("&Into DAS_HOME folders"), tr("Write to folders on this computer.")}),
       m_run(new FolderRun(session, page, this)),
-      m_model(new DeployModel(tr("Node"), folderColumns(), this)),
+      m_model(new DeployModel(this)),
       m_fields(new QWidget),
-      m_table(newReadOnlyTable(m_model, u"homesTable"_s, tr("Nodes"), {14, 22, 7, 0, 13}, 3))
+      m_table(newReadOnlyTable(m_model, u"homesTable"_s, tr("Nodes"), {14, 22, 7, 0, 13},
+                               DeployModel::PathColumn))
 {
     addFields();
-    m_table->setVisibleRowRange(1);
     connect(m_table, &PlanTable::activated, this,
             [this](const QModelIndex &index) { chooseFolder(index.row()); });
     connect(m_run, &FolderRun::finished, this, &LocalDeployTarget::finish);
 }
 
-QWidget *LocalDeployTarget::resultView()
+QWidget *LocalDeployTarget::table() const
 {
     return m_table;
 }
 
-bool LocalDeployTarget::showsViewBeforeDeployment() const
+bool LocalDeployTarget::isTableRequested() const
 {
     return m_showFoldersCheckBox->isChecked();
 }
 
 void LocalDeployTarget::refresh()
 {
-    if (changes().state() != PlannedChanges::State::Ready &&
-        changes().state() != PlannedChanges::State::NotPossible)
+    if (isReading())
         return;
     m_nodesToChange.clear();
     m_nodesWithoutFolder.clear();
@@ -132,12 +120,8 @@ void LocalDeployTarget::refresh()
     QList<DeployRow> rows;
     for (const NodePlan &node : input.plan.nodes)
         addRowForNode(node, rows);
-    const bool needsChoice = !m_nodesWithoutFolder.isEmpty() ||
-                             std::ranges::count(rows, DeployState::Failed, &DeployRow::state) > 0;
-    if (needsChoice && rows != m_model->rows())
-        m_showFoldersCheckBox->setChecked(true);
     m_model->setRows(rows);
-    m_table->showColumn(kChooseFolderColumn);
+    m_parentFolderEdit->setText(hasNoFolder() ? QString() : withTildeForHome(folder()));
     m_table->fitColumnsToWidth();
     addChooseFolderButtons();
 }
@@ -170,7 +154,7 @@ void LocalDeployTarget::addRowForNode(const NodePlan &node, QList<DeployRow> &ro
         const bool isCause =
             QString(QDir::cleanPath(error.file) + u'/').startsWith(QDir::cleanPath(folder) + u'/');
         return isCause ? addRow(DeployState::Failed, error.text())
-                       : addRow(DeployState::Waiting, tr("not compared"));
+                       : addRow(DeployState::NotCompared, tr("not compared"));
     }
     if (!preview->refusalReason.isEmpty())
         return addRow(DeployState::Failed, preview->refusalReason);
@@ -184,63 +168,96 @@ void LocalDeployTarget::addRowForNode(const NodePlan &node, QList<DeployRow> &ro
     addRow(DeployState::Planned, tr("will be changed"));
 }
 
+bool LocalDeployTarget::isReading() const
+{
+    return changes().state() == PlannedChanges::State::Outdated ||
+           changes().state() == PlannedChanges::State::Running;
+}
+
+bool LocalDeployTarget::hasNoFolder() const
+{
+    return m_nodesWithoutFolder.size() == m_model->rows().size();
+}
+
 QString LocalDeployTarget::reasonNotReady() const
 {
-    if (changes().state() == PlannedChanges::State::Outdated ||
-        changes().state() == PlannedChanges::State::Running)
+    if (isReading())
         return tr("Reading the installation folders");
     if (const auto count =
             int(std::ranges::count(m_model->rows(), DeployState::Failed, &DeployRow::state)))
         return tr("%n nodes cannot be changed", nullptr, count);
-    return m_nodesToChange.isEmpty() ? readyMessage().headline : QString();
+    if (hasNoFolder())
+        return tr("Choose the folders");
+    return m_nodesToChange.isEmpty() ? tr("The changes cannot be computed yet") : QString();
 }
 
-DeployMessage LocalDeployTarget::readyMessage() const
+QString LocalDeployTarget::question() const
 {
-    if (changes().state() == PlannedChanges::State::Outdated ||
-        changes().state() == PlannedChanges::State::Running)
-        return {u"running"_s, tr("Reading the installation folders")};
-    const QList<DeployRow> &rows = m_model->rows();
-    if (const auto blocked = std::ranges::find(rows, DeployState::Failed, &DeployRow::state);
-        blocked != rows.end())
-        return {u"error"_s, tr("%1 cannot be changed").arg(blocked->name), blocked->text,
-                tr("Chec&k again")};
-    if (m_nodesWithoutFolder.size() == rows.size())
-        return {u"hint"_s, tr("Choose the folders"),
-                tr("Choose a parent folder for all nodes, or a folder in each row. The paths on "
-                   "the hosts stay as they are in the plan.")};
-    if (changes().state() == PlannedChanges::State::NotPossible)
-        return {u"error"_s, tr("The changes cannot be computed yet"), changes().error().text(),
-                tr("Chec&k again")};
-    return plannedChangesMessage();
+    return tr("Write the installation folders of %1?").arg(session().name());
 }
 
-DeployMessage LocalDeployTarget::plannedChangesMessage() const
+QList<CheckRow> LocalDeployTarget::checkRows()
 {
-    QStringList sentences;
+    QList<CheckRow> rows = rowsForRefusedFolders();
+    if (rows.isEmpty() && !isReading()) {
+        if (hasNoFolder())
+            rows.append({u"noFolders"_s, CheckRow::State::Warning, tr("Choose the folders"),
+                         tr("Choose their parent folder below. The paths on the hosts stay as they "
+                            "are in the plan.")});
+        else if (changes().state() == PlannedChanges::State::NotPossible)
+            rows.append(rowForImpossibleComparison(tr("The changes cannot be computed yet")));
+    }
+    return rows + rowsForPlannedChanges() +
+           rowsForUncontactedHosts(tr("Each folder has a script that checks its host."));
+}
+
+/// Returns a row for each reason why folders cannot be changed, with the nodes that it concerns.
+QList<CheckRow> LocalDeployTarget::rowsForRefusedFolders()
+{
+    constexpr qsizetype kMaxNamedNodes = 3;
+    QMap<QString, QStringList> nodesByReason;
+    for (const DeployRow &row : m_model->rows()) {
+        if (row.state == DeployState::Failed)
+            nodesByReason[row.text].append(row.name);
+    }
+    QList<CheckRow> rows;
+    for (const auto &[reason, nodes] : nodesByReason.asKeyValueRange())
+        rows.append({u"refusedFolder:"_s + reason,
+                     CheckRow::State::Error,
+                     tr("Cannot change %1").arg(joinNamesUpTo(nodes, kMaxNamedNodes)),
+                     reason,
+                     {showTableAction()}});
+    return rows;
+}
+
+QList<CheckRow> LocalDeployTarget::rowsForPlannedChanges()
+{
+    QList<CheckRow> rows;
+    if (!m_nodesWithoutFolder.isEmpty() && !hasNoFolder())
+        rows.append({u"skippedFolders"_s,
+                     CheckRow::State::Warning,
+                     tr("%n nodes have no folder and are skipped", nullptr,
+                        int(m_nodesWithoutFolder.size())),
+                     {},
+                     {showTableAction()}});
     if (m_countOfFoldersToUnpack > 0)
-        sentences.append(tr("The product pack is unpacked into %n folders first.", nullptr,
-                            m_countOfFoldersToUnpack));
+        rows.append({u"unpackedFolders"_s, CheckRow::State::Hint,
+                     tr("The product pack is unpacked into %n folders first", nullptr,
+                        m_countOfFoldersToUnpack)});
     if (changes().review().movingNodeCount() > 0)
-        sentences.append(tr("A node that moves takes its settings, node ID, index and applications "
-                            "along. Its old folder remains for undo."));
-    sentences.append(m_nodesToChange.isEmpty()
-                         ? tr("The chosen folders match the plan.")
-                         : tr("A backup is kept in das-setup-backup of each installation folder."));
-    if (!m_nodesWithoutFolder.isEmpty())
-        sentences.append(tr("%n nodes have no folder and are skipped.", nullptr,
-                            int(m_nodesWithoutFolder.size())));
-    if (m_nodesToChange.isEmpty())
-        return {u"ok"_s, tr("No pending changes"), sentences.join(u' '), tr("Chec&k again")};
-    return {{}, tr("%n nodes will be changed", nullptr, count()), sentences.join(u' ')};
+        rows.append({u"movedFolders"_s, CheckRow::State::Hint,
+                     tr("A node that moves takes its settings, node ID, index and applications "
+                        "along. Its old folder remains for undo.")});
+    return rows;
 }
 
-void LocalDeployTarget::handleSecondaryButtonClick()
+CheckAction LocalDeployTarget::showTableAction()
 {
-    if (hasOnlySampleNodes(plan()))
-        emit bundlesRequested();
-    else
-        page().dialogs().openInBrowser(m_runbookPath);
+    return {tr("Show the folders"), u"showFoldersButton"_s, [this] {
+                m_showFoldersCheckBox->setChecked(true);
+                emit changed();
+                m_table->setFocus();
+            }};
 }
 
 QStringList LocalDeployTarget::missingPasswords() const
@@ -248,17 +265,10 @@ QStringList LocalDeployTarget::missingPasswords() const
     return changes().review().passwords.missingNames;
 }
 
-void LocalDeployTarget::handleFixButtonClick()
-{
-    changes().invalidate();
-    emit deploymentResultOutdated();
-}
-
 bool LocalDeployTarget::isAlreadyDeployed() const
 {
     const QList<DeployRow> &rows = m_model->rows();
-    return changes().state() == PlannedChanges::State::Ready &&
-           m_nodesWithoutFolder.size() < rows.size() &&
+    return changes().state() == PlannedChanges::State::Ready && !hasNoFolder() &&
            std::ranges::count(rows, DeployState::LeftOut, &DeployRow::state) == rows.size();
 }
 
@@ -269,8 +279,6 @@ QString LocalDeployTarget::nextButtonText() const
 
 void LocalDeployTarget::start()
 {
-    m_table->hideColumn(kChooseFolderColumn);
-    m_table->fitColumnsToWidth();
     m_deploymentInProgressMarker.begin(session().filePath());
     m_run->start(
         deploymentInputFromSession(session()),
@@ -285,27 +293,27 @@ void LocalDeployTarget::start()
              }});
 }
 
-QString LocalDeployTarget::showProgress(int /*completedCount*/)
+QString LocalDeployTarget::progressHeadline(int /*completedCount*/) const
 {
-    m_model->setStateOfAllRows(DeployState::Writing);
     return tr("Writing the files of %n nodes", nullptr, count());
 }
 
 void LocalDeployTarget::addFields()
 {
-    QPushButton *chooseButton =
-        newButton(tr("Choose parent &folder..."), u"chooseParentFolderButton"_s);
+    m_parentFolderEdit = new QLineEdit;
+    m_parentFolderEdit->setObjectName(u"parentFolderEdit"_s);
+    m_parentFolderEdit->setReadOnly(true);
+    setHelp(*m_parentFolderEdit,
+            tr("Each node uses the folder with its name in it. Missing folders "
+               "are unpacked from the product pack."));
+    QPushButton *chooseButton = newButton(tr("Ch&oose..."), u"chooseParentFolderButton"_s);
     connect(chooseButton, &QPushButton::clicked, this, &LocalDeployTarget::chooseParentFolder);
     m_showFoldersCheckBox =
         new WrappingCheckBox(tr("Show the folder of each node"), u"showFoldersCheck"_s,
                              tr("Press Enter in a row to choose its folder."));
     connect(m_showFoldersCheckBox, &QCheckBox::clicked, this, &DeployTarget::changed);
-    auto *column = newLayout<QVBoxLayout>(m_fields, 1.0 / 3);
-    column->addWidget(chooseButton, 0, Qt::AlignLeading);
-    column->addWidget(
-        new SecondaryLabel(tr("Each node uses the folder with its name in it. Missing folders are "
-                              "unpacked from the product pack.")));
-    column->addWidget(m_showFoldersCheckBox);
+    m_fields->setLayout(newFolderFieldRow(tr("Parent &folder of the installation folders"),
+                                          m_parentFolderEdit, chooseButton, m_showFoldersCheckBox));
 }
 
 /// Adds a "Choose..." button to each row. The buttons take no focus, because Enter in the table has
@@ -313,7 +321,7 @@ void LocalDeployTarget::addFields()
 void LocalDeployTarget::addChooseFolderButtons()
 {
     for (int row = 0; row < m_model->rowCount(); ++row) {
-        const QModelIndex cell = m_model->index(row, kChooseFolderColumn);
+        const QModelIndex cell = m_model->index(row, DeployModel::ChooseColumn);
         if (m_table->indexWidget(cell) != nullptr)
             continue;
         QPushButton *button = newButton(tr("Choose..."), u"chooseNodeFolderButton%1"_s.arg(row));
@@ -356,28 +364,49 @@ QString LocalDeployTarget::folder() const
     return parents.size() == 1 ? *parents.cbegin() : QString();
 }
 
-void LocalDeployTarget::finish(const DeploymentResult &result)
+void LocalDeployTarget::finish(const DeploymentResult &deployment)
 {
     m_deploymentInProgressMarker.end();
-    DeployMessage message = messageForOutcome(result.outcome);
-    if (!result.outcome.isComplete()) {
-        const bool hasFailed = result.outcome.severity == Outcome::Severity::Error;
-        m_model->setStateOfAllRows(hasFailed ? DeployState::Failed : DeployState::Planned);
-        message.fixButtonText = tr("Chec&k again");
-        return emit finished(hasFailed ? DeployPhase::Failed : DeployPhase::Stopped, message);
-    }
-    m_model->setStateOfAllRows(DeployState::Done);
-    for (const NodeProgress &node : result.nodes) {
+    DeployResult result = resultForOutcome(deployment.outcome);
+    if (!deployment.outcome.isComplete())
+        return emit finished(result.hasFailed ? DeployPhase::Failed : DeployPhase::Stopped, result);
+    for (const NodeProgress &node : deployment.nodes) {
         for (const QString &warning : node.warnings)
-            message.detail += u'\n' + tr("%1: %2").arg(node.node, warning);
+            result.problems.append({u"warning:%1"_s.arg(result.problems.size()),
+                                    CheckRow::State::Warning,
+                                    tr("%1: %2").arg(node.node, warning)});
     }
-    addFailingRows(message, result.handover.readiness);
-    m_runbookPath = result.handover.runbookPath;
+    if (!deployment.handover.runbookPath.isEmpty())
+        addNextSteps(result, deployment);
     if (hasOnlySampleNodes(plan()))
-        message.secondaryButtonText = tr("Create bundles");
-    else if (!m_runbookPath.isEmpty())
-        message.secondaryButtonText = tr("Open &runbook");
-    emit finished(DeployPhase::Written, message);
+        result.secondaryAction = {tr("Create bundles"), u"createBundlesButton"_s,
+                                  [this] { emit bundlesRequested(); }};
+    emit finished(DeployPhase::Written, result);
+}
+
+void LocalDeployTarget::addNextSteps(DeployResult &result, const DeploymentResult &deployment)
+{
+    QStringList changedNodes;
+    for (const NodeProgress &node : deployment.nodes) {
+        if (node.step == DeploymentStep::Configured)
+            changedNodes.append(node.node);
+    }
+    const FolderHandover &handover = deployment.handover;
+    QStringList existingNodes;
+    for (const NodePlan &node : plan().nodes) {
+        const auto hasNode = [&node](const QStringList &group) { return group.contains(node.id); };
+        if (std::ranges::none_of(handover.startOrder, hasNode) &&
+            !m_nodesWithoutFolder.contains(node.id))
+            existingNodes.append(node.id);
+    }
+    RemainingWork work =
+        remainingWork(*session().profile(), plan(), handover.readiness, existingNodes);
+    // The folders that were skipped or are unchanged need not be handed over.
+    work.startGroups = handover.startOrder;
+    work.existingNodes.removeIf([&](const QString &id) { return !changedNodes.contains(id); });
+    addHandover(result, work, Delivery::Folder, handover.runbookPath, [this](const NodePlan &node) {
+        return Chip{node.id, node.roles, session().resolvePath(node.folderOnThisComputer())};
+    });
 }
 
 } // namespace das

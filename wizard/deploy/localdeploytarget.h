@@ -5,6 +5,7 @@
 #include "deploy/interruptionmarker.h"
 
 class QCheckBox;
+class QLineEdit;
 
 namespace das {
 
@@ -22,18 +23,18 @@ public:
     LocalDeployTarget(PlanPage &page, PlanSession &session);
 
     QWidget *fields() override { return m_fields; }
-    QWidget *resultView() override;
-    bool showsViewBeforeDeployment() const override;
+    /// Returns the table with the folder of each node. The page owns it.
+    QWidget *table() const;
+    bool isTableRequested() const;
     void refresh() override;
     QString reasonNotReady() const override;
-    DeployMessage readyMessage() const override;
-    void handleFixButtonClick() override;
-    void handleSecondaryButtonClick() override;
+    QString question() const override;
+    QList<CheckRow> checkRows() override;
     QStringList missingPasswords() const override;
     bool isAlreadyDeployed() const override;
     QString nextButtonText() const override;
     void start() override;
-    QString showProgress(int completedCount) override;
+    QString progressHeadline(int completedCount) const override;
     int count() const override { return int(m_nodesToChange.size()); }
     QString folder() const override;
 
@@ -46,15 +47,20 @@ private:
     void chooseFolder(int row);
     void chooseParentFolder();
     void addRowForNode(const NodePlan &node, QList<DeployRow> &rows);
-    DeployMessage plannedChangesMessage() const;
-    void finish(const DeploymentResult &result);
+    bool isReading() const;
+    bool hasNoFolder() const;
+    QList<CheckRow> rowsForRefusedFolders();
+    QList<CheckRow> rowsForPlannedChanges();
+    CheckAction showTableAction();
+    void finish(const DeploymentResult &deployment);
+    void addNextSteps(DeployResult &result, const DeploymentResult &deployment);
 
     FolderRun *m_run;
     DeployModel *m_model;
     QWidget *m_fields;
     PlanTable *m_table;
     QCheckBox *m_showFoldersCheckBox = nullptr;
-    QString m_runbookPath;
+    QLineEdit *m_parentFolderEdit = nullptr;
     QStringList m_nodesToChange;
     QStringList m_nodesWithoutFolder;
     int m_countOfFoldersToUnpack = 0;

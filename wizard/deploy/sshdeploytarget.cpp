@@ -2,24 +2,24 @@
 
 #include "bundle/ansible.h"
 #include "cluster/diagnosismarks.h"
+#include "connections/connectiontests.h"
 #include "deploy/clusterrun.h"
 #include "deploy/progressmarks.h"
 #include "diagram/diagramview.h"
 #include "drawing/topologylayout.h"
 #include "pack/jardownloads.h"
-#include "plan/planvalues.h"
-#include "product/jardownloadbox.h"
 #include "review/hostcheckrows.h"
+#include "review/interactiverun.h"
 #include "review/nodecheck.h"
+#include "services/probecatalog.h"
 #include "session/clusterkeys.h"
 #include "session/deploymentstate.h"
-#include "support/text.h"
 #include "widgets/controls.h"
 #include "widgets/textviewer.h"
 #include "widgets/wrappingcheckbox.h"
 
-#include <QBoxLayout>
 #include <QCheckBox>
+#include <QGridLayout>
 #include <QPushButton>
 #include <QTextBrowser>
 
@@ -27,32 +27,23 @@
 
 namespace das {
 
-SshDeployTarget::SshDeployTarget(PlanPage &page, PlanSession &session, NodeCheck &nodeCheck,
-                                 const JarDownloadBox &jarDownload)
-    : DeployTarget(
-          page, session,
-          {u"rollout"_s, tr("Over SSH"), tr("Configures the nodes and starts their servers.")}),
+SshDeployTarget::SshDeployTarget(PlanPage &page, PlanSession &session, NodeCheck &nodeCheck)
+    : DeployTarget(page, session,
+                   {u"rollout"_s, tr("Over SSH"), tr("Configure and start the nodes.")}),
       m_nodeCheck(nodeCheck),
-      m_jarDownload(jarDownload),
       m_run(new ClusterRun(session, page)),
       m_fields(new QWidget),
       m_progressDiagram(new DiagramView)
 {
     m_progressDiagram->setObjectName(u"sshDeployView"_s);
+    m_progressDiagram->setFramed(false);
+    m_progressDiagram->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::MinimumExpanding);
     addFields();
     connect(&nodeCheck, &NodeCheck::changed, this, &DeployTarget::changed);
     connect(&session, &PlanSession::planChanged, this, [this] {
-        if (!m_jarDownload.isDownloading()) // New jars do not revoke what the user has confirmed.
-            reset();
+        m_skippedNodeIds.clear();
+        m_skipsHostChecks = false;
     });
-    // This connection is queued, because the result of the dry run can itself clear the box.
-    connect(
-        &jarDownload, &QCheckBox::toggled, this,
-        [this] {
-            if (m_jarDownload.isVisible())
-                m_nodeCheck.invalidate();
-        },
-        Qt::QueuedConnection);
     connect(m_run, &ClusterRun::progressChanged, this, &SshDeployTarget::showNodeProgress);
     connect(m_run, &ClusterRun::finished, this, &SshDeployTarget::finish);
 }
@@ -64,30 +55,21 @@ void SshDeployTarget::addFields()
                              tr("Creates missing databases and tables before the first "
                                 "start. This computer must reach the database server."));
     m_createDatabasesCheckBox->setChecked(true);
-    const Setting &closing = *valueAt(plan(), u"cluster/closeEventPorts"_s).value().setting;
-    m_closeEventPortsCheckBox = new WrappingCheckBox(
-        Text::tr(closing.label), u"sshDeployEventPortsCheck"_s, Text::tr(closing.help));
-    connect(m_closeEventPortsCheckBox, &QCheckBox::clicked, this, [this](bool isChecked) {
-        session().update(tr("change of the event ports"), [isChecked](ClusterPlan &changed) {
-            changed.cluster.closesEventPorts = isChecked;
-        });
-    });
     m_giveUpCheckBox = new WrappingCheckBox(tr("Give up the removed nodes that cannot be reached"),
                                             u"sshDeployGiveUpCheck"_s,
                                             tr("Select this if their hosts are gone for good. "
                                                "Otherwise, each deployment tries to remove them."));
-    auto *column = newLayout<QVBoxLayout>(m_fields);
-    column->addWidget(m_createDatabasesCheckBox);
-    column->addWidget(m_closeEventPortsCheckBox);
-    column->addWidget(m_giveUpCheckBox);
-    m_closeEventPortsCheckBox->hide();
-    m_giveUpCheckBox->hide();
     QPushButton *settingsButton = newLinkButton(tr("Change SSH settings"), u"sshSettingsButton"_s);
     connect(settingsButton, &QPushButton::clicked, this,
             [this] { emit page().goToFieldRequested(u"ssh/user"_s); });
-    column->addWidget(settingsButton, 0, Qt::AlignLeading);
-    for (const QCheckBox *option :
-         {m_createDatabasesCheckBox, m_closeEventPortsCheckBox, m_giveUpCheckBox})
+    auto *grid = newLayout<QGridLayout>(m_fields, 0);
+    grid->addWidget(m_createDatabasesCheckBox, 0, 0);
+    grid->addWidget(settingsButton, 0, 1);
+    grid->addWidget(m_giveUpCheckBox, 1, 0);
+    grid->setColumnStretch(0, 1);
+    grid->setRowStretch(2, 1);
+    m_giveUpCheckBox->hide();
+    for (const QCheckBox *option : {m_createDatabasesCheckBox, m_giveUpCheckBox})
         connect(option, &QCheckBox::clicked, &m_nodeCheck, &NodeCheck::invalidate);
     connect(&session(), &PlanSession::planReplaced, this, [this] {
         m_createDatabasesCheckBox->setChecked(true);
@@ -95,14 +77,14 @@ void SshDeployTarget::addFields()
     });
 }
 
-void SshDeployTarget::reset()
+void SshDeployTarget::checkAgain()
 {
     m_skippedNodeIds.clear();
     m_skipsHostChecks = false;
     m_nodeCheck.invalidate();
 }
 
-QWidget *SshDeployTarget::resultView()
+QWidget *SshDeployTarget::progressView() const
 {
     return m_progressDiagram;
 }
@@ -110,26 +92,37 @@ QWidget *SshDeployTarget::resultView()
 void SshDeployTarget::refresh()
 {
     m_resumeAtNodeId.clear();
-    m_failedNode.reset();
-    m_closeEventPortsCheckBox->setChecked(plan().cluster.closesEventPorts);
     if (m_nodeCheck.state() > NodeCheck::State::Running) {
-        const Review shown = review();
-        m_closeEventPortsCheckBox->setVisible(shown.startsReceiver);
-        m_giveUpCheckBox->setVisible(shown.hasUnreachableFormerNodes);
-        if (!shown.hasUnreachableFormerNodes)
-            m_giveUpCheckBox->setChecked(false);
+        const bool canGiveUp = review().hasUnreachableFormerNodes;
+        m_giveUpCheckBox->setVisible(canGiveUp);
+        m_giveUpCheckBox->setChecked(canGiveUp && m_giveUpCheckBox->isChecked());
     }
-    if (m_nodeCheck.needsDryRun() && m_nodeCheck.canConnect() &&
-        checkSshDeploymentSupport(plan()) && countIssues(session().issues()).errors == 0 &&
+    if (m_nodeCheck.needsDryRun() && reasonImpossible().isEmpty() &&
+        countIssues(session().issues()).errors == 0 &&
         ClusterKeys::of(session()).reasonNotReady().isEmpty())
         m_nodeCheck.start(createRequest(DeploymentKind::DryRun));
 }
 
+/// Returns why the plan cannot be deployed over SSH at all, or an empty string.
+QString SshDeployTarget::reasonImpossible() const
+{
+    if (const Result<> supported = checkSshDeploymentSupport(plan()); !supported)
+        return supported.error().text();
+    if (hasOnlySampleNodes(plan()))
+        return tr("The sample pack contains no server to start.");
+    return m_nodeCheck.canConnect() ? QString()
+                                    : tr("Enter the address and folder of each node first.");
+}
+
 QString SshDeployTarget::reasonNotReady() const
 {
-    if (!m_resumeAtNodeId.isEmpty() || m_nodeCheck.state() == NodeCheck::State::Passed)
+    if (!m_resumeAtNodeId.isEmpty() ||
+        (m_nodeCheck.state() == NodeCheck::State::Passed && !m_nodeCheck.needsDryRun()))
         return {};
-    return readyMessage().headline;
+    if (!reasonImpossible().isEmpty())
+        return tr("This plan cannot be deployed over SSH");
+    return m_nodeCheck.state() > NodeCheck::State::Passed ? tr("The hosts are not ready")
+                                                          : tr("Checking the hosts");
 }
 
 Review SshDeployTarget::review() const
@@ -137,60 +130,81 @@ Review SshDeployTarget::review() const
     return m_nodeCheck.result().review.value_or(DeployTarget::review());
 }
 
-DeployMessage SshDeployTarget::readyMessage() const
+QString SshDeployTarget::question() const
 {
-    const QString impossible = tr("This plan cannot be deployed over SSH");
-    if (const Result<> supported = checkSshDeploymentSupport(plan()); !supported)
-        return {u"error"_s, impossible, supported.error().text()};
-    if (hasOnlySampleNodes(plan()))
-        return {u"hint"_s, impossible, tr("The sample pack contains no server to start.")};
-    if (!m_nodeCheck.canConnect())
-        return {u"hint"_s, impossible, tr("Enter the address and folder of each node first.")};
+    return tr("Deploy %1 to %n nodes?", nullptr, count()).arg(session().name());
+}
 
-    const QList<CheckRow> rows = hostCheckRows(m_nodeCheck, page());
-    DeployMessage message{checkIconName(rows.first().state), rows.first().title,
-                          rows.first().detail, tr("Chec&k again")};
-    for (const CheckRow &row : rows.sliced(1))
-        message.detail = (message.detail + u'\n' + row.title + u'\n' + row.detail).trimmed();
-    if (m_nodeCheck.state() == NodeCheck::State::UnknownHostKeys ||
-        m_nodeCheck.state() == NodeCheck::State::UnsuitableJava)
-        message.fixButtonText = rows.first().actions.value(0, {tr("Chec&k again"), {}, {}}).text;
+QList<CheckRow> SshDeployTarget::checkRows()
+{
+    if (const QString reason = reasonImpossible(); !reason.isEmpty())
+        return {{u"hosts"_s, CheckRow::State::Error, tr("This plan cannot be deployed over SSH"),
+                 reason}};
+    if (m_skipsHostChecks && m_nodeCheck.state() == NodeCheck::State::Passed)
+        return QList<CheckRow>{{u"hosts"_s, CheckRow::State::Warning,
+                                tr("The host check is skipped"),
+                                tr("Servers may fail to start or to join.")}} +
+               rowsForChangesToHosts();
+    QList<CheckRow> rows = hostCheckRows(m_nodeCheck, page());
+    if (const std::optional<CheckAction> skip = skipAction())
+        rows.first().actions.append(*skip);
+    if (!m_skippedNodeIds.isEmpty())
+        rows.append({u"skippedNodes"_s, CheckRow::State::Warning,
+                     tr("These nodes are skipped: %1").arg(m_skippedNodeIds.join(u", "_s))});
+    return rows + rowsForChangesToHosts();
+}
+
+/// Returns the button that lets the user deploy in spite of the failed check, if that is possible.
+std::optional<CheckAction> SshDeployTarget::skipAction()
+{
     const NodeCheck::State state = m_nodeCheck.state();
-    if (state == NodeCheck::State::Unreachable &&
-        std::ranges::count_if(m_nodeCheck.result().nodes, &NodeProgress::isUnreachable) < count())
-        message.secondaryButtonText = tr("Skip th&ose nodes");
     if (state == NodeCheck::State::HostErrors && !m_skipsHostChecks)
-        message.secondaryButtonText = tr("Skip the host check");
-    if (state == NodeCheck::State::Passed && m_skipsHostChecks)
-        return {u"warning"_s, tr("The host check is skipped"),
-                tr("Servers may fail to start or to join."), message.fixButtonText};
-    return message;
-}
-
-void SshDeployTarget::handleFixButtonClick()
-{
-    m_skippedNodeIds.clear();
-    m_skipsHostChecks = false;
-    if (m_nodeCheck.state() == NodeCheck::State::UnknownHostKeys)
-        m_nodeCheck.applyRemedyAndCheckAgain(HostIssue::Remedy::TrustHostKey);
-    else if (m_nodeCheck.state() == NodeCheck::State::UnsuitableJava)
-        m_nodeCheck.applyRemedyAndCheckAgain(HostIssue::Remedy::UseJdk);
-    else
-        m_nodeCheck.invalidate();
-    emit deploymentResultOutdated();
-}
-
-void SshDeployTarget::handleSecondaryButtonClick()
-{
-    if (m_failedNode)
-        return openTextViewer(page().window(), m_failedNode->node)
-            ->setPlainText(m_failedNode->details.join(u'\n'));
-    m_skipsHostChecks = m_nodeCheck.state() == NodeCheck::State::HostErrors;
+        return CheckAction{tr("Skip the host check"), u"skipButton"_s, [this] {
+                               m_skipsHostChecks = true;
+                               m_nodeCheck.invalidate();
+                           }};
+    QStringList unreachableNodes;
     for (const NodeProgress &node : m_nodeCheck.result().nodes) {
         if (node.isUnreachable())
-            m_skippedNodeIds.append(node.node);
+            unreachableNodes.append(node.node);
     }
-    m_nodeCheck.invalidate();
+    if (state != NodeCheck::State::Unreachable || unreachableNodes.size() >= count())
+        return std::nullopt;
+    return CheckAction{tr("Skip th&ose nodes"), u"skipButton"_s, [this, unreachableNodes] {
+                           m_skippedNodeIds += unreachableNodes;
+                           m_nodeCheck.invalidate();
+                       }};
+}
+
+/// Returns what a first deployment changes outside the installation folders.
+QList<CheckRow> SshDeployTarget::rowsForChangesToHosts() const
+{
+    QStringList sentences;
+    if (plan().ssh.managesHostsFile)
+        sentences.append(tr("Missing names of the cluster are added to /etc/hosts."));
+    if (plan().ssh.installsService)
+        sentences.append(tr("Each server becomes a systemd service."));
+    if (sentences.isEmpty() || DeploymentState::of(session()).isKnownAsDeployed())
+        return {};
+    return {{u"changesToHosts"_s, CheckRow::State::Hint,
+             tr("The hosts are changed where they allow it"), sentences.join(u' ')}};
+}
+
+/// Deployed nodes have their jars already, unless the kind of a service changes. A failed check can
+/// also be due to a missing driver.
+bool SshDeployTarget::mayNodesLackJars() const
+{
+    const DeploymentState &state = DeploymentState::of(session());
+    return !state.isKnownAsDeployed() || m_nodeCheck.state() == NodeCheck::State::HostErrors ||
+           std::ranges::any_of(state.pendingSettings(), [](const SettingChange &change) {
+               return matchesAnySettingPrefix(change.key,
+                                              {u"deploymentSync/kind"_s, u"connections/*/type"_s});
+           });
+}
+
+bool SshDeployTarget::createsDatabases() const
+{
+    return m_createDatabasesCheckBox->isChecked();
 }
 
 QString SshDeployTarget::nextButtonText() const
@@ -203,8 +217,7 @@ RunRequest SshDeployTarget::createRequest(DeploymentKind kind) const
 {
     return {.kind = kind,
             .skipsHostChecks = m_skipsHostChecks,
-            .allowsMissingDriver = kind == DeploymentKind::DryRun && m_jarDownload.isDownloadDue(),
-            .createsDatabases = m_createDatabasesCheckBox->isChecked(),
+            .createsDatabases = createsDatabases(),
             .givesUpFormerNodes = m_giveUpCheckBox->isChecked(),
             .skippedNodes = m_skippedNodeIds};
 }
@@ -213,7 +226,6 @@ void SshDeployTarget::start()
 {
     if (std::exchange(m_resumeAtNodeId, {}).isEmpty())
         m_confirmedReview = review();
-    m_failedNode.reset();
     m_run->start(createRequest(DeploymentKind::Deploy), m_confirmedReview.risks, m_confirmedReview);
 }
 
@@ -222,7 +234,7 @@ void SshDeployTarget::stop()
     m_run->stop();
 }
 
-QString SshDeployTarget::showProgress(int /*completedCount*/)
+QString SshDeployTarget::progressHeadline(int /*completedCount*/) const
 {
     return m_run->headline();
 }
@@ -259,35 +271,48 @@ void SshDeployTarget::showNodeProgress()
         int(std::ranges::count(m_run->nodes(), DeploymentStep::Joined, &NodeProgress::step)));
 }
 
-void SshDeployTarget::finish(const DeploymentResult &result)
+void SshDeployTarget::finish(const DeploymentResult &deployment)
 {
     using enum DeploymentResult::Status;
-    DeploymentState &state = DeploymentState::of(session());
-    DeployMessage message = messageForOutcome(result.outcome);
-    if (result.status == NotWorking || result.outcome.isComplete()) {
-        state.setStoredPlans({plan()});
-        m_progressDiagram->setDiagram(layoutTopology(
-            plan(), session().profile(), topologyStateForDiagnosis(plan(), result.diagnosis, {})));
-        if (result.status != NotWorking)
-            message.detail =
-                (message.detail + u'\n' + tr("Next, send a test event on the Cluster page."))
-                    .trimmed();
-        return emit finished(DeployPhase::Written, message);
-    }
+    // The test would otherwise still report the databases that the deployment has created.
+    ConnectionTests &tests = ConnectionTests::of(session());
+    if (createsDatabases() &&
+        std::ranges::count(tests.readiness(packs()).rows, ReadinessRow::Action::CreateDatabases,
+                           &ReadinessRow::action) > 0)
+        tests.renew({kDatabaseProbeName});
+    if (deployment.status == NotWorking || deployment.outcome.isComplete())
+        return finishCompleted(deployment);
 
-    for (const NodeProgress &node : result.nodes) {
+    DeployResult result = resultForOutcome(deployment.outcome);
+    for (const NodeProgress &node : deployment.nodes) {
         if (node.step >= DeploymentStep::Configured)
-            state.markAsDeployed();
-        if (node.hasFailed && !node.details.isEmpty() && !m_failedNode)
-            m_failedNode = node;
-        if (result.status != Declined && node.group > 0 && node.step < DeploymentStep::Joined &&
+            DeploymentState::of(session()).markAsDeployed();
+        if (node.hasFailed && !node.details.isEmpty() && !result.secondaryAction)
+            result.secondaryAction = {tr("Show lo&g"), u"showLogButton"_s, [this, node] {
+                                          openTextViewer(page().window(), node.node)
+                                              ->setPlainText(node.details.join(u'\n'));
+                                      }};
+        if (deployment.status != Declined && node.group > 0 && node.step < DeploymentStep::Joined &&
             !m_skippedNodeIds.contains(node.node) && m_resumeAtNodeId.isEmpty())
             m_resumeAtNodeId = node.node;
     }
-    message.fixButtonText = tr("Chec&k again");
-    if (m_failedNode)
-        message.secondaryButtonText = tr("Show lo&g");
-    emit finished(result.status == Failed ? DeployPhase::Failed : DeployPhase::Stopped, message);
+    emit finished(deployment.status == Failed ? DeployPhase::Failed : DeployPhase::Stopped, result);
+}
+
+/// Reports a deployment that has made all of its changes, even if the cluster does not work.
+void SshDeployTarget::finishCompleted(const DeploymentResult &deployment)
+{
+    DeploymentState::of(session()).setStoredPlans({plan()});
+    m_progressDiagram->setDiagram(layoutTopology(
+        plan(), session().profile(), topologyStateForDiagnosis(plan(), deployment.diagnosis, {})));
+    DeployResult result = resultForOutcome(deployment.outcome);
+    result.isFirstDeployment = !hasDeployedNodes(m_confirmedReview);
+    result.stepsHeading = tr("What was done, and what comes next");
+    result.steps = {{u"ok"_s, tr("%n nodes have the settings of the plan", nullptr, count())}};
+    if (deployment.outcome.severity != Outcome::Severity::Success)
+        result.steps.append({{}, tr("Read the issues and their remedies on the Cluster page")});
+    result.steps.append({{}, tr("Send a test event on the Cluster page")});
+    emit finished(DeployPhase::Written, result);
 }
 
 } // namespace das

@@ -9,7 +9,6 @@ namespace das {
 
 class ClusterRun;
 class DiagramView;
-class JarDownloadBox;
 class NodeCheck;
 
 /// Deploys to the nodes over SSH, as the command line does. As soon as the page shows this method,
@@ -19,26 +18,27 @@ class SshDeployTarget : public DeployTarget {
     Q_OBJECT
 
 public:
-    SshDeployTarget(PlanPage &page, PlanSession &session, NodeCheck &nodeCheck,
-                    const JarDownloadBox &jarDownload);
+    SshDeployTarget(PlanPage &page, PlanSession &session, NodeCheck &nodeCheck);
 
-    /// Discards the dry run, and the user's decisions to skip nodes or checks.
-    void reset();
+    /// Returns the drawing that shows the progress and the result. The page owns it.
+    QWidget *progressView() const;
 
     QWidget *fields() override { return m_fields; }
-    QWidget *resultView() override;
     void refresh() override;
     QString reasonNotReady() const override;
     Review review() const override;
     QStringList missingPasswords() const override { return {}; }
     bool requiresOfflineReview() const override { return false; }
-    DeployMessage readyMessage() const override;
-    void handleFixButtonClick() override;
-    void handleSecondaryButtonClick() override;
+    QString question() const override;
+    QList<CheckRow> checkRows() override;
+    /// Also discards the user's decisions to skip nodes or checks.
+    void checkAgain() override;
+    bool mayNodesLackJars() const override;
+    bool createsDatabases() const override;
     QString nextButtonText() const override;
     void start() override;
     void stop() override;
-    QString showProgress(int completedCount) override;
+    QString progressHeadline(int completedCount) const override;
     QString stopButtonToolTip() const override;
     QString progressDetail() const override;
     int count() const override;
@@ -47,22 +47,23 @@ private:
     void addFields();
     RunRequest createRequest(DeploymentKind kind) const;
     void showNodeProgress();
-    void finish(const DeploymentResult &result);
+    QString reasonImpossible() const;
+    std::optional<CheckAction> skipAction();
+    QList<CheckRow> rowsForChangesToHosts() const;
+    void finish(const DeploymentResult &deployment);
+    void finishCompleted(const DeploymentResult &deployment);
 
     NodeCheck &m_nodeCheck;
-    const JarDownloadBox &m_jarDownload;
     ClusterRun *m_run;
     QWidget *m_fields;
     QCheckBox *m_createDatabasesCheckBox = nullptr;
-    QCheckBox *m_closeEventPortsCheckBox = nullptr;
     QCheckBox *m_giveUpCheckBox = nullptr;
     DiagramView *m_progressDiagram;
     QStringList m_skippedNodeIds;
     bool m_skipsHostChecks = false;
     /// The review that the user has confirmed. It also applies when the deployment is resumed.
     Review m_confirmedReview;
-    QString m_resumeAtNodeId;                 ///< The node at which a stopped deployment resumes.
-    std::optional<NodeProgress> m_failedNode; ///< The node whose log the result offers.
+    QString m_resumeAtNodeId; ///< The node at which a stopped deployment resumes.
 };
 
 } // namespace das

@@ -2,6 +2,7 @@
 
 #include "connections/connectionpanel.h"
 #include "connections/connectionstatus.h"
+#include "product/missingjars.h"
 #include "widgets/choicecard.h"
 #include "widgets/controls.h"
 #include "widgets/form.h"
@@ -51,6 +52,8 @@ DeploymentSyncPage::DeploymentSyncPage(PlanSession &session)
                                           u"appendTenantIdCheck"_s);
     addJarRow();
     m_connectionTestPanel = addConnectionPanel({u"svn"_s});
+    m_missingJars = new MissingJars(*this, session, MissingJars::Kind::SvnLibraries);
+    m_missingJars->reportIn(*m_connectionTestPanel);
     // The panel lists the issues of the client libraries, so that they do not open "More options".
     m_connectionTestPanel->setIssueSettings({kSyncKindKey, kClientJarsKey});
     m_form->setIssueExclusionFilter(
@@ -66,7 +69,8 @@ StepStatus DeploymentSyncPage::status() const
     const QString summary = sync.autoCommitNodeId.isEmpty()
                                 ? tr("SVN")
                                 : tr("SVN, %1 commits").arg(sync.autoCommitNodeId);
-    return statusWithPendingTests({.summary = summary}, m_connectionTestPanel->counts());
+    return m_missingJars->addTo(
+        statusWithPendingTests({.summary = summary}, m_connectionTestPanel->counts()));
 }
 
 bool DeploymentSyncPage::focusField(const QString &settingPath)

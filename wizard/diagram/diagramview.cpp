@@ -23,6 +23,7 @@ namespace {
 
 constexpr qreal kDiagramFontSizePixels = 13;
 constexpr int kDiagramMargin = 12;
+constexpr int kUnframedDiagramMargin = 3;
 /// Up to this height, the view grows instead of scrolling, because its page can scroll.
 constexpr qreal kMaxUnscrolledHeightLines = 32;
 // The zoom limits of the diagram. At 1, node names are as large as the window's normal text.
@@ -98,6 +99,12 @@ void DiagramView::setDiagram(const TopologyDiagram &diagram)
     selectCard(m_selectedCardId);
 }
 
+void DiagramView::setFramed(bool isFramed)
+{
+    m_isFramed = isFramed;
+    updateScale();
+}
+
 qsizetype DiagramView::indexOfCard(const QString &id) const
 {
     const auto found = std::ranges::find(m_cards, id, &DiagramBox::id);
@@ -135,8 +142,11 @@ void DiagramView::paintEvent(QPaintEvent * /*event*/)
 {
     QPainter painter(viewport());
     const DiagramBox selected = selectedCard();
-    paintCard(painter, *this, viewport()->rect(), palette().color(QPalette::Active, QPalette::Base),
-              hasFocus() && selected.id.isEmpty());
+    if (const bool showsFocus = hasFocus() && selected.id.isEmpty() &&
+                                (m_isFramed || window()->testAttribute(Qt::WA_KeyboardFocusChange));
+        m_isFramed || showsFocus)
+        paintCard(painter, *this, viewport()->rect(),
+                  palette().color(QPalette::Active, QPalette::Base), showsFocus);
     painter.setTransform(transform());
     const bool isBusy = std::ranges::count(m_diagram.icons, statusMarkIconName(StatusMark::Busy),
                                            &DiagramIcon::name) > 0;
@@ -227,14 +237,15 @@ DiagramBox DiagramView::cardAt(QPointF position) const
 void DiagramView::updateScale()
 {
     const QSizeF drawing = m_diagram.bounds.size().expandedTo({1, 1});
-    const QSize margins(2 * kDiagramMargin, 2 * kDiagramMargin);
+    const QSize margins = QSize(2, 2) * (m_isFramed ? kDiagramMargin : kUnframedDiagramMargin);
     // Compute the zoom as if there were no scroll bars. Otherwise, showing a scroll bar would
     // change the zoom, and the bar would flicker on and off.
     const QSizeF availableSize = maximumViewportSize() - margins;
     const qreal unit = QFontInfo(font()).pixelSize() / kDiagramFontSizePixels;
-    setMinimumHeight(
+    const int readableHeight =
         std::min(qCeil(drawing.height() * kReadableZoomFactor * unit) + margins.height(),
-                 Grid(this).lines(kMaxUnscrolledHeightLines)));
+                 Grid(this).lines(kMaxUnscrolledHeightLines));
+    setMinimumHeight(m_isFramed ? readableHeight : 0);
     m_zoomFactor = std::clamp(std::min(availableSize.width() / drawing.width(),
                                        availableSize.height() / drawing.height()),
                               kMinimumZoomFactor * unit, kMaximumZoomFactor * unit);

@@ -17,6 +17,9 @@ public:
 
     /// Replaces the drawing. The selection is kept if the new drawing has a card with that ID.
     void setDiagram(const TopologyDiagram &diagram);
+    /// Sets whether the view is a card with a margin, and grows with a large drawing. That is the
+    /// default. Without a frame, the drawing takes exactly the room that the page gives it.
+    void setFramed(bool isFramed);
     const TopologyDiagram &diagram() const { return m_diagram; }
     /// Returns the cards of the nodes and services, in reading order.
     const QList<DiagramBox> &cards() const { return m_cards; }
@@ -59,6 +62,7 @@ private:
     QList<DiagramBox> m_cards;
     QString m_selectedCardId;
     qreal m_zoomFactor = 1;
+    bool m_isFramed = true;
 };
 
 } // namespace das

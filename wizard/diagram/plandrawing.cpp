@@ -1,16 +1,12 @@
 #include "diagram/plandrawing.h"
 
 #include "bundle/bundle.h"
-#include "connections/connectionrows.h"
-#include "connections/connectionstatus.h"
 #include "connections/connectiontests.h"
-#include "diagram/diagramtoolbar.h"
 #include "diagram/diagramview.h"
 #include "diagram/selectionpanel.h"
 #include "drawing/portsummary.h"
 #include "drawing/topologylayout.h"
 #include "page/planpage.h"
-#include "plan/databases.h"
 #include "profile/ports.h"
 #include "services/probestate.h"
 #include "support/fileio.h"
@@ -20,6 +16,8 @@
 #include <QFileInfo>
 #include <QFutureWatcher>
 #include <QLocale>
+#include <QMenu>
+#include <QPushButton>
 #include <QVBoxLayout>
 #include <QtConcurrentRun>
 
@@ -31,13 +29,13 @@ PlanDrawing::PlanDrawing(PlanSession &session, PlanPage &page)
     : m_session(session),
       m_page(page),
       m_connectionTests(ConnectionTests::of(session)),
-      m_toolBar(new DiagramToolBar),
+      m_exportButton(newLinkButton(tr("E&xport drawing..."), u"topologyExportButton"_s)),
       m_view(new DiagramView),
       m_panel(new SelectionPanel)
 {
     m_view->setObjectName(u"topologyView"_s);
+    m_view->setFramed(false);
     auto *column = newLayout<QVBoxLayout>(this, 1.0 / 3);
-    column->addWidget(m_toolBar);
     column->addWidget(m_view, 1);
     column->addWidget(m_panel);
     m_panel->hide();
@@ -46,11 +44,24 @@ PlanDrawing::PlanDrawing(PlanSession &session, PlanPage &page)
     connect(m_panel, &SelectionPanel::goToFieldRequested, this,
             &PlanDrawing::goToFieldOfSelectedCard);
     connect(m_panel, &SelectionPanel::fixRequested, this, &PlanDrawing::fixSelectedCardIssue);
-    connect(m_toolBar, &DiagramToolBar::testAllRequested, this, &PlanDrawing::startOrStopTests);
-    connect(m_toolBar, &DiagramToolBar::exportRequested, this, &PlanDrawing::askForPathAndExport);
-    connect(&m_connectionTests, &ConnectionTests::changed, this, [this] {
-        if (m_page.isVisible())
-            reload();
+    addExportMenu();
+}
+
+void PlanDrawing::addExportMenu()
+{
+    auto *menu = new QMenu(this);
+    menu->setObjectName(u"topologyExportMenu"_s);
+    const auto addFormatAction = [this, menu](const QString &text, const QString &name,
+                                              ExportFormat format) {
+        menu->addAction(text, this, [this, format] { askForPathAndExport(format); })
+            ->setObjectName(name);
+    };
+    addFormatAction(tr("&SVG, for web pages and editors..."), u"svg"_s, ExportFormat::Svg);
+    addFormatAction(tr("&PNG, for documents and mail..."), u"png"_s, ExportFormat::Png);
+    menu->addSection(tr("Includes all nodes and databases"));
+    addFormatAction(tr("&Report as HTML..."), u"report-html"_s, ExportFormat::HtmlReport);
+    connect(m_exportButton, &QPushButton::clicked, menu, [this, menu] {
+        menu->popup(m_exportButton->mapToGlobal(QPoint(0, m_exportButton->height())));
     });
 }
 
@@ -58,53 +69,10 @@ void PlanDrawing::reload()
 {
     const ClusterPlan &plan = m_session.plan();
     m_state = applyProbeReports(topologyState(plan, m_session.issues() + m_session.importIssues()),
-                                plan, m_connectionTests.reportsWithOutdatedWarnings());
+                                plan, m_connectionTests.reports());
     m_topologyServices = topologyServices(plan, m_session.profile(), m_state);
     m_view->setDiagram(layoutTopology(plan, m_session.profile(), m_state));
     showSelection();
-    showTestState();
-}
-
-void PlanDrawing::testConnections()
-{
-    const QStringList missing = m_connectionTests.missingPasswordNames();
-    m_connectionTests.start();
-    const bool needsPassword = m_connectionTests.counts().runningCount == 0 && !missing.isEmpty();
-    if (needsPassword) // Nothing can be tested without a password.
-        emit m_page.goToFieldRequested(planKeyForPassword(missing.first()));
-}
-
-void PlanDrawing::startOrStopTests()
-{
-    if (m_connectionTests.counts().runningCount > 0)
-        m_connectionTests.stop();
-    else
-        testConnections();
-}
-
-void PlanDrawing::showTestState()
-{
-    const ConnectionTestCounts counts = m_connectionTests.counts();
-    m_toolBar->showTestState(counts.runningCount > 0, counts.targetCount > 0,
-                             testStatusText(counts));
-}
-
-QString PlanDrawing::testStatusText(const ConnectionTestCounts &counts) const
-{
-    QString text = connectionTestStatusLine(counts, counts.targetCount - counts.runningCount,
-                                            counts.targetCount, tr("Nothing was changed."));
-    if (const auto services = static_cast<int>(m_topologyServices.size());
-        text.isEmpty() && counts.untestedOrFailedCount > services)
-        text = tr("%1 to %2")
-                   .arg(tr("%n connections", nullptr, counts.untestedOrFailedCount),
-                        tr("%n services", nullptr, services));
-    const QString servicesWithoutPassword =
-        serviceTitlesForPasswords(m_session.plan(), m_connectionTests.missingPasswordNames());
-    if (counts.runningCount == 0 && !servicesWithoutPassword.isEmpty())
-        text = QString(withFullStop(text) + u' ' +
-                       tr("Not tested without the password: %1.").arg(servicesWithoutPassword))
-                   .trimmed();
-    return text;
 }
 
 void PlanDrawing::showSelection()
@@ -175,7 +143,7 @@ std::optional<Issue> PlanDrawing::worstIssueOfSelectedCard() const
 std::optional<Issue> PlanDrawing::connectionIssueOfSelectedCard() const
 {
     const QString id = m_view->selectedCard().id;
-    QList<ProbeReport> reports = m_connectionTests.reportsWithOutdatedWarnings();
+    QList<ProbeReport> reports = m_connectionTests.reports();
     reports.removeIf([this, &id](const ProbeReport &report) {
         const QString element = diagramElementId(report, m_session.plan());
         return (element.startsWith(zooKeeperServerKey({})) ? QString(kHBaseCardId) : element) != id;
@@ -224,14 +192,15 @@ void PlanDrawing::writeExport(ExportFormat format, const DiagramExportData &cont
                               const QString &path)
 {
     const QString name = QFileInfo(path).fileName();
-    m_toolBar->showProgress(tr("Exporting"), true);
+    m_exportButton->setEnabled(false);
     auto *watcher = new QFutureWatcher<Result<>>(this);
     connect(watcher, &QFutureWatcherBase::finished, this, [this, watcher, name] {
         watcher->deleteLater();
         const Result<> result = watcher->result();
-        m_toolBar->showProgress(result ? tr("Exported as %1").arg(name) : QString(), false);
+        m_exportButton->setEnabled(true);
         if (!result)
-            m_page.dialogs().showError(tr("%1 cannot be written").arg(name), result.error());
+            return m_page.dialogs().showError(tr("%1 cannot be written").arg(name), result.error());
+        showFeedback(tr("Exported as %1").arg(name), *m_exportButton);
     });
     watcher->setFuture(QtConcurrent::run([format, content, path] {
         return writeFile(path, renderExport(format, content), kPublicFileMode);

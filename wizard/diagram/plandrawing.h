@@ -6,15 +6,16 @@
 
 #include <QWidget>
 
+class QPushButton;
+
 namespace das {
 
-class DiagramToolBar;
 class DiagramView;
 class PlanPage;
 class SelectionPanel;
 
 /// Shows the drawing of the plan with its issues and the results of the connection tests. It has
-/// the buttons "Test all" and "Export", and a panel for the selected node or service.
+/// a panel for the selected node or service.
 class PlanDrawing : public QWidget {
     Q_OBJECT
 
@@ -24,14 +25,11 @@ public:
 
     /// Draws the session's current plan. Call it from PlanPage::load().
     void reload();
-    /// Tests all connections of the plan.
-    void testConnections();
+    /// Returns the link that exports the drawing. The caller must add it to a layout.
+    QPushButton *exportButton() const { return m_exportButton; }
 
 private:
-    void startOrStopTests();
-    void showTestState();
-    QString testStatusText(const ConnectionTestCounts &counts) const;
-
+    void addExportMenu();
     void showSelection();
     void goToFieldOfSelectedCard();
     void fixSelectedCardIssue();
@@ -41,13 +39,13 @@ private:
     DiagramExportData collectExportData() const;
     /// Asks for a file name, and then calls writeExport().
     void askForPathAndExport(ExportFormat format);
-    /// Writes the file in a worker thread, and shows the progress in the tool bar.
+    /// Writes the file in a worker thread, and confirms that at the export button.
     void writeExport(ExportFormat format, const DiagramExportData &content, const QString &path);
 
     PlanSession &m_session;
     PlanPage &m_page;
     ConnectionTests &m_connectionTests;
-    DiagramToolBar *m_toolBar;
+    QPushButton *m_exportButton;
     DiagramView *m_view;
     SelectionPanel *m_panel;
     TopologyState m_state;

@@ -54,17 +54,26 @@ QString initialFolderFor(const QString &fileCategory)
 }
 
 void showFileDialog(QFileDialog *dialog, const QString &fileCategory,
-                    const Dialogs::PathCallback &callback)
+                    const std::function<void(const QStringList &)> &callback)
 {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setDirectory(initialFolderFor(fileCategory));
-    QObject::connect(
-        dialog, &QFileDialog::fileSelected, dialog, [fileCategory, callback](const QString &path) {
-            for (const QString &key : {folderSettingsKey(fileCategory), kLastFolderSettingsKey})
-                QSettings().setValue(key, QFileInfo(path).absolutePath());
-            callback(path);
-        });
+    const auto onSelected = [fileCategory, callback](const QStringList &paths) {
+        if (paths.isEmpty())
+            return;
+        for (const QString &key : {folderSettingsKey(fileCategory), kLastFolderSettingsKey})
+            QSettings().setValue(key, QFileInfo(paths.first()).absolutePath());
+        callback(paths);
+    };
+    QObject::connect(dialog, &QFileDialog::filesSelected, dialog, onSelected);
     dialog->open();
+}
+
+void showFileDialog(QFileDialog *dialog, const QString &fileCategory,
+                    const Dialogs::PathCallback &callback)
+{
+    showFileDialog(dialog, fileCategory,
+                   [callback](const QStringList &paths) { callback(paths.first()); });
 }
 
 QMessageBox *newMessageBox(QWidget *window, const QString &text, const QString &detail = {})
@@ -109,6 +118,14 @@ void Dialogs::openFile(const QString &title, const QString &filter, const QStrin
 {
     auto *dialog = new QFileDialog(m_window, title, {}, filter);
     dialog->setFileMode(QFileDialog::ExistingFile);
+    showFileDialog(dialog, fileCategory, callback);
+}
+
+void Dialogs::openFiles(const QString &title, const QString &filter, const QString &fileCategory,
+                        const std::function<void(const QStringList &)> &callback)
+{
+    auto *dialog = new QFileDialog(m_window, title, {}, filter);
+    dialog->setFileMode(QFileDialog::ExistingFiles);
     showFileDialog(dialog, fileCategory, callback);
 }
 

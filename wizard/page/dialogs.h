@@ -32,6 +32,9 @@ public:
     /// "packs" or "jars"); the dialog starts in the folder that was last used for that kind.
     virtual void openFile(const QString &title, const QString &filter, const QString &fileCategory,
                           const PathCallback &callback);
+    /// Asks the user to choose one or more existing files, as openFile() does.
+    virtual void openFiles(const QString &title, const QString &filter, const QString &fileCategory,
+                           const std::function<void(const QStringList &paths)> &callback);
     virtual void saveFile(const QString &title, const QString &filter, const QString &fileCategory,
                           const QString &suggestedName, const PathCallback &callback);
     virtual void chooseFolder(const QString &title, const QString &fileCategory,

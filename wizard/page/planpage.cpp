@@ -200,9 +200,11 @@ void PlanPage::buildHeader()
     m_headerTextLayout = new QVBoxLayout;
     m_titleLabel = newHeading(m_heading, kTitleFontScale);
     m_titleLabel->setObjectName(u"pageTitle"_s);
+    m_titleLabel->setWordWrap(true);
     m_headerTextLayout->addWidget(m_titleLabel);
     m_subtitleLabel = new SecondaryLabel(m_subtitle);
     m_subtitleLabel->setObjectName(u"pageSubtitle"_s);
+    m_subtitleLabel->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_headerTextLayout->addWidget(m_subtitleLabel);
     headerLayout->addLayout(m_headerTextLayout, 1);
     m_headerButtonLayout = new QHBoxLayout;

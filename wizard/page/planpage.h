@@ -7,6 +7,7 @@
 #include "session/plansession.h"
 #include "steps/stepnames.h"
 #include "steps/stepstatus.h"
+#include "widgets/checklist.h"
 
 #include <QWidget>
 
@@ -85,6 +86,8 @@ public:
     virtual bool hasFooter() const { return true; }
     /// Returns the text of the Next button, or an empty string for the usual one.
     virtual QString nextButtonText() const { return {}; }
+    /// Returns a button that takes the place of Back, if the page has one.
+    virtual std::optional<CheckAction> secondaryAction() { return std::nullopt; }
 
     /// Returns this page's summary for the side panel's list of steps, such as "2 Spark masters".
     /// The summary does not include the page's validation issues.

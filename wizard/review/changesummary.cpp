@@ -1,176 +1,167 @@
 #include "review/changesummary.h"
 
-#include "connections/connectionstatus.h"
-#include "page/planpage.h"
+#include "look/colours.h"
+#include "plan/planvalues.h"
 #include "review/changetexts.h"
-#include "review/interactiverun.h"
-#include "review/nodecheck.h"
-#include "review/passwordchange.h"
-#include "review/plannedchanges.h"
 #include "review/reviewsummaryview.h"
+#include "session/plansession.h"
+#include "steps/stepnames.h"
+#include "support/text.h"
 #include "widgets/controls.h"
-#include "widgets/screenreader.h"
-#include "widgets/secondarylabel.h"
+#include "widgets/rowbox.h"
 #include "widgets/stateicon.h"
-#include "widgets/wrappingrow.h"
+#include "widgets/wrappingcheckbox.h"
 
-#include <QPushButton>
+#include <QBoxLayout>
+#include <QLabel>
+#include <QPainter>
 
 namespace das {
 
-ChangeSummary::ChangeSummary(PlanPage &page, PlanSession &session, const NodeCheck &nodeCheck)
-    : Panel(nullptr),
-      m_page(page),
-      m_session(session),
-      m_changes(PlannedChanges::of(session)),
-      m_nodeCheck(nodeCheck),
-      m_icon(new StateIcon),
-      m_headline(newHeading({}, 1.2)),
-      m_summaryView(new ReviewSummaryView),
-      m_deploymentNotesLabel(new SecondaryLabel),
-      m_buttonLayout(newLayout<QHBoxLayout>()),
-      m_goToErrorButton(newButton({}, u"goToCauseButton"_s)),
+namespace {
 
-      m_changePasswordButton(newButton({}, u"changePasswordButton"_s))
-{
-    m_headline->setObjectName(u"reviewHeadline"_s);
-    m_deploymentNotesLabel->setObjectName(u"reviewNotes"_s);
-    for (QLabel *label : {m_headline, m_deploymentNotesLabel}) {
-        label->setTextFormat(Qt::PlainText);
-        label->setWordWrap(true);
+/// A box in the colour of a warning.
+class WarningBox : public QWidget {
+protected:
+    void paintEvent(QPaintEvent * /*event*/) override
+    {
+        fillBox(*this, severityBackgroundColour(Severity::Warning, palette()));
     }
-    m_icon->setAlignedToFirstLine(false);
-    m_icon->setIconSize(Grid(this).lines(1.2));
-    m_buttonLayout->addWidget(m_goToErrorButton);
-    m_buttonLayout->addWidget(m_changePasswordButton);
-    auto *headlineRow = newLayout<QHBoxLayout>();
-    headlineRow->addWidget(m_icon);
-    headlineRow->addWidget(m_headline, 1);
-    auto *layout = newLayout<QVBoxLayout>(this, 1.0 / 6);
-    auto *topRow = new WrappingRow(1.0 / 2);
-    topRow->addLayout(headlineRow, 1);
-    topRow->addLayout(m_buttonLayout);
-    layout->addLayout(topRow);
-    layout->addWidget(m_summaryView);
-    layout->addWidget(m_deploymentNotesLabel);
-    connect(m_goToErrorButton, &QPushButton::clicked, this,
-            [this] { emit m_page.stepRequested(m_changes.stepIdForFixingError()); });
-    connect(m_changePasswordButton, &QPushButton::clicked, this,
-            &ChangeSummary::onChangePasswordClicked);
-    m_changePasswordButton->hide();
+};
+
+QLabel *newWrappedLabel(const QString &objectName)
+{
+    auto *label = new QLabel;
+    label->setObjectName(objectName);
+    label->setTextFormat(Qt::PlainText);
+    label->setWordWrap(true);
+    return label;
 }
 
-void ChangeSummary::addButton(QPushButton *button)
+QString iconForSetting(const QString &key)
 {
-    m_buttonLayout->addWidget(button);
+    static const QHash<QString, QString> iconByStep{{u"nodes"_s, u"server"_s},
+                                                    {u"databases"_s, u"database"_s},
+                                                    {u"event-store"_s, u"disks"_s},
+                                                    {u"deployment-synchronizer"_s, u"branch"_s},
+                                                    {u"security"_s, u"locked"_s}};
+    return iconByStep.value(stepForPlanKey(key), u"file"_s);
 }
 
-void ChangeSummary::refresh()
+QList<BoxRow> rowsOfChanges(const Review &review)
 {
-    updateButtons();
-    if (m_nodeCheck.result().review)
-        showObservedChanges();
-    else
-        showOfflineChanges();
-}
-
-void ChangeSummary::updateButtons()
-{
-    const bool isOffline = !m_nodeCheck.result().review;
-    m_goToErrorButton->setVisible(isOffline &&
-                                  m_changes.state() == PlannedChanges::State::NotPossible);
-    if (!m_goToErrorButton->isHidden())
-        m_goToErrorButton->setText(tr("Go to %1").arg(stepTitle(m_changes.stepIdForFixingError())));
-    const bool isComputing = isOffline && (m_changes.state() == PlannedChanges::State::Outdated ||
-                                           m_changes.state() == PlannedChanges::State::Running);
-    if (isComputing) // The button stays as it is, because it may have the focus.
-        return;
-    const bool isReplacingPasswords = !m_session.newPasswordNames().isEmpty();
-    const bool haveNodesPasswords = isOffline ? !m_changes.review().passwords.keptNames.isEmpty()
-                                              : hasDeployedNodes(*m_nodeCheck.result().review);
-    m_changePasswordButton->setText(isReplacingPasswords ? tr("Keep old &password")
-                                                         : tr("Change &password..."));
-    m_changePasswordButton->setVisible(isReplacingPasswords || haveNodesPasswords);
-}
-
-void ChangeSummary::showObservedChanges()
-{
-    const Review &review = *m_nodeCheck.result().review;
-    QStringList lines = review.summary();
-    lines.removeOne(review.eventLossWarning); // The page shows it with the risks.
-    const bool isUpToDate = !review.hasChanges() && !review.stopsServers;
-    QString icon = isUpToDate ? u"ok"_s : QString();
-    if (review.revertsSettings || !review.risks.isEmpty())
-        icon = u"warning"_s;
-    showText(icon, pendingChangesHeadline(review), lines,
-             {tr("Compared with the nodes at %1.")
-                  .arg(review.observedAt.toLocalTime().toString(u"HH:mm"_s))});
+    QList<BoxRow> rows;
     for (const SettingChange &setting : review.settings)
-        m_summaryView->emphasize(setting.text());
+        rows.append({iconForSetting(setting.key), setting.text()});
+    for (const QString &text : describeChangesWithoutStoredPlan(review))
+        rows.append({u"file"_s, text});
+    return rows;
 }
 
-void ChangeSummary::showOfflineChanges()
+/// Returns the nodes whose servers the run starts or stops, with an arrow before each new group.
+QList<Chip> chipsInRestartOrder(const Review &review, const ClusterPlan &plan)
 {
-    using enum PlannedChanges::State;
-    if (m_changes.state() == NotPossible)
-        return showText(m_changes.error().file.isEmpty() ? u"hint"_s : u"error"_s,
-                        tr("The changes cannot be computed yet"), {m_changes.error().text()}, {});
-    if (m_changes.state() != Ready)
-        return showText(u"running"_s, tr("Comparing the files..."), {}, {});
-    Review review = m_changes.review();
-    review.passwords.missingNames.clear(); // The page shows a field for each.
-    QStringList values = review.summary() + describeChangesWithoutStoredPlan(review);
-    const auto uncomparedNodeCount = int(m_session.plan().nodes.size() - review.nodes.size());
-    if (uncomparedNodeCount > 0)
-        values.prepend(tr("%n nodes were not compared, because the product pack is missing.",
-                          nullptr, uncomparedNodeCount));
-    QString icon = review.hasChanges() ? QString() : u"ok"_s;
-    if (uncomparedNodeCount > 0 || review.revertsSettings ||
-        !review.passwords.differingNames.isEmpty())
-        icon = u"warning"_s;
-    showText(icon, pendingChangesHeadline(review), values,
-             QStringList(restartRequirementText(review))
-                 << describePasswordChanges() << review.describeBaselines());
-    for (const SettingChange &setting : std::as_const(review.settings))
-        m_summaryView->emphasize(setting.text());
+    QList<Chip> chips;
+    int previousGroup = 0;
+    for (const NodeProgress &node : review.isFilesOnly ? QList<NodeProgress>() : review.nodes) {
+        if (node.group == 0 || node.plannedAction.isEmpty())
+            continue;
+        const NodePlan *planned = plan.node(node.node);
+        const bool beginsGroup = std::exchange(previousGroup, node.group) != node.group;
+        chips.append({.text = node.node,
+                      .roles = planned != nullptr ? planned->roles : Roles(),
+                      .followsArrow = beginsGroup && !chips.isEmpty()});
+    }
+    return chips;
 }
 
-void ChangeSummary::showText(const QString &iconName, const QString &headline,
-                             const QStringList &values, const QStringList &notes)
+QString restartOrderText(const Review &review)
 {
-    m_icon->setIcon(iconName);
-    m_icon->setVisible(!iconName.isEmpty());
-    m_headline->setText(headline);
-    m_summaryView->setLines(values);
-    m_deploymentNotesLabel->setText(notes.join(u' ').simplified());
-    m_deploymentNotesLabel->setVisible(!notes.isEmpty());
-    if (isVisible() && !notes.isEmpty())
-        announce(*m_headline, headline);
+    if (review.stopsAllServers)
+        return ChangeSummary::tr("All servers stop, and then start in this order.");
+    if (!review.stopsServers)
+        return ChangeSummary::tr("The servers start in this order.");
+    return ChangeSummary::tr("The nodes change one at a time, in this order. If one does not join "
+                             "again, it gets its old files back and the deployment stops.");
 }
 
-QStringList ChangeSummary::describePasswordChanges() const
+} // namespace
+
+ChangeSummary::ChangeSummary(PlanSession &session)
+    : m_session(session),
+      m_changes(new RowBox(u"reviewChanges"_s, tr("Changes"))),
+      m_consequencesHeading(newHeading(tr("What will happen"), 1.15)),
+      m_restartLabel(newWrappedLabel(u"restartText"_s)),
+      m_restartOrder(new ChipRow),
+      m_remarks(new ReviewSummaryView),
+      m_lossLabel(newWrappedLabel(u"lossText"_s)),
+      m_lossBox(createLossBox())
 {
-    const SecretChoice &passwords = m_changes.review().passwords;
-    QStringList sentences;
-    for (const QString &name : m_session.newPasswordNames())
-        sentences.append(tr("The nodes get the new %1 password.")
-                             .arg(serviceTitlesForPasswords(m_session.plan(), {name})));
-    if (!passwords.keptNames.isEmpty() && sentences.isEmpty() && passwords.missingNames.isEmpty())
-        sentences.append(tr("The nodes keep their passwords."));
-    if (m_changes.review().changedFileCount() > 0 && !passwords.missingNames.isEmpty())
-        sentences.append(
-            tr("Deploy asks for %n passwords.", nullptr, int(passwords.missingNames.size())));
-    sentences.removeDuplicates();
-    return sentences;
+    m_restartOrder->setObjectName(u"restartOrder"_s);
+    m_consequencesHeading->setContentsMargins(0, Grid(this).lines(1.0 / 2), 0, 0);
+    auto *column = newLayout<QVBoxLayout>(this);
+    for (QWidget *part :
+         std::initializer_list<QWidget *>{m_changes, m_consequencesHeading, m_restartLabel,
+                                          m_restartOrder, m_lossBox, m_remarks})
+        column->addWidget(part);
+    column->addStretch(1);
 }
 
-void ChangeSummary::onChangePasswordClicked()
+QWidget *ChangeSummary::createLossBox()
 {
-    if (!m_session.newPasswordNames().isEmpty())
-        return m_session.clearNewPasswordNames();
-    if (m_passwordChangePopover == nullptr)
-        m_passwordChangePopover = new PasswordChange(m_session, &m_page);
-    m_passwordChangePopover->open(m_changePasswordButton);
+    const Setting &closing = *settingForPlanKey(u"cluster/closeEventPorts"_s);
+    m_closeEventPortsCheckBox = new WrappingCheckBox(
+        Text::tr(closing.label), u"sshDeployEventPortsCheck"_s, Text::tr(closing.help));
+    connect(m_closeEventPortsCheckBox, &QCheckBox::clicked, this, [this](bool isChecked) {
+        m_session.update(tr("change of the event ports"), [isChecked](ClusterPlan &changed) {
+            changed.cluster.closesEventPorts = isChecked;
+        });
+    });
+    auto *texts = newLayout<QVBoxLayout>(nullptr, 1.0 / 3);
+    texts->addWidget(newHeading(tr("What may be lost")));
+    texts->addWidget(m_lossLabel);
+    texts->addWidget(m_closeEventPortsCheckBox);
+    auto *box = new WarningBox;
+    auto *row = newLayout<QHBoxLayout>(box, 3.0 / 4);
+    row->setContentsMargins(QMargins() + Grid(this).lines(5.0 / 6));
+    row->addWidget(new StateIcon(u"warning"_s), 0, Qt::AlignTop);
+    row->addLayout(texts, 1);
+    return box;
+}
+
+void ChangeSummary::showReview(const Review &review)
+{
+    m_changes->setRows(rowsOfChanges(review));
+    showConsequences(review);
+    showLosses(review);
+}
+
+void ChangeSummary::showConsequences(const Review &review)
+{
+    const QList<Chip> chips = chipsInRestartOrder(review, m_session.plan());
+    m_restartOrder->setChips(chips);
+    m_restartOrder->setVisible(!chips.isEmpty());
+    m_restartLabel->setText(chips.isEmpty() ? restartRequirementText(review)
+                                            : restartOrderText(review));
+    m_restartLabel->setVisible(!m_restartLabel->text().isEmpty());
+    const QStringList remarks = describeRemarks(review);
+    m_remarks->setLines(remarks);
+    m_consequencesHeading->setVisible(!m_restartLabel->isHidden() || !remarks.isEmpty());
+}
+
+void ChangeSummary::showLosses(const Review &review)
+{
+    QStringList losses;
+    if (review.newRetentionDays > 0)
+        losses.append(tr("Events older than %n days will be deleted every night. An undo does not "
+                         "bring them back.",
+                         nullptr, review.newRetentionDays));
+    if (!review.eventLossWarning.isEmpty())
+        losses.append(review.eventLossWarning);
+    m_lossLabel->setText(losses.join(u'\n'));
+    m_closeEventPortsCheckBox->setChecked(m_session.plan().cluster.closesEventPorts);
+    m_closeEventPortsCheckBox->setVisible(review.startsReceiver);
+    m_lossBox->setVisible(!losses.isEmpty());
 }
 
 } // namespace das

@@ -9,6 +9,7 @@ namespace das {
 class ChangeSummary;
 class ChangesView;
 class NodeCheck;
+class PageBody;
 class PlanDrawing;
 class PlanPage;
 class PlanSession;
@@ -16,8 +17,8 @@ class PlannedChanges;
 struct Review;
 struct ReviewDiffs;
 
-/// Shows what the next deployment will change: a summary above the drawing of the cluster. On
-/// request, the diff takes the place of the drawing.
+/// The main area of the Review page. It shows the drawing of a new cluster, or the summary of the
+/// changes to a deployed one. On request, the diff or a table takes their place.
 ///
 /// The view shows the review of a NodeCheck if there is one, and otherwise the offline comparison.
 class ReviewView : public QWidget {
@@ -26,31 +27,50 @@ class ReviewView : public QWidget {
 public:
     ReviewView(PlanSession &session, PlanPage &page, const NodeCheck &nodeCheck);
 
-    /// Adds `widget` between the summary and the drawing.
-    void addBelowSummary(QWidget *widget);
-    /// Shows the current plan and comparison. Pass false for `showsSummary` while the way to deploy
-    /// needs another comparison than the one that is at hand.
-    void refresh(bool showsSummary);
-    /// Returns the diffs of the comparison, or nullptr if there are none yet.
+    /// Returns a widget with the links that switch the view. The caller must add it to a layout.
+    QWidget *links() const { return m_links; }
+    /// Adopts `table`, which refresh() can then show.
+    void addTable(QWidget *table);
+    /// Shows the current plan and comparison. Pass false for `hasComparison` while the way to
+    /// deploy needs another comparison than the one that is at hand.
+    void refresh(bool hasComparison, bool showsTable);
+    /// Forgets the last comparison, and what the user has chosen to see.
+    void reset();
+
+    /// Returns the comparison that is at hand, or nullptr if there is none.
     const Review *review() const;
+    /// Returns true if the plan changes nodes that are deployed already.
+    bool describesChange() const { return m_describesChange; }
     /// Moves to the next change. Returns false if the diff is not shown.
     bool goToNextChange(bool forward);
-    void testConnections();
-    bool isDiffShown() const;
+    bool isDiffShown() const { return m_isDiffShown; }
     void setDiffShown(bool isShown);
 
 signals:
     void diffShownChanged();
 
 private:
+    void showComparison(const Review *comparison, bool isExpected);
+    void showChosenPart();
+
+    PlanSession &m_session;
     PlannedChanges &m_changes;
     const NodeCheck &m_nodeCheck;
-    ChangeSummary *m_summary;
     PlanDrawing *m_drawing;
+    ChangeSummary *m_summary;
+    PageBody *m_summaryArea;
     ChangesView *m_changesView;
+    QWidget *m_table = nullptr;
+    QWidget *m_links;
     QPushButton *m_toggleDiffButton;
+    QPushButton *m_toggleDrawingButton;
     /// The preview that m_changesView has. It is only compared, to detect that another one is due.
     const ReviewDiffs *m_diffsInView = nullptr;
+    int m_changedFileCount = 0;
+    bool m_describesChange = false;
+    bool m_prefersDrawing = false;
+    bool m_isDiffShown = false;
+    bool m_isTableShown = false;
 };
 
 } // namespace das

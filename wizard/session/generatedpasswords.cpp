@@ -2,6 +2,7 @@
 
 #include "keyring/keyringkeys.h"
 #include "plan/secretsfile.h"
+#include "session/homepath.h"
 #include "session/plansession.h"
 #include "support/fileio.h"
 
@@ -103,7 +104,7 @@ QString GeneratedPasswords::storageLocationMessage(const QString &name) const
         return m_savedPasswords.value(name).isInKeyring
                    ? tr("The password is saved in the keyring, not in the plan.")
                    : tr("The password is saved in %1, which only you can read.")
-                         .arg(secretsFilePathForPlan(m_planFile));
+                         .arg(withTildeForHome(secretsFilePathForPlan(m_planFile)));
     if (!m_errorText.isEmpty())
         return m_errorText;
     return hasPassword ? tr("The password will be saved in the keyring, or else in a private file "

@@ -25,7 +25,7 @@ ChoiceCard::ChoiceCard(const QString &title, const QString &explanation, const Q
     m_radioButton->setAccessibleDescription(explanation);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(1, 1, 1, 1); // Leave room for the border.
-    layout->setSpacing(grid.lines(1.0 / 3));
+    layout->setSpacing(picture != nullptr ? grid.lines(1.0 / 3) : 0);
     if (picture != nullptr) {
         layout->addWidget(picture);
         layout->addSpacing(grid.lines(3.0 / 5));

@@ -25,11 +25,13 @@ PendingBar::PendingBar()
     row->addWidget(m_reviewButton);
 }
 
-void PendingBar::showSettings(const QList<SettingChange> &settings)
+void PendingBar::showSettings(const QList<SettingChange> &settings, bool hasUserEdited)
 {
-    m_countLabel->setText(
-        settings.isEmpty() ? QString()
-                           : tr("%n changes are not deployed yet.", nullptr, int(settings.size())));
+    const auto count = int(settings.size());
+    const QString text =
+        hasUserEdited ? tr("%n changes are not deployed yet.", nullptr, count)
+                      : tr("The nodes differ from this plan in %n settings.", nullptr, count);
+    m_countLabel->setText(count == 0 ? QString() : text);
     m_reviewButton->setAccessibleDescription(m_countLabel->text());
     update();
 }

@@ -18,7 +18,8 @@ public:
     PendingBar();
 
     /// Shows the number of `settings`. Without any, the bar only has its button.
-    void showSettings(const QList<SettingChange> &settings);
+    /// Unless `hasUserEdited` the plan, the difference may also be the deployment of a colleague.
+    void showSettings(const QList<SettingChange> &settings, bool hasUserEdited);
     QPushButton *reviewButton() const { return m_reviewButton; }
 
 protected:

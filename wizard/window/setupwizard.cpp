@@ -365,6 +365,7 @@ void SetupWizard::connectSession()
     connect(&DeploymentState::of(m_session), &DeploymentState::changed, this,
             &SetupWizard::refresh);
     connect(&m_session, &PlanSession::secretsChanged, this, &SetupWizard::refreshFooter);
+    connect(&m_session.undoStack(), &QUndoStack::canUndoChanged, this, &SetupWizard::refreshFooter);
     connect(&m_session, &PlanSession::visitedStepsChanged, this, &SetupWizard::refreshSidePanel);
     connect(m_planFiles, &PlanFiles::saveAttempted, this, &SetupWizard::refreshTitle);
     connect(&m_session, &PlanSession::fileStateChanged, this, &SetupWizard::refreshTitle);
@@ -409,7 +410,7 @@ void SetupWizard::refreshSidePanel()
 
 void SetupWizard::refreshFooter()
 {
-    const PlanPage *page = currentPage();
+    PlanPage *page = currentPage();
     if (page == nullptr)
         return;
     const int id = m_pages->currentId();
@@ -425,11 +426,11 @@ void SetupWizard::refreshFooter()
     const bool hasBar = deployment.isKnownAsDeployed() &&
                         (m_pages->entries()[id].section == StepSection::Plan ||
                          (!page->hasFooter() && !deployment.pendingSettings().isEmpty()));
-    m_pendingBar->showSettings(deployment.pendingSettings());
+    m_pendingBar->showSettings(deployment.pendingSettings(), m_session.undoStack().canUndo());
     m_pendingBar->setEnabled(!page->blocksNavigation());
     m_pendingBar->setVisible(hasBar && !isStartPageShown());
     m_footer->setVisible(!hasBar && page->hasFooter() && !isStartPageShown());
-    m_footer->setWizardMode(!deployment.isKnownAsDeployed());
+    m_footer->setWizardMode(!deployment.isKnownAsDeployed(), page->secondaryAction());
     m_footer->setNextButtonText(nextText);
     m_footer->updateButtonsForPage(*page, m_pages->issuesForStep(id), id > 0);
 }
@@ -492,10 +493,8 @@ void SetupWizard::focusFirstIssue()
         m_session.revealMissingValueIssues();
     // Errors are listed first, so an error gets the focus before a warning.
     const QList<Issue> issues = m_pages->issuesForStep(m_pages->currentId());
-    if (!page->pageIssues().isEmpty())
+    if (!issues.isEmpty())
         page->focusField(issues.first().where);
-    else if (!issues.isEmpty() && page->reasonNotReady().isEmpty())
-        goToField(issues.first().where);
     else
         page->focusInitialField();
 }

@@ -16,6 +16,7 @@ namespace das {
 WizardFooter::WizardFooter()
     : m_issueButton(new QToolButton),
       m_backButton(newButton(tr("&Back"), u"backButton"_s)),
+      m_secondaryButton(newButton({}, {})),
       m_nextButton(newButton({}, u"nextButton"_s))
 {
     m_issueButton->setObjectName(u"nextReason"_s);
@@ -34,23 +35,31 @@ WizardFooter::WizardFooter()
     row->addWidget(m_issueButton);
     row->addStretch();
     row->addWidget(m_backButton);
+    row->addWidget(m_secondaryButton);
     row->addWidget(m_nextButton);
 
     connect(m_nextButton, &QPushButton::clicked, this, &WizardFooter::nextClicked);
     connect(m_issueButton, &QToolButton::clicked, this, &WizardFooter::issueButtonClicked);
     connect(m_backButton, &QPushButton::clicked, this, &WizardFooter::backClicked);
+    connect(m_secondaryButton, &QPushButton::clicked, this, [this] {
+        // The action is copied, because it may lead to a page with another one.
+        const CheckAction action = m_secondaryAction;
+        action.trigger();
+    });
 }
 
 QList<QWidget *> WizardFooter::tabStops() const
 {
-    return {m_issueButton, m_backButton, m_nextButton};
+    return {m_issueButton, m_backButton, m_secondaryButton, m_nextButton};
 }
 
 QWidget *WizardFooter::buttonToFocus() const
 {
     if (m_nextButton->isVisible() && m_nextButton->isEnabled())
         return m_nextButton;
-    return m_issueButton->isVisible() ? static_cast<QWidget *>(m_issueButton) : m_backButton;
+    if (m_issueButton->isVisible())
+        return m_issueButton;
+    return m_secondaryButton->isVisible() ? m_secondaryButton : m_backButton;
 }
 
 void WizardFooter::setNextButtonText(const QString &text)
@@ -59,9 +68,13 @@ void WizardFooter::setNextButtonText(const QString &text)
     m_nextButton->setVisible(!text.isEmpty());
 }
 
-void WizardFooter::setWizardMode(bool isWizard)
+void WizardFooter::setWizardMode(bool isWizard, const std::optional<CheckAction> &secondaryAction)
 {
-    m_backButton->setVisible(isWizard);
+    m_secondaryAction = secondaryAction.value_or(CheckAction());
+    m_secondaryButton->setText(m_secondaryAction.text);
+    m_secondaryButton->setObjectName(m_secondaryAction.objectName);
+    m_secondaryButton->setVisible(secondaryAction.has_value());
+    m_backButton->setVisible(isWizard && !secondaryAction);
     m_nextButton->setDefault(isWizard);
 }
 
@@ -98,9 +111,8 @@ void WizardFooter::updateButtonsForPage(const PlanPage &page, const QList<Issue>
         showIssue(tr("%1 (you can continue)").arg(errorAndWarningCountText(counts)),
                   counts.errors > 0 ? u"error"_s : u"warning"_s);
     } else if (const StepStatus status = page.status();
-               !m_nextButton->isHidden() &&
-               (status.state == StepState::Warning ||
-                (status.state == StepState::Error && !page.settingPathPrefixes().isEmpty()))) {
+               !m_nextButton->isHidden() && !page.settingPathPrefixes().isEmpty() &&
+               (status.state == StepState::Warning || status.state == StepState::Error)) {
         showIssue(tr("%1 (you can continue)").arg(status.summary), stepIconName(status.state));
     } else {
         showIssue({}, {});

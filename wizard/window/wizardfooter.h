@@ -1,6 +1,6 @@
 #pragma once
 
-#include "plan/issue.h"
+#include "widgets/checklist.h"
 
 #include <QWidget>
 
@@ -31,8 +31,9 @@ public:
     /// Sets the text of the Next button. An empty text hides the button.
     void setNextButtonText(const QString &text);
     /// Outside the wizard mode, Back is hidden, and Enter clicks the main button only while that
-    /// has the focus, because the button can restart running servers.
-    void setWizardMode(bool isWizard);
+    /// has the focus, because the button can restart running servers. In either mode, a
+    /// `secondaryAction` takes the place of Back.
+    void setWizardMode(bool isWizard, const std::optional<CheckAction> &secondaryAction);
 
 signals:
     void issueButtonClicked();
@@ -48,7 +49,9 @@ private:
 
     QToolButton *m_issueButton;
     QPushButton *m_backButton;
+    QPushButton *m_secondaryButton;
     QPushButton *m_nextButton;
+    CheckAction m_secondaryAction;
 };
 
 } // namespace das

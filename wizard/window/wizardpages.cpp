@@ -124,13 +124,9 @@ Step WizardPages::stepForPage(int id, bool isDeployed)
 
 QList<Issue> WizardPages::issuesForStep(int id)
 {
-    const bool isReview = m_pageEntries[id].section == StepSection::Review;
     const PlanPage *page = ensurePage(id);
-    const QList<Issue> planIssues =
-        isReview ? m_session.issues() : m_session.issuesForSettings(page->settingPathPrefixes());
-    if (countIssues(planIssues).errors > 0)
-        return planIssues;
-    return isReview ? m_session.allIssues() : page->pageIssues();
+    const QList<Issue> planIssues = m_session.issuesForSettings(page->settingPathPrefixes());
+    return countIssues(planIssues).errors > 0 ? planIssues : page->pageIssues();
 }
 
 int WizardPages::pageIdForSetting(const QString &settingPath)

@@ -1,0 +1,105 @@
+#include "bundle/samplepackzip.h"
+#include "bundle/zipwriter.h"
+#include "plan/sampleplan.h"
+#include "support/fileio.h"
+#include "support/resultmacros.h"
+#include "support/testmain.h"
+#include "support/wizarddriver.h"
+
+#include <QApplication>
+#include <QDesktopServices>
+#include <QDir>
+#include <QTest>
+
+namespace das::tst_missingjars {
+
+namespace {
+
+/// A wizard with a plan that lacks the driver for PostgreSQL, on a computer without Maven.
+struct WizardWithoutDriver {
+    WizardWithoutDriver()
+    {
+        qputenv("PATH", "/nowhere");
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, kSamplePackProductId);
+        plan.source = writeSamplePack(folder.path()).value();
+        plan.security = {};
+        plan.deploymentSync = {};
+        changeDatabaseType(plan.connection(), *databaseTypeOfUrl(u"jdbc:postgresql:"_s));
+        QVERIFY(QDir::home().mkdir(u"Downloads"_s));
+        // An opened plan does not use the jars that are found on this computer by itself.
+        driver.session().start(plan, true);
+        QVERIFY_OK(driver.session().save(folder.filePath(u"saved.dasplan"_s)));
+        QVERIFY_OK(driver.session().open(folder.filePath(u"saved.dasplan"_s)));
+    }
+
+    static void writeJar(const QString &path)
+    {
+        const auto zip = createZipInMemory(
+            {{u"META-INF/MANIFEST.MF"_s, "Manifest-Version: 1.0\n"}, {u"org/A.class"_s, "x"}});
+        QVERIFY_OK(zip);
+        QVERIFY_OK(writeFile(path, zip->bytes, kPublicFileMode));
+    }
+
+    QTemporaryDir folder;
+    test::WizardDriver driver;
+};
+
+} // namespace
+
+class TestMissingJars : public QObject {
+    Q_OBJECT
+
+    QUrl m_urlInBrowser;
+
+public slots:
+    void recordUrl(const QUrl &url) { m_urlInBrowser = url; }
+
+private slots:
+    void chosen_file_resolves_the_warning_data()
+    {
+        QTest::addColumn<QString>("step");
+        QTest::newRow("Databases") << u"databases"_s;
+        QTest::newRow("Review") << u"review"_s;
+    }
+    void chosen_file_resolves_the_warning()
+    {
+        QFETCH(const QString, step);
+        WizardWithoutDriver window;
+        test::WizardDriver &driver = window.driver;
+        QVERIFY(driver.wizard().goToStep(step));
+        driver.waitForDetail(u"Warning: 1 jar is missing"_s);
+        QVERIFY(driver.detail().contains(u"Maven, which downloads them, is not installed"_s));
+        QCOMPARE(driver.wizard().findChild<QWidget *>(u"downloadJarsButton"_s), nullptr);
+        driver.saveScreenshot(u"jars-without-maven-"_s + step);
+
+        driver.dialogs().path = window.folder.filePath(u"postgresql-42.2.29.jar"_s);
+        WizardWithoutDriver::writeJar(driver.dialogs().path);
+        driver.click(u"chooseJarsButton"_s);
+        QCOMPARE(driver.session().plan().connection().driverJar, driver.dialogs().path);
+        QVERIFY(!driver.detail().contains(u"1 jar is missing"_s));
+    }
+
+    void jar_from_an_opened_download_page_is_used()
+    {
+        WizardWithoutDriver window;
+        test::WizardDriver &driver = window.driver;
+        QVERIFY(driver.wizard().goToStep(u"review"_s));
+        // Wait until the first search for jars has finished.
+        QTRY_VERIFY(!driver.session().packs().jars.jarInfoByPathInPlan.isEmpty());
+        QDesktopServices::setUrlHandler(u"https"_s, this, "recordUrl");
+        driver.click(u"jarPagesButton"_s);
+        QDesktopServices::unsetUrlHandler(u"https"_s);
+        QVERIFY(m_urlInBrowser.host().contains("postgresql"_L1));
+
+        const QString jar = QDir::home().filePath(u"Downloads/postgresql-42.2.29.jar"_s);
+        WizardWithoutDriver::writeJar(jar);
+        QTRY_COMPARE(driver.session().plan().connection().driverJar, jar);
+        QVERIFY(driver.detail().contains(u"No jar is missing"_s));
+    }
+};
+
+const test::Registration<TestMissingJars, QApplication> registration;
+
+} // namespace das::tst_missingjars
+
+#include "tst_missingjars.moc"

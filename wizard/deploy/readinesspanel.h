@@ -1,0 +1,78 @@
+#pragma once
+
+#include "widgets/checklist.h"
+
+#include <QMap>
+
+namespace das {
+
+class ConnectionTests;
+class DeployRisks;
+class DeployTarget;
+class MissingJars;
+class PasswordChange;
+class PasswordField;
+class PlanPage;
+class PlanSession;
+struct Readiness;
+struct ReadinessRow;
+struct Review;
+
+/// The list "Will the nodes start?" of the Review page. It shows the Readiness of the plan, the
+/// plan's issues, and what the chosen way to deploy still needs, each with its button or field.
+class ReadinessPanel : public CheckPanel {
+    Q_OBJECT
+
+public:
+    ReadinessPanel(PlanSession &session, PlanPage &page);
+
+    /// Hides the password fields, and clears the confirmations.
+    void reset();
+    /// Renews the rows for a deployment by `target`. `comparison` may be nullptr. Pass true for
+    /// `showsRemarks` if no summary shows the remarks of the comparison.
+    void refresh(DeployTarget &target, const Review *comparison, bool showsRemarks);
+    /// Returns what the user must still do in this panel, or an empty string.
+    QString reasonNotReady() const;
+    /// Returns the errors and warnings of the last refresh(), also those that the list leaves out.
+    const QList<CheckRow> &problems() const { return m_problems; }
+    /// Returns the problems of the services and the jars, without their buttons and fields.
+    QList<CheckRow> unmetNeeds() const;
+
+signals:
+    /// Emitted when refresh() would show other rows, or when reasonNotReady() has changed.
+    void changed();
+    void testRequested();
+
+private:
+    ReadinessPanel(PlanSession &session, PlanPage &page, QPushButton *testButton);
+    QList<CheckRow> rowsForServices(const Readiness &readiness, bool createsDatabases);
+    void offerPassword(CheckRow &row, const ReadinessRow &service);
+    void addPasswordField(CheckRow &row, const QString &name);
+    QList<CheckRow> rowsForOtherPasswords(const QList<CheckRow> &serviceRows);
+    QList<CheckRow> rowsForPasswordsOfNodes(const Readiness &readiness, const Review &comparison);
+    CheckRow rowForPasswordChange();
+    QList<CheckRow> rowsForComparison(const Review &comparison, bool showsRemarks);
+    QList<CheckRow> rowsForPlanIssues();
+    void showRows(QList<CheckRow> rows);
+    void showTestState();
+
+    PlanSession &m_session;
+    PlanPage &m_page;
+    ConnectionTests &m_tests;
+    QPushButton *m_testButton;
+    MissingJars *m_jars;
+    DeployRisks *m_risks;
+    /// The popover that asks for a new password. It is null until first used.
+    PasswordChange *m_passwordChangePopover = nullptr;
+    QMap<QString, PasswordField *> m_passwordFields; ///< The fields by password name.
+    /// The passwords whose fields are shown. A field stays, because the user may be typing in it.
+    QStringList m_requestedPasswordNames;
+    QList<CheckRow> m_needs; ///< The rows of the services and the jars.
+    QList<CheckRow> m_problems;
+    bool m_isTesting = false;
+};
+
+/// Returns the request to enter the password `name`, such as "Enter the Subversion password".
+QString passwordRequestText(const ClusterPlan &plan, const QString &name);
+
+} // namespace das
